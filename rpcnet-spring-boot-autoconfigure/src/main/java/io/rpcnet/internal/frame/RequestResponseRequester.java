@@ -72,7 +72,8 @@ public final class RequestResponseRequester implements StreamHandler {
 	/**
 	 * Return a call, which sends its request when the response is requested.
 	 * @param payload the payload of the request, released by the call
-	 * @return the response, for one subscriber
+	 * @return the response, for one subscriber. It may be a {@link LentPayload}, which
+	 * must be read or kept before it is passed to another thread
 	 */
 	public Mono<Payload> request(Payload payload) {
 		return new Call(payload);

@@ -64,7 +64,8 @@ class DrainNoticesTests {
 		push(pusher, new byte[] { 1 });
 		push(pusher, ByteBufUtil.getBytes(DrainNoticeTests.entry(3)));
 		// The client has read the pushed frames before this response
-		assertThat(client.requestResponse(DefaultPayload.create("echo")).block(SOON).getDataUtf8()).isEqualTo("echo");
+		assertThat(client.requestResponse(DefaultPayload.create("echo")).map(Payload::getDataUtf8).block(SOON))
+			.isEqualTo("echo");
 		assertThat(draining).isFalse();
 		push(pusher, ByteBufUtil.getBytes(DrainNotice.encode(Duration.ofSeconds(1))));
 		Awaitility.await().atMost(SOON).untilTrue(draining);

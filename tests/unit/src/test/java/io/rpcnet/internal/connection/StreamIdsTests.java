@@ -2,6 +2,7 @@ package io.rpcnet.internal.connection;
 
 import java.time.Duration;
 
+import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.SocketAcceptor;
 import io.rsocket.core.RSocketServer;
@@ -49,7 +50,8 @@ class StreamIdsTests {
 		Object requester = ReflectionTestUtils.getField(client, "source");
 		Object ids = ReflectionTestUtils.getField(requester, "streamIdSupplier");
 		ReflectionTestUtils.setField(ids, "streamId", Integer.MAX_VALUE / 8L * 7);
-		assertThat(client.requestResponse(DefaultPayload.create("echo")).block(SOON).getDataUtf8()).isEqualTo("echo");
+		assertThat(client.requestResponse(DefaultPayload.create("echo")).map(Payload::getDataUtf8).block(SOON))
+			.isEqualTo("echo");
 		assertThat(RpcConnectionFactory.expiring(client).blockOptional(SOON)).isEmpty();
 		client.dispose();
 		server.dispose();

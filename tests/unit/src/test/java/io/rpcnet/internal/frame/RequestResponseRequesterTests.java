@@ -134,35 +134,35 @@ class RequestResponseRequesterTests {
 
 	@Test
 	void answerInFragmentsIsPutTogether() throws IOException {
-		CompletableFuture<Payload> answer = request("x");
+		CompletableFuture<String> answer = request("x");
 		int streamId = nextRequest();
 		send(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, true, false, true, null, text("one ")));
 		send(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, true, false, true, null, text("after ")));
 		send(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, false, true, true, null, text("another")));
-		assertThat(answer.join().getDataUtf8()).isEqualTo("one after another");
+		assertThat(answer.join()).isEqualTo("one after another");
 	}
 
 	@Test
 	void whatComesBehindTheAnswerIsIgnored() throws IOException {
-		CompletableFuture<Payload> answer = request("x");
+		CompletableFuture<String> answer = request("x");
 		int streamId = nextRequest();
 		answer(streamId, "first");
 		answer(streamId, "second");
 		send(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, new IllegalStateException("third")));
-		assertThat(answer.join().getDataUtf8()).isEqualTo("first");
+		assertThat(answer.join()).isEqualTo("first");
 		assertAnswers();
 	}
 
 	@Test
 	void completionWithoutAnswerIsEmpty() throws IOException {
-		CompletableFuture<Payload> answer = request("x");
+		CompletableFuture<String> answer = request("x");
 		send(PayloadFrameCodec.encodeComplete(FrameAllocator.INSTANCE, nextRequest()));
 		assertThat(answer.join()).isNull();
 	}
 
 	@Test
 	void errorFailsItsCallAlone() throws IOException {
-		CompletableFuture<Payload> failing = request("x");
+		CompletableFuture<String> failing = request("x");
 		send(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, nextRequest(), new ApplicationErrorException("as told")));
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(failing::join)
 			.withCauseInstanceOf(ApplicationErrorException.class)
@@ -200,7 +200,7 @@ class RequestResponseRequesterTests {
 
 	@Test
 	void whenTheConnectionIsLostThenAllThatWaitFail() throws IOException {
-		List<CompletableFuture<Payload>> waiting = new ArrayList<>(List.of(request("one"), request("two")));
+		List<CompletableFuture<String>> waiting = new ArrayList<>(List.of(request("one"), request("two")));
 		nextRequest();
 		nextRequest();
 		this.server.vanish();
@@ -222,13 +222,14 @@ class RequestResponseRequesterTests {
 	}
 
 	private void assertAnswers() throws IOException {
-		CompletableFuture<Payload> answer = request("alive?");
+		CompletableFuture<String> answer = request("alive?");
 		answerNext("alive");
-		assertThat(answer.join().getDataUtf8()).isEqualTo("alive");
+		assertThat(answer.join()).isEqualTo("alive");
 	}
 
-	private CompletableFuture<Payload> request(String text) {
-		return this.client.requestResponse(payload(text)).toFuture();
+	private CompletableFuture<String> request(String text) {
+		// Read on the event loop: an answer is only lent to its subscriber
+		return this.client.requestResponse(payload(text)).map(Payload::getDataUtf8).toFuture();
 	}
 
 	private int nextRequest() throws IOException {
