@@ -1,6 +1,7 @@
 package io.rpcnet.internal.frame;
 
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -11,7 +12,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
-import io.netty.util.internal.PlatformDependent;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,8 @@ public final class FrameSender {
 
 	private final Backlog backlog;
 
-	private final Queue<LateFrame> handedOver = PlatformDependent.newMpscQueue();
+	/** Linked, as Netty's queue of arrays takes 4.7 KB even while it is empty. */
+	private final Queue<LateFrame> handedOver = new ConcurrentLinkedQueue<>();
 
 	private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
