@@ -92,7 +92,7 @@ class ComposeIT {
 							"127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName() + "\n", "")));
 		makeCertificates();
 		for (String sample : List.of("director", "worker")) {
-			Files.copy(jar(sample), directory.resolve(sample + ".jar"));
+			Files.copy(SampleJars.of(sample), directory.resolve(sample + ".jar"));
 		}
 		// The user of the image may not be allowed to read the repository
 		Files.copy(DEPLOY.resolve("image/jvm.options"), directory.resolve("jvm.options"));
@@ -166,12 +166,6 @@ class ComposeIT {
 				"-XX:TieredStopAtLevel=1", "@" + directory.resolve("jvm.options"), "-jar",
 				directory.resolve(sample + ".jar").toString()));
 		return command;
-	}
-
-	private static Path jar(String sample) throws IOException {
-		try (Stream<Path> files = Files.list(Path.of("../../sample-" + sample + "/target"))) {
-			return files.filter((file) -> file.toString().endsWith(".jar")).findFirst().orElseThrow();
-		}
 	}
 
 	private static void startBalancer() throws IOException {

@@ -94,9 +94,9 @@ class EdgeWorkerIT {
 
 	private static Process run(String node, String sample, String... arguments) throws IOException {
 		String address = networks.address(node);
-		List<String> program = List.of("-jar", UpdatedNode.jar(Path.of("../.."), "sample-" + sample).toString(),
-				"--spring.profiles.active=dev", "--rpcnet.server.address=" + address,
-				"--rpcnet.cluster.address=" + address, "--server.address=" + address);
+		List<String> program = List.of("-jar", SampleJars.of(sample).toString(), "--spring.profiles.active=dev",
+				"--rpcnet.server.address=" + address, "--rpcnet.cluster.address=" + address,
+				"--server.address=" + address);
 		return java(node, program, arguments);
 	}
 

@@ -1,7 +1,6 @@
 package io.rpcnet.deploy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,10 +97,8 @@ class FirewallIT {
 		Map<String, String> environment = Map.of("SPRING_PROFILES_ACTIVE", "dev", "RPCNET_DEV_DIRECTORY",
 				directory.resolve("dev").toString(), "RPCNET_SERVER_ADDRESS", address, "RPCNET_CLUSTER_ADDRESS",
 				address, "SERVER_ADDRESS", address, "RPCNET_CLUSTER_SEEDS", networks.address("director") + ":7946");
-		try (Stream<Path> files = Files.list(Path.of("../../sample-" + role + "/target"))) {
-			String jar = files.map(Path::toString).filter((file) -> file.endsWith(".jar")).findFirst().orElseThrow();
-			networks.start(role, environment, log(role), java(), "-Xmx256m", "-XX:TieredStopAtLevel=1", "-jar", jar);
-		}
+		networks.start(role, environment, log(role), java(), "-Xmx256m", "-XX:TieredStopAtLevel=1", "-jar",
+				SampleJars.of(role).toString());
 	}
 
 	private static String java() {

@@ -140,7 +140,7 @@ class ReleasedVersionsIT {
 	private static void assertThatReleasedClientGetsAnswers() throws Exception {
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar",
-						UpdatedNode.jar(released, "sample-director").toString(), "--spring.profiles.active=dev,client",
+						SampleJars.in(released, "director").toString(), "--spring.profiles.active=dev,client",
 						"--workers=" + workers.size(), "--json", "../../LICENSE"));
 		command.addAll(through(directors));
 		ProcessBuilder builder = new ProcessBuilder(command);

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -54,13 +53,10 @@ final class SampleHosts {
 				node, "RPCNET_DEV_DIRECTORY", certificates(), "RPCNET_SERVER_ADDRESS", address,
 				"RPCNET_CLUSTER_ADDRESS", address, "SERVER_ADDRESS", address, "RPCNET_CLUSTER_SEEDS", seed()));
 		environment.putAll(settings);
-		String sample = node.startsWith("director") ? "director" : "worker";
-		try (Stream<Path> files = Files.list(Path.of("../../sample-" + sample + "/target"))) {
-			Path jar = files.filter((file) -> file.toString().endsWith(".jar")).findFirst().orElseThrow();
-			this.hosts.start(node, environment, this.directory.resolve(node + ".log"),
-					List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-							"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
-		}
+		Path jar = SampleJars.of(node.startsWith("director") ? "director" : "worker");
+		this.hosts.start(node, environment, this.directory.resolve(node + ".log"),
+				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
+						"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
 	}
 
 	private String certificates() {

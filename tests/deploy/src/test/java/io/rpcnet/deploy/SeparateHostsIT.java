@@ -112,11 +112,8 @@ class SeparateHostsIT {
 	}
 
 	private static List<String> java(String sample) throws IOException {
-		try (Stream<Path> files = Files.list(Path.of("../../sample-" + sample + "/target"))) {
-			Path jar = files.filter((file) -> file.toString().endsWith(".jar")).findFirst().orElseThrow();
-			return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-					"-XX:TieredStopAtLevel=1", "-jar", jar.toString());
-		}
+		return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
+				"-XX:TieredStopAtLevel=1", "-jar", SampleJars.of(sample).toString());
 	}
 
 	private static Path log(String name) {

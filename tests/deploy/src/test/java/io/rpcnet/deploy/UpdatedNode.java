@@ -12,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -109,16 +108,8 @@ final class UpdatedNode implements AutoCloseable {
 	}
 
 	private Path jar() throws IOException {
-		Path jar = jar(this.project, "sample-" + this.label.replaceAll("-.*", ""));
+		Path jar = SampleJars.in(this.project, this.label.replaceAll("-.*", ""));
 		return this.version.equals(LACKS_CLASS) ? withoutClass(jar) : jar;
-	}
-
-	static Path jar(Path project, String sample) throws IOException {
-		try (Stream<Path> files = Files.list(project.resolve(sample + "/target"))) {
-			return files.filter((file) -> file.getFileName().toString().matches(sample + "-[0-9.]+(-SNAPSHOT)?\\.jar"))
-				.findFirst()
-				.orElseThrow();
-		}
 	}
 
 	private Path withoutClass(Path jar) throws IOException {
