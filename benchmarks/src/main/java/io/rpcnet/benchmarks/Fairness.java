@@ -126,7 +126,7 @@ public final class Fairness extends Tool {
 	private void print(Map<BulkContender, Map<Beside, List<Seen>>> measured) {
 		System.out.printf("Small calls, %d a second, beside %d MiB or %,d records at a time; %d rounds of %d s%n",
 				this.perSecond, this.mebibytes, BulkProcess.RECORDS, this.rounds, this.duration.toSeconds());
-		System.out.print(format("%-14s%-12s%10s%10s%10s%22s%10s%12s%12s%10s%n", "", "beside", "p50 us", "p99 us",
+		System.out.print(format("%-14s%-12s%10s%10s%10s%26s%10s%12s%12s%10s%n", "", "beside", "p50 us", "p99 us",
 				"p99.9", "p99 / alone", "MiB/s", "MiB ahead", "records/s", "lag p99"));
 		measured.forEach((contender, seen) -> seen
 			.forEach((beside, rounds) -> System.out.print(row(contender, beside, rounds, seen))));
@@ -158,7 +158,7 @@ public final class Fairness extends Tool {
 		result.put("recordsPerSecond", records);
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return format("%-14s%-12s%10.0f%10.0f%10.0f%22s%10.0f%12.1f%12.0f%10.0f%n", contender,
+		return format("%-14s%-12s%10.0f%10.0f%10.0f%26s%10.0f%12.1f%12.0f%10.0f%n", contender,
 				beside.toString().toLowerCase(), median(rounds, (seen) -> seen.small().p50Micros()),
 				median(rounds, (seen) -> seen.small().p99Micros()), median(rounds, (seen) -> seen.small().p999Micros()),
 				format("%.2f (%.2f-%.2f)", ratio.median(), ratio.least(), ratio.most()), rate, ahead, records,

@@ -111,10 +111,10 @@ public final class Overload extends Tool {
 		System.out.printf("%s: %d places, %d ms each, so at most %.0f calls/s; server admits %d; deadline %d ms%n",
 				worker, worker.places(), worker.millis(), worker.capacity(), worker.limit(),
 				worker.millis() * DEADLINE);
-		System.out.print(format("%-14s%12s%10s%12s%12s%22s%10s%10s%14s%9s%9s%9s%10s%10s%10s%n", "", "best", "offered",
+		System.out.print(format("%-14s%12s%10s%12s%12s%22s%10s%10s%24s%9s%9s%9s%10s%10s%10s%n", "", "best", "offered",
 				"goodput", "p99 alone", "goodput / best", "p50 us", "p99 us", "p99 / alone", "shed %", "expired",
 				"other", "server", "client", "lag p99"));
-		System.out.print(format("%-14s%12s%10s%12s%12s%22s%10s%10s%14s%9s%9s%9s%10s%10s%10s%n", "", "calls/s",
+		System.out.print(format("%-14s%12s%10s%12s%12s%22s%10s%10s%24s%9s%9s%9s%10s%10s%10s%n", "", "calls/s",
 				"calls/s", "calls/s", "us", "", "at 3 x", "at 3 x", "", "", "%", "%", "CPU", "CPU", "us"));
 		measured.forEach((contender, rounds) -> System.out.print(row(worker, contender, rounds)));
 		System.out.println();
@@ -132,7 +132,7 @@ public final class Overload extends Tool {
 		result.put("p99Ratio", p99);
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return format("%-14s%12.0f%10.0f%12.0f%12.0f%22s%10.0f%10.0f%14s%9.1f%9.1f%9.1f%10.2f%10.2f%10.0f%n", contender,
+		return format("%-14s%12.0f%10.0f%12.0f%12.0f%22s%10.0f%10.0f%24s%9.1f%9.1f%9.1f%10.2f%10.2f%10.0f%n", contender,
 				best, excess(rounds, (load) -> load.result().offered()),
 				excess(rounds, (load) -> load.result().goodput()),
 				ratio(rounds, (round) -> round.unloaded().result().p99Micros()).median(), spread(goodput),
