@@ -36,6 +36,9 @@ enum Contender {
 	RPCNET_TRACED("rpcnet-traced", () -> new RpcNetServer(Observing.TRACES), () -> new RpcNetClient(Observing.TRACES),
 			EnumSet.of(Payload.RECORD)),
 
+	RPCNET_SAMPLED("rpcnet-sampled", () -> new RpcNetServer(Observing.SPANS), () -> new RpcNetClient(Observing.SPANS),
+			EnumSet.of(Payload.RECORD)),
+
 	RPCNET_TOKEN("rpcnet-token", () -> new RpcNetServer(Observing.METERS_AND_TOKEN),
 			() -> new RpcNetClient(Observing.METERS_AND_TOKEN), EnumSet.of(Payload.RECORD)),
 

@@ -16,6 +16,9 @@ enum Observing {
 	/** Those, and a tracer, whose traces are not sampled. */
 	TRACES(List.of("--management.tracing.sampling.probability=0", "--management.tracing.export.enabled=false")),
 
+	/** The same with traces that are sampled, but not exported. */
+	SPANS(List.of("--management.tracing.sampling.probability=1", "--management.tracing.export.enabled=false")),
+
 	/** Meters and the access log, and a rule that asks for a token. */
 	METERS_AND_TOKEN(List.of(Observing.TRACERS)),
 
@@ -46,7 +49,7 @@ enum Observing {
 	}
 
 	boolean isTraced() {
-		return this == TRACES || this == ALL;
+		return this == TRACES || this == SPANS || this == ALL;
 	}
 
 	boolean isGuarded() {

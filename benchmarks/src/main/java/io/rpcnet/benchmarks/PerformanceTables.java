@@ -56,8 +56,9 @@ public final class PerformanceTables {
 	private String tables() throws IOException {
 		this.out.append("// Written by benchmarks/performance-tables\n");
 		part("side-by-side", (root) -> ratios(root) + "\n" + detail(root, "record, 64 outstanding"));
-		part("java-tls", this::ratios);
-		part("blocking", this::blocking);
+		part("java-tls", "side-by-side-java-tls", this::ratios);
+		part("watching", "side-by-side-watching", this::watching);
+		part("blocking", "side-by-side-blocking", this::blocking);
 		part("idle-connections", this::idleConnections);
 		part("start-up", this::startUp);
 		part("overload", this::overload);
@@ -66,20 +67,16 @@ public final class PerformanceTables {
 	}
 
 	private void part(String name, Function<JsonNode, String> table) throws IOException {
-		// The blocking calls come from a JDK with virtual threads, if such a run is there
-		List<String> files = switch (name) {
-			case "blocking" -> List.of("side-by-side-blocking", "side-by-side");
-			case "java-tls" -> List.of("side-by-side-java-tls");
-			default -> List.of(name);
-		};
-		for (String file : files) {
-			Path json = this.results.resolve(file + ".json");
-			if (Files.exists(json)) {
-				JsonNode root = Pipe.JSON.readTree(Files.readString(json));
-				this.out.append(
-						"\n// tag::%s[]\n%s\n%s\n// end::%s[]\n".formatted(name, where(root), table.apply(root), name));
-				return;
-			}
+		part(name, name, table);
+	}
+
+	private void part(String name, String file, Function<JsonNode, String> table) throws IOException {
+		Path json = this.results.resolve(file + ".json");
+		if (Files.exists(json)) {
+			JsonNode root = Pipe.JSON.readTree(Files.readString(json));
+			this.out
+				.append("\n// tag::%s[]\n%s\n%s\n// end::%s[]\n".formatted(name, where(root), table.apply(root), name));
+			return;
 		}
 		String begin = "// tag::%s[]\n".formatted(name);
 		String end = "// end::%s[]\n".formatted(name);
@@ -167,6 +164,13 @@ public final class PerformanceTables {
 		}
 		return rows.isEmpty() ? "" : table("3,2,2,2,3,3,3", List.of(load, "calls/s", "p50 µs", "p99 µs",
 				"CPU s, 100,000 calls", "client, bytes a call", "server, bytes a call"), rows);
+	}
+
+	private String watching(JsonNode root) {
+		return results(root, "3,3,2,4", List.of("Load", "", "CPU µs a call", "CPU against `bare`"),
+				(result) -> List.of(load(result), "`" + result.path("contender").asString() + "`",
+						Tool.format("%.1f", result.path("median").path("cpuSecondsPer100k").asDouble() * 10),
+						ratio(result.path("cpuRatioTo").path("bare"))));
 	}
 
 	private String blocking(JsonNode root) {

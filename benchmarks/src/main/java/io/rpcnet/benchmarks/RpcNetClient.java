@@ -19,7 +19,7 @@ import io.rpcnet.client.ImportRpcClients;
 
 /**
  * This starter's typed client, with its defaults, more or less observed. Where there is a
- * tracer, calls are made as a request is handled whose trace is not sampled.
+ * tracer, calls belong to the trace of a request that is being handled.
  */
 final class RpcNetClient implements EchoClient {
 
