@@ -48,6 +48,8 @@ class GuideTests {
 
 	private static final Pattern QUOTED_ROW = Pattern.compile("(?m)(?<=\n\n)\\| (`.+`)$");
 
+	private static final Pattern EMPTY_TABLE = Pattern.compile("(?m)^\\|===\n(\\|.*)\n\n+\\|===$");
+
 	private static final Path LIBRARY = Path.of("../rpcnet-spring-boot-autoconfigure/src/main/java");
 
 	private static final Pattern KEY = Pattern.compile("`((?:rpcnet|spring)\\.[a-z][\\w.-]*\\w)`");
@@ -117,6 +119,12 @@ class GuideTests {
 		assertThat(CopiedBlock.allOf(shown)).as("run ./mvnw -Pguide test -pl src-docs -am")
 			.hasSize(shown.split("\n// copy of ", -1).length - 1)
 			.allSatisfy((block) -> assertThat(block.content()).isEqualTo(block.source()));
+	}
+
+	@ParameterizedTest
+	@MethodSource("pages")
+	void eachTableHasRows(String page) throws IOException {
+		assertThat(matches(EMPTY_TABLE, read(page)).map((table) -> table.group(1))).isEmpty();
 	}
 
 	@ParameterizedTest
