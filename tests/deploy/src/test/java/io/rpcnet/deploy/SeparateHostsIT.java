@@ -272,7 +272,9 @@ class SeparateHostsIT {
 			hosts.mend(BALANCER);
 		}
 		await().atMost(TIMEOUT).until(() -> alerts("BalancerWithoutDirectors").isEmpty());
-		assertThat(runbook()).contains("server=\"director-1\",state=\"UP\"");
+		// The alert ends with the first director that is back, which may be the other one
+		await().atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(runbook()).contains("server=\"director-1\",state=\"UP\""));
 	}
 
 	private static String runbook() throws Exception {
