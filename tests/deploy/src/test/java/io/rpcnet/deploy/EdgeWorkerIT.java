@@ -46,8 +46,6 @@ class EdgeWorkerIT {
 
 	private static Process lastDirector;
 
-	private static Process otherWorker;
-
 	@BeforeAll
 	static void start() throws Exception {
 		Programs.require("haproxy", "iptables");
@@ -162,7 +160,7 @@ class EdgeWorkerIT {
 	@Test
 	@Order(3)
 	void whenTheLinkIsCutThenOthersServeUntilItIsBack() throws Exception {
-		otherWorker = run("worker-1", "worker", "--rpcnet.cluster.seeds=10.0.0.10:7946");
+		Process otherWorker = run("worker-1", "worker", "--rpcnet.cluster.seeds=10.0.0.10:7946");
 		awaitAnswerOf("worker-1", "10.0.0.30:8080", TIMEOUT);
 		router("-I", "FORWARD", "-s", "10.0.1.0/24", "-j", "DROP");
 		router("-I", "FORWARD", "-d", "10.0.1.0/24", "-j", "DROP");
@@ -175,20 +173,23 @@ class EdgeWorkerIT {
 		}
 		Files.writeString(Path.of("target/edge-worker.txt"),
 				"Calls without the link, in ms, each with the start of the command: %s%n".formatted(millis));
+		// It would answer some of the calls that show when the shop serves again
+		otherWorker.destroy();
+		otherWorker.waitFor();
 		router("-D", "FORWARD", "-s", "10.0.1.0/24", "-j", "DROP");
 		router("-D", "FORWARD", "-d", "10.0.1.0/24", "-j", "DROP");
 		long mended = System.nanoTime();
-		awaitAnswerOf("shop-1", "10.0.0.10:8080", TIMEOUT);
+		awaitAnswerOf("shop-1", "10.0.0.30:8080", TIMEOUT);
 		append("It serves again after %d ms%n", mended);
+		for (String node : DIRECTORS) {
+			awaitAnswerOf("shop-1", networks.address(node) + ":8080", TIMEOUT);
+		}
+		append("It serves through each director after %d ms%n", mended);
 	}
 
 	@Test
 	@Order(4)
 	void whenADirectorIsKilledThenTheShopServesThroughTheOthers() throws Exception {
-		// It would answer some of the calls that show when the shop serves again
-		otherWorker.destroy();
-		otherWorker.waitFor();
-		awaitAnswerOf("shop-1", "10.0.0.30:8080", TIMEOUT);
 		long killed = System.nanoTime();
 		lastDirector.destroyForcibly().waitFor();
 		awaitAnswerOf("shop-1", "10.0.0.30:8080", TIMEOUT);
