@@ -33,6 +33,8 @@
 		<url>${owner.url}</url>
 	</scm>
 	<modules>
+		<module>rpcnet-api</module>
+		<module>rpcnet-core</module>
 		<module>rpcnet-spring-boot-autoconfigure</module>
 		<module>rpcnet-cli</module>
 		<module>rpcnet-spring-boot-starter</module>
@@ -138,6 +140,16 @@
 	-->
 	<dependencyManagement>
 		<dependencies>
+			<dependency>
+				<groupId>io.rpcnet</groupId>
+				<artifactId>rpcnet-api</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.rpcnet</groupId>
+				<artifactId>rpcnet-core</artifactId>
+				<version>${project.version}</version>
+			</dependency>
 			<dependency>
 				<groupId>io.rpcnet</groupId>
 				<artifactId>rpcnet-spring-boot-autoconfigure</artifactId>

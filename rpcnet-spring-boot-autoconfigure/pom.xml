@@ -9,59 +9,23 @@
 	</parent>
 	<artifactId>rpcnet-spring-boot-autoconfigure</artifactId>
 	<name>RpcNet Auto-configuration</name>
-	<description>The RPC runtime, cluster membership and their wiring in Spring Boot.</description>
+	<description>Wires the runtime into Spring Boot: Actuator, metrics, tracing, web and Spring Cloud integration.</description>
 	<properties>
 		<!-- The tests are in tests/unit. -->
 		<maven.test.skip>true</maven.test.skip>
 	</properties>
 	<dependencies>
 		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-api</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-core</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-autoconfigure</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>org.jspecify</groupId>
-			<artifactId>jspecify</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.rsocket</groupId>
-			<artifactId>rsocket-core</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.micrometer</groupId>
-			<artifactId>context-propagation</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.netty</groupId>
-			<artifactId>netty-handler</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.netty</groupId>
-			<artifactId>netty-resolver-dns</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.netty</groupId>
-			<artifactId>netty-transport-classes-epoll</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.netty</groupId>
-			<artifactId>netty-transport-native-epoll</artifactId>
-			<classifier>linux-x86_64</classifier>
-			<scope>runtime</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.netty</groupId>
-			<artifactId>netty-transport-native-epoll</artifactId>
-			<classifier>linux-aarch_64</classifier>
-			<scope>runtime</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.scalecube</groupId>
-			<artifactId>scalecube-cluster</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>tools.jackson.dataformat</groupId>
-			<artifactId>jackson-dataformat-cbor</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>io.rpcnet</groupId>
@@ -71,11 +35,6 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-health</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>io.projectreactor.tools</groupId>
-			<artifactId>blockhound</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -91,16 +50,6 @@
 		<dependency>
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-oauth2-jose</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-oauth2-resource-server</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-oauth2-client</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -129,29 +78,14 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>com.google.protobuf</groupId>
-			<artifactId>protobuf-java</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.jetbrains.kotlinx</groupId>
-			<artifactId>kotlinx-coroutines-reactor</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>jakarta.validation</groupId>
-			<artifactId>jakarta.validation-api</artifactId>
+			<groupId>org.springframework.cloud</groupId>
+			<artifactId>spring-cloud-loadbalancer</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
 			<groupId>com.google.code.findbugs</groupId>
 			<artifactId>jsr305</artifactId>
 			<scope>provided</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.cloud</groupId>
-			<artifactId>spring-cloud-loadbalancer</artifactId>
-			<optional>true</optional>
 		</dependency>
 	</dependencies>
 	<build>
@@ -173,27 +107,16 @@
 				<artifactId>maven-jar-plugin</artifactId>
 				<executions>
 					<execution>
-						<!-- What the interfaces that two teams share are compiled with. -->
+						<!-- The API's root package, for contract modules that use this classifier instead of rpcnet-api. -->
 						<id>contracts</id>
 						<goals>
 							<goal>jar</goal>
 						</goals>
 						<configuration>
 							<classifier>contracts</classifier>
+							<classesDirectory>${project.basedir}/../rpcnet-api/target/classes</classesDirectory>
 							<includes>
-								<include>io/rpcnet/package-info.class</include>
-								<include>io/rpcnet/CallIdentity.class</include>
-								<include>io/rpcnet/CallLabels*.class</include>
-								<include>io/rpcnet/CallThread*.class</include>
-								<include>io/rpcnet/Internal.class</include>
-								<include>io/rpcnet/RequiresPermission.class</include>
-								<include>io/rpcnet/RpcContext.class</include>
-								<include>io/rpcnet/RpcContext$*.class</include>
-								<include>io/rpcnet/RpcContract.class</include>
-								<include>io/rpcnet/RpcException*.class</include>
-								<include>io/rpcnet/RpcMethod.class</include>
-								<include>io/rpcnet/RpcService.class</include>
-								<include>io/rpcnet/RpcStatus*.class</include>
+								<include>io/rpcnet/*.class</include>
 							</includes>
 						</configuration>
 					</execution>

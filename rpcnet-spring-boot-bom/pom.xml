@@ -37,6 +37,16 @@
 		<dependencies>
 			<dependency>
 				<groupId>io.rpcnet</groupId>
+				<artifactId>rpcnet-api</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.rpcnet</groupId>
+				<artifactId>rpcnet-core</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.rpcnet</groupId>
 				<artifactId>rpcnet-spring-boot-autoconfigure</artifactId>
 				<version>${project.version}</version>
 			</dependency>

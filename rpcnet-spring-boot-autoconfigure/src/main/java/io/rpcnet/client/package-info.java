@@ -1,5 +1,6 @@
 /**
- * Typed clients. Start with {@link io.rpcnet.client.ImportRpcClients}.
+ * Auto-configuration of typed clients, and their registration as beans. Start with
+ * {@link io.rpcnet.client.ImportRpcClients}.
  */
 @NullMarked
 package io.rpcnet.client;

@@ -1,6 +1,5 @@
 /**
- * Membership in the cluster: its events, and the registries of nodes and workers. Start
- * with {@link io.rpcnet.cluster.ClusterMembership}.
+ * Auto-configuration of cluster membership, with its health indicator and metrics.
  */
 @NullMarked
 package io.rpcnet.cluster;

@@ -1,6 +1,5 @@
 /**
- * Development mode: certificates that are created on this machine, so that an application
- * can use TLS without an authority.
+ * Auto-configuration of development mode.
  */
 @NullMarked
 package io.rpcnet.dev;

@@ -1,5 +1,5 @@
 /**
- * Directors: nodes that forward calls from outside the cluster to its workers.
+ * Auto-configuration of directors.
  */
 @NullMarked
 package io.rpcnet.director;

@@ -1,6 +1,5 @@
 /**
- * Takes a node out of service without losing a call. Start with
- * {@link io.rpcnet.lifecycle.RpcDrain}.
+ * Auto-configuration of draining and graceful shutdown.
  */
 @NullMarked
 package io.rpcnet.lifecycle;

@@ -1,5 +1,6 @@
 /**
- * Meters, access log and actuator endpoint, and the conventions of observations.
+ * Auto-configuration of metrics, tracing, the access log and the Actuator endpoint, and
+ * the observation conventions.
  */
 @NullMarked
 package io.rpcnet.observability;

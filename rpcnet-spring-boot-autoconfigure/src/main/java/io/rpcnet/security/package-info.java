@@ -1,5 +1,5 @@
 /**
- * Settings of access control: who may call which method.
+ * Auto-configuration of authentication and authorization.
  */
 @NullMarked
 package io.rpcnet.security;

@@ -1,6 +1,6 @@
 /**
- * What applications can add to the answering of calls, such as
- * {@link io.rpcnet.service.RpcServerInterceptor}.
+ * Auto-configuration of services. Start with
+ * {@link io.rpcnet.service.RpcServiceAutoConfiguration}.
  */
 @NullMarked
 package io.rpcnet.service;

@@ -1,5 +1,5 @@
 /**
- * The member list in a file, so that a cluster can find itself again after a restart.
+ * Auto-configuration of the member snapshot.
  */
 @NullMarked
 package io.rpcnet.snapshot;

@@ -1,6 +1,5 @@
 /**
- * Certificates: {@link io.rpcnet.tls.RpcCertificates reloading} them, and events before
- * they expire.
+ * Auto-configuration of certificate expiry warnings.
  */
 @NullMarked
 package io.rpcnet.tls;

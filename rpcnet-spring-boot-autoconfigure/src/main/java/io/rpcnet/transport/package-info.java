@@ -1,5 +1,5 @@
 /**
- * The RPC listener. Start with {@link io.rpcnet.transport.RpcServer}.
+ * Auto-configuration of the RPC listener, TLS and event loops.
  */
 @NullMarked
 package io.rpcnet.transport;

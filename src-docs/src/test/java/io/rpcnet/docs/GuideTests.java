@@ -50,7 +50,8 @@ class GuideTests {
 
 	private static final Pattern EMPTY_TABLE = Pattern.compile("(?m)^\\|===\n(\\|.*)\n\n+\\|===$");
 
-	private static final Path LIBRARY = Path.of("../rpcnet-spring-boot-autoconfigure/src/main/java");
+	private static final List<String> LIBRARY = List.of("rpcnet-api", "rpcnet-core",
+			"rpcnet-spring-boot-autoconfigure");
 
 	private static final Pattern KEY = Pattern.compile("`((?:rpcnet|spring)\\.[a-z][\\w.-]*\\w)`");
 
@@ -155,14 +156,16 @@ class GuideTests {
 	}
 
 	private static String library() throws IOException {
-		try (Stream<Path> files = Files.walk(LIBRARY)) {
-			StringBuilder sources = new StringBuilder();
-			for (Path file : files.filter((file) -> file.toString().endsWith(".java")).toList()) {
-				// Longer texts are written in several
-				sources.append(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", ""));
+		StringBuilder sources = new StringBuilder();
+		for (String module : LIBRARY) {
+			try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+				for (Path file : files.filter((file) -> file.toString().endsWith(".java")).toList()) {
+					// Join string literals that span several lines
+					sources.append(Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", ""));
+				}
 			}
-			return sources.toString();
 		}
+		return sources.toString();
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.rpcnet;
 
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ class ArchitectureTests {
 	private static final String INTERNAL = "io.rpcnet.internal.";
 
 	private static final JavaClasses classes = new ClassFileImporter()
-		.withImportOption((location) -> location.contains("/rpcnet-spring-boot-autoconfigure"))
+		.withImportOption((location) -> location.matches(Pattern.compile(".*/rpcnet-(api|core|spring-boot-autoconfigure)[/-].*")))
 		.importPackages("io.rpcnet");
 
 	@ParameterizedTest

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 import org.springframework.beans.factory.annotation.Value;
 
 /**
- * Injects the client of a contract that {@link ImportRpcClients} imports, even where a
+ * Injects the client of a contract that {@code @ImportRpcClients} imports, even where a
  * local bean implements the contract. Plain injection would choose the local bean.
  *
  * <pre class="code">

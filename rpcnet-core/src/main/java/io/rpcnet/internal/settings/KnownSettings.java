@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.UrlResource;
 
+import io.rpcnet.cluster.NodeProperties;
+
 /**
  * The settings that this library has, from the metadata that the build generates for the
  * completion of keys in editors.
@@ -30,11 +32,11 @@ record KnownSettings(String metadata) {
 			"\"name\": \"(rpcnet\\.[^\"]+)\",\\s+\"type\": \"java.util.(?:Map<java.lang.String,|List<)(io\\.rpcnet\\.[^\">]+)>\"");
 
 	static KnownSettings read() {
-		// Several libraries have a file of this name: take the one beside this class
-		String path = KnownSettings.class.getName().replace('.', '/') + ".class";
-		URL self = KnownSettings.class.getClassLoader().getResource(path);
+		// Several libraries have a file of this name: take the one in the API's jar
+		String path = NodeProperties.class.getName().replace('.', '/') + ".class";
+		URL anchor = NodeProperties.class.getClassLoader().getResource(path);
 		try {
-			Resource metadata = (self != null) ? new UrlResource(self.toString().replace(path, METADATA)) : null;
+			Resource metadata = (anchor != null) ? new UrlResource(anchor.toString().replace(path, METADATA)) : null;
 			return new KnownSettings(
 					(metadata != null && metadata.exists()) ? metadata.getContentAsString(StandardCharsets.UTF_8) : "");
 		}
