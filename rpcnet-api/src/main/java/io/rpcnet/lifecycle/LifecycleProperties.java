@@ -4,7 +4,6 @@ import java.time.Duration;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
  * Settings of draining, read from {@code rpcnet.lifecycle}.
@@ -18,17 +17,5 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 @ConfigurationProperties("rpcnet.lifecycle")
 public record LifecycleProperties(@DefaultValue("20s") Duration drainTimeout,
 		@DefaultValue("5s") Duration streamDrainTimeout) {
-
-	void check() {
-		check(this.drainTimeout, "drain-timeout");
-		check(this.streamDrainTimeout, "stream-drain-timeout");
-	}
-
-	private static void check(Duration time, String key) {
-		if (time.isNegative()) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.lifecycle." + key, time,
-					"It must be zero or longer: calls that are still open after this time are cut off.");
-		}
-	}
 
 }

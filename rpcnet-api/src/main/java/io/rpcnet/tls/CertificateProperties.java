@@ -5,7 +5,6 @@ import java.util.List;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
  * Settings of certificates, read from {@code rpcnet.certificates}.
@@ -28,17 +27,6 @@ public record CertificateProperties(@DefaultValue List<String> revoked, @Default
 	 */
 	public CertificateProperties {
 		revoked = List.copyOf(revoked);
-	}
-
-	void check() {
-		if (this.warnBefore.isNegative()) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.certificates.warn-before", this.warnBefore,
-					"It must be zero or longer. With zero, the warning comes when a certificate has expired.");
-		}
-		if (this.checkInterval.isNegative() || this.checkInterval.isZero()) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.certificates.check-interval",
-					this.checkInterval, "It must be longer than zero.");
-		}
 	}
 
 }

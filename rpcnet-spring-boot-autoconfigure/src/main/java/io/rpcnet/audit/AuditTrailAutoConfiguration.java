@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 import io.rpcnet.cluster.ClusterAutoConfiguration;
-import io.rpcnet.internal.cluster.ConditionalOnRpcNode;
+import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.observability.AuditEvents;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.transport.TransportAutoConfiguration;

@@ -8,8 +8,6 @@ import java.lang.annotation.Target;
 
 import org.springframework.context.annotation.Import;
 
-import io.rpcnet.internal.proxy.RpcClientRegistrar;
-
 /**
  * Creates a typed client bean for each named contract.
  * <p>

@@ -8,7 +8,7 @@ import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEven
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 
-import io.rpcnet.internal.export.ConditionalOnRpcServer;
+import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.security.SecurityRefresh;
 
 /**

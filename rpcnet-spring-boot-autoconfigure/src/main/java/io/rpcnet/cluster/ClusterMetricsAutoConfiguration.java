@@ -11,10 +11,10 @@ import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.Suspects;
+import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.observability.ClusterMetrics;
 import io.rpcnet.internal.observability.MembershipMetrics;
 import io.rpcnet.internal.readiness.Majority;
-import io.rpcnet.internal.settings.ConditionalOnForwarding;
 
 /**
  * Auto-configuration of the cluster's gauges.

@@ -23,13 +23,13 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.cluster.AttachedMembers;
+import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.Forwarder;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.OverflowSettings;
-import io.rpcnet.internal.settings.ConditionalOnForwarding;
 
 /**
  * Auto-configuration of a director.

@@ -11,14 +11,15 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
-import io.rpcnet.internal.cluster.ConditionalOnRpcNode;
 import io.rpcnet.internal.cluster.OwnNode;
+import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.connection.DrainNotices;
 import io.rpcnet.internal.operations.CoordinatedDrain;
 import io.rpcnet.internal.operations.DrainedNode;
@@ -50,7 +51,8 @@ public final class LifecycleAutoConfiguration {
 	CoordinatedDrain rpcDrain(LifecycleProperties properties, ObjectProvider<OwnNode> member,
 			ObjectProvider<RpcServer> server, ObjectProvider<DrainNotices> notices, ObjectProvider<OpenCalls> calls,
 			ObjectProvider<ClusterReadiness> readiness, ApplicationEventPublisher publisher, Environment environment) {
-		properties.check();
+		requireNotNegative(properties.drainTimeout(), "drain-timeout");
+		requireNotNegative(properties.streamDrainTimeout(), "stream-drain-timeout");
 		ClusterReadiness judge = readiness.getIfAvailable();
 		DrainedNode node = new DrainedNode(member.getIfAvailable(), server.getIfAvailable(),
 				notices.getIfAvailable(DrainNotices::new), calls.getIfAvailable(OpenCalls::new), (ready) -> {
@@ -61,6 +63,13 @@ public final class LifecycleAutoConfiguration {
 				});
 		Duration phaseTimeout = Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(USUAL_PHASE_TIMEOUT);
 		return new CoordinatedDrain(node, properties, phaseTimeout);
+	}
+
+	private static void requireNotNegative(Duration timeout, String key) {
+		if (timeout.isNegative()) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.lifecycle." + key, timeout,
+					"It must be zero or longer: calls that are still open after this time are cut off.");
+		}
 	}
 
 	private static void publish(ApplicationEventPublisher publisher, boolean ready) {

@@ -8,9 +8,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.observability.AccessLog;
-import io.rpcnet.internal.settings.LazyUnlessSet;
 
 /**
  * Auto-configuration of the access log.

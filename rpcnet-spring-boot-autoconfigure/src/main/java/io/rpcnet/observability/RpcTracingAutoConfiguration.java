@@ -20,7 +20,6 @@ import org.springframework.context.annotation.Lazy;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.observability.Observers;
 import io.rpcnet.internal.observability.PassedTraces;
-import io.rpcnet.internal.observability.UnmeteredCalls;
 
 /**
  * Auto-configuration of observations. Calls are observed if there is a tracer or any

@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-import io.rpcnet.internal.export.ConditionalOnRpcServer;
+import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.RuleSettings;
 

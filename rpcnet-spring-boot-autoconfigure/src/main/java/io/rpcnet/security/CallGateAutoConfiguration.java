@@ -18,10 +18,9 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.web.context.WebApplicationContext;
 import reactor.core.scheduler.Schedulers;
 
-import io.rpcnet.internal.export.ConditionalOnRpcServer;
+import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.jwt.HttpTokens;
-import io.rpcnet.internal.jwt.JwtProperties;
 import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.jwt.TokenRuntimeHints;
@@ -37,6 +36,7 @@ import io.rpcnet.internal.security.TokenCallers;
 import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.TokenReader;
+import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.internal.tls.TlsContexts;
 

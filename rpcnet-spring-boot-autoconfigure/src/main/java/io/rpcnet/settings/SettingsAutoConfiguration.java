@@ -14,10 +14,10 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
+import io.rpcnet.internal.condition.OnSettingsCondition;
 import io.rpcnet.internal.settings.BareTimesBindHandler;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.EmptySettingsBindHandler;
-import io.rpcnet.internal.settings.OnSettingsCondition;
 import io.rpcnet.internal.settings.TextOfProperties;
 import io.rpcnet.internal.settings.UnknownSettingsPostProcessor;
 

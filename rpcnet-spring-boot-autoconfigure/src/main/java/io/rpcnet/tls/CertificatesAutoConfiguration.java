@@ -4,6 +4,7 @@ import java.time.InstantSource;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -23,8 +24,20 @@ public final class CertificatesAutoConfiguration {
 	@Bean
 	@Lazy
 	ExpiryWatch rpcExpiryWatch(CertificateProperties properties, ApplicationEventPublisher publisher) {
-		properties.check();
+		validate(properties);
 		return new ExpiryWatch(properties, InstantSource.system(), publisher::publishEvent);
+	}
+
+	private static void validate(CertificateProperties properties) {
+		if (properties.warnBefore().isNegative()) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.certificates.warn-before",
+					properties.warnBefore(),
+					"It must be zero or longer. With zero, the warning comes when a certificate has expired.");
+		}
+		if (properties.checkInterval().isNegative() || properties.checkInterval().isZero()) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.certificates.check-interval",
+					properties.checkInterval(), "It must be longer than zero.");
+		}
 	}
 
 }

@@ -19,8 +19,6 @@ import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.boot.ssl.SslBundle;
@@ -39,6 +37,9 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.cluster.AttachedProperties;
 import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.condition.ConditionalOnRpcServer;
+import io.rpcnet.internal.condition.LazyUnlessSet;
+import io.rpcnet.internal.condition.UnsetSettingsPostProcessor;
 import io.rpcnet.internal.connection.AttachedRpcServer;
 import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
@@ -47,16 +48,14 @@ import io.rpcnet.internal.connection.ListenerLimits;
 import io.rpcnet.internal.connection.ListenerSettings;
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.connection.TransportRuntimeHints;
-import io.rpcnet.internal.export.ConditionalOnRpcServer;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.RequiredNetty;
 import io.rpcnet.internal.operations.EndpointJsonPostProcessor;
-import io.rpcnet.internal.settings.LazyUnlessSet;
+import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.LocalPorts;
 import io.rpcnet.internal.settings.OneMachine;
-import io.rpcnet.internal.settings.UnsetSettingsPostProcessor;
 import io.rpcnet.internal.tls.CertificateFollower;
 import io.rpcnet.internal.tls.RefusedPeers;
 import io.rpcnet.internal.tls.TlsContext;
@@ -96,9 +95,7 @@ public final class TransportAutoConfiguration {
 
 	// Read from the environment, because the calling thread must not wait for beans
 	private static List<String> revoked(Environment environment) {
-		return Binder.get(environment)
-			.bind("rpcnet.certificates.revoked", Bindable.listOf(String.class))
-			.orElseGet(List::of);
+		return BoundProperties.list("rpcnet.certificates.revoked", environment);
 	}
 
 	// Boot's own bundles keep the files' content as it was when first read

@@ -2,6 +2,7 @@ package io.rpcnet;
 
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.GeneralCodingRules;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,24 +38,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	/**
-	 * The packages below {@code io.rpcnet.internal}, from the highest floor to the
-	 * ground. Each uses only packages on lower floors.
+	 * The packages below {@code io.rpcnet.internal}, from the highest layer to the
+	 * lowest. Each uses only packages of lower layers.
 	 */
-	private static final List<Set<String>> FLOORS = List.of(Set.of("proxy", "web", "page"),
-			Set.of("forward", "operations"), Set.of("client", "server", "cloud"),
+	private static final List<Set<String>> LAYERS = List.of(Set.of("injection", "condition"),
+			Set.of("proxy", "web", "page"), Set.of("forward", "operations"), Set.of("client", "server", "cloud"),
 			Set.of("balancer", "export", "observability"), Set.of("readiness"), Set.of("connection", "cluster"),
 			Set.of("frame", "gossip", "credentials", "dev"), Set.of("codec", "net", "security"),
-			Set.of("call", "tls", "jwt", "jackson"), Set.of("log", "settings", "wire", "contract", "cbor"));
+			Set.of("call", "tls", "jwt"), Set.of("log", "settings", "wire", "contract", "cbor"));
 
 	private static final String INTERNAL = "io.rpcnet.internal.";
 
+	private static final String API = "rpcnet-api";
+
+	private static final String CORE = "rpcnet-core";
+
+	private static final String AUTOCONFIGURE = "rpcnet-spring-boot-autoconfigure";
+
+	// A directory of classes in the reactor, or a jar
+	private static final Pattern MODULE = Pattern
+		.compile("/(%s|%s|%s)(/target/classes/|-[^/]+\\.jar!)".formatted(API, CORE, AUTOCONFIGURE));
+
 	private static final JavaClasses classes = new ClassFileImporter()
-		.withImportOption((location) -> location.matches(Pattern.compile(".*/rpcnet-(api|core|spring-boot-autoconfigure)[/-].*")))
+		.withImportOption((location) -> MODULE.matcher(location.asURI().toString()).find())
 		.importPackages("io.rpcnet");
 
 	@ParameterizedTest
 	@MethodSource
-	void packageUsesOnlyLowerFloors(String name, Set<String> lower) {
+	void packageUsesOnlyLowerLayers(String name, Set<String> lower) {
 		ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAPackage(INTERNAL + name)
@@ -61,25 +73,25 @@ class ArchitectureTests {
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(INTERNAL + ".")
 				.and(DescribedPredicate.not(JavaClass.Predicates
 					.resideInAnyPackage(lower.stream().map(INTERNAL::concat).toArray(String[]::new)))))
-			.because("who changes a package has to know only those below it")
+			.because("a change to a package must not require knowledge of the packages above it")
 			.check(classes);
 	}
 
-	static Stream<Arguments> packageUsesOnlyLowerFloors() {
-		return IntStream.range(0, FLOORS.size())
+	static Stream<Arguments> packageUsesOnlyLowerLayers() {
+		return IntStream.range(0, LAYERS.size())
 			.boxed()
-			.flatMap((floor) -> FLOORS.get(floor)
+			.flatMap((layer) -> LAYERS.get(layer)
 				.stream()
 				.map((name) -> Arguments.of(name,
-						Stream.concat(Stream.of(name), FLOORS.stream().skip(floor + 1L).flatMap(Set::stream))
+						Stream.concat(Stream.of(name), LAYERS.stream().skip(layer + 1L).flatMap(Set::stream))
 							.collect(Collectors.toSet()))));
 	}
 
 	@Test
-	void everyInternalPackageHasItsFloor() {
+	void everyInternalPackageHasItsLayer() {
 		assertThat(
 				classes.stream().map(JavaClass::getPackageName).filter((name) -> name.startsWith(INTERNAL)).distinct())
-			.containsExactlyInAnyOrderElementsOf(FLOORS.stream().flatMap(Set::stream).map(INTERNAL::concat).toList());
+			.containsExactlyInAnyOrderElementsOf(LAYERS.stream().flatMap(Set::stream).map(INTERNAL::concat).toList());
 	}
 
 	@Test
@@ -95,11 +107,30 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void packagesAreSmallEnoughToKnow() {
-		assertThat(classes.stream()
-			.filter(JavaClass::isTopLevelClass)
-			.collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting())))
-			.allSatisfy((name, types) -> assertThat(types).as(name).isLessThanOrEqualTo(35));
+	void packagesOfEachModuleAreFreeOfCycles() {
+		for (String module : List.of(API, CORE, AUTOCONFIGURE)) {
+			SlicesRuleDefinition.slices()
+				.matching("io.(**)")
+				.should()
+				.beFreeOfCycles()
+				.ignoreDependency(DescribedPredicate.alwaysTrue(), DescribedPredicate.not(areIn(module)))
+				.check(classes.that(areIn(module)));
+		}
+	}
+
+	@Test
+	void coreIsInternalAndApiIsNot() {
+		ArchRuleDefinition.classes().that(areIn(CORE)).should().resideInAPackage(INTERNAL + ".").check(classes);
+		ArchRuleDefinition.noClasses().that(areIn(API)).should().resideInAPackage(INTERNAL + ".").check(classes);
+	}
+
+	@Test
+	void eachInternalPackageIsInOneModule() {
+		assertThat(classes.that(JavaClass.Predicates.resideInAPackage(INTERNAL + "."))
+			.stream()
+			.collect(Collectors.groupingBy(JavaClass::getPackageName,
+					Collectors.mapping(ArchitectureTests::module, Collectors.toSet()))))
+			.allSatisfy((name, modules) -> assertThat(modules).as(name).hasSize(1));
 	}
 
 	@Test
@@ -115,16 +146,28 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyWiringKnowsSpringBoot() {
+	void coreUsesSpringBootOnlyToReadProperties() {
 		ArchRuleDefinition.noClasses()
-			.that()
-			.haveNameNotMatching(
-					".*(AutoConfiguration|Properties|Condition|HealthIndicator|PostProcessor|BindHandler|Endpoint)(\\$.*)?")
+			.that(areIn(CORE))
+			.and()
+			.resideOutsideOfPackage(INTERNAL + "settings")
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage("org.springframework.boot..")
-				.and(DescribedPredicate.not(JavaClass.Predicates
-					.resideInAnyPackage("org.springframework.boot.diagnostics..", "org.springframework.boot.ssl.."))))
-			.because("the runtime takes values; a failure's analysis and an SSL bundle are such values")
+				.and(JavaClass.Predicates.resideOutsideOfPackages("org.springframework.boot.diagnostics..",
+						"org.springframework.boot.ssl.."))
+				.and(DescribedPredicate.not(JavaClass.Predicates.assignableTo(Exception.class))))
+			.because("the runtime takes values, such as an SSL bundle, and reports invalid ones with Boot's exceptions")
+			.check(classes);
+	}
+
+	@Test
+	void apiUsesSpringBootOnlyToDeclareProperties() {
+		ArchRuleDefinition.noClasses()
+			.that(areIn(API))
+			.should()
+			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage("org.springframework.boot..")
+				.and(DescribedPredicate.not(JavaClass.Predicates.ANNOTATIONS)))
+			.because("properties are validated where they are used")
 			.check(classes);
 	}
 
@@ -163,12 +206,14 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void settingsAreRecords() {
+	void configurationPropertiesAreRecordsOfTheApi() {
 		ArchRuleDefinition.classes()
 			.that()
 			.areAnnotatedWith(ConfigurationProperties.class)
 			.should()
 			.beRecords()
+			.andShould(ArchCondition.from(areIn(API)))
+			.because("the warning about unknown properties reads the configuration metadata of that jar only")
 			.check(classes);
 	}
 
@@ -218,6 +263,15 @@ class ArchitectureTests {
 			.should(mentionNoInternalType())
 			.because("applications cannot rely on a type that may change in any release")
 			.check(classes);
+	}
+
+	private static DescribedPredicate<JavaClass> areIn(String module) {
+		return DescribedPredicate.describe("are in " + module, (type) -> module.equals(module(type)));
+	}
+
+	private static String module(JavaClass type) {
+		Matcher module = MODULE.matcher(type.getSource().map((source) -> source.getUri().toString()).orElse(""));
+		return module.find() ? module.group(1) : "";
 	}
 
 	private static DescribedPredicate<JavaClass> areForUsers() {

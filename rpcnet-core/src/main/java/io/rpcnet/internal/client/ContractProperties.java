@@ -2,7 +2,6 @@ package io.rpcnet.internal.client;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 
@@ -133,11 +131,7 @@ public record ContractProperties(RpcClientProperties client, Map<String, RpcClie
 		// An unknown key would have no effect. Usually it is the rest of a name that was
 		// split at a dot or an underscore
 		if (keys instanceof Map<?, ?> set) {
-			List<String> names = Arrays.stream(settings.getRecordComponents())
-				.map((component) -> DataObjectPropertyName.toDashedForm(component.getName()))
-				.sorted()
-				.toList();
-			new ConfigurableNames(path, "settings of " + what, names, "")
+			ConfigurableNames.of(settings, path, "settings of " + what)
 				.namesByKey(set.keySet().stream().map(String::valueOf).toList());
 		}
 	}

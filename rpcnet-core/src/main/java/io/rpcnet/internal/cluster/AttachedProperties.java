@@ -2,14 +2,13 @@ package io.rpcnet.internal.cluster;
 
 import java.util.List;
 
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 
@@ -18,7 +17,7 @@ import io.rpcnet.internal.tls.TlsContexts;
  */
 public final class AttachedProperties {
 
-	static final String KEY = "rpcnet.node.attach-to";
+	public static final String KEY = "rpcnet.node.attach-to";
 
 	private AttachedProperties() {
 	}
@@ -28,7 +27,7 @@ public final class AttachedProperties {
 	 * @throws FailureAnalyzedException if this node is also to be a member, or no worker
 	 */
 	public static void check(Environment environment) {
-		if (isSet("rpcnet.cluster.seeds", environment)) {
+		if (!BoundProperties.list("rpcnet.cluster.seeds", environment).isEmpty()) {
 			throw new FailureAnalyzedException("'%s' and 'rpcnet.cluster.seeds' are both set.".formatted(KEY),
 					"Remove one of them: a node is either attached to directors, or a member of their cluster.");
 		}
@@ -37,10 +36,6 @@ public final class AttachedProperties {
 			throw new InvalidConfigurationPropertyValueException("rpcnet.node.role", role,
 					"It must be 'worker', because '%s' is set.".formatted(KEY));
 		}
-	}
-
-	static boolean isSet(String key, Environment environment) {
-		return !Binder.get(environment).bind(key, Bindable.listOf(String.class)).orElse(List.of()).isEmpty();
 	}
 
 	/**
@@ -64,9 +59,7 @@ public final class AttachedProperties {
 	public static TlsContext tls(Environment environment, TlsContexts contexts) {
 		return contexts.getForClient("The attached worker", "rpcnet.client.ssl",
 				environment.getProperty("rpcnet.client.ssl.bundle"),
-				Binder.get(environment)
-					.bind("rpcnet.client.ssl.peer-identities", Bindable.listOf(String.class))
-					.orElse(List.of()));
+				BoundProperties.list("rpcnet.client.ssl.peer-identities", environment));
 	}
 
 }

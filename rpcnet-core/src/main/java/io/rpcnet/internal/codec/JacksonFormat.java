@@ -19,9 +19,6 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 
-import io.rpcnet.internal.jackson.DeclaredType;
-import io.rpcnet.internal.jackson.UnknownFields;
-
 /**
  * A format of Jackson, shared by its codecs.
  *

@@ -26,9 +26,6 @@ import tools.jackson.dataformat.cbor.CBORMapper;
 import tools.jackson.dataformat.cbor.CBORReadFeature;
 import tools.jackson.dataformat.cbor.CBORWriteFeature;
 
-import io.rpcnet.internal.jackson.FieldNames;
-import io.rpcnet.internal.jackson.UnknownFields;
-
 /**
  * Creates the mappers of CBOR and JSON. Their settings define how values are sent, and do
  * not depend on the application's own mapper, which is for HTTP.

@@ -15,7 +15,6 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.cbor.CborArrayCodec;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.CborValueCodec;
-import io.rpcnet.internal.jackson.LostContent;
 
 /**
  * CBOR or JSON, written and read by Jackson. Unknown fields are ignored, and missing ones

@@ -38,7 +38,6 @@ import io.rpcnet.internal.cbor.CborScalars;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.PlainShapeFinder;
 import io.rpcnet.internal.cbor.UnusualCborException;
-import io.rpcnet.internal.jackson.Libraries;
 
 /**
  * Finds the shapes of simple types. A record is simple if Jackson writes its components

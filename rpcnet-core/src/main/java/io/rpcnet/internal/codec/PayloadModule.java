@@ -11,11 +11,6 @@ import tools.jackson.databind.deser.std.StdScalarDeserializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
 
-import io.rpcnet.internal.jackson.ExactTimes;
-import io.rpcnet.internal.jackson.GetterOnlyCollections;
-import io.rpcnet.internal.jackson.SubclassWarnings;
-import io.rpcnet.internal.jackson.UuidSerializer;
-
 /**
  * Adds generic sealed types, sets of enums with unknown constants, and Netty buffers
  * inside other values. Such a buffer is binary data like a {@code byte[]}: copied, and

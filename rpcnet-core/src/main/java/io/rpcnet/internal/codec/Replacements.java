@@ -9,8 +9,6 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
-import io.rpcnet.internal.jackson.Libraries;
-
 /**
  * Suggests what to use instead of a type that Jackson cannot read or write.
  */

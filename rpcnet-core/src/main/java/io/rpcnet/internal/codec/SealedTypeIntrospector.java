@@ -13,9 +13,6 @@ import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.PotentialCreator;
 
-import io.rpcnet.internal.jackson.FieldNames;
-import io.rpcnet.internal.jackson.FullestConstructor;
-
 /**
  * Makes Jackson treat {@link SealedTypes sealed types} as if they had
  * {@code @JsonTypeInfo}, and use the {@link FullestConstructor fullest constructor}.

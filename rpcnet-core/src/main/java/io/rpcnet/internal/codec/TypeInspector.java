@@ -17,8 +17,6 @@ import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.ClassIntrospector;
 
-import io.rpcnet.internal.jackson.Libraries;
-
 /**
  * Rejects, at start, types that Jackson would reject during a call or write in a form
  * that nobody can read. It also checks all types that a type contains, at any depth.

@@ -26,8 +26,6 @@ import tools.jackson.databind.deser.std.ReferenceTypeDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
 
-import io.rpcnet.internal.jackson.Libraries;
-
 /**
  * Finds out why Jackson cannot read or write any value of a type that it accepts. Jackson
  * itself reports this only when there is a value, and its message may quote the value.

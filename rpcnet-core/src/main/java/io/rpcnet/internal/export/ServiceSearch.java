@@ -14,7 +14,7 @@ import io.rpcnet.RpcService;
  * Several conditions ask this, and only the first one looks at all beans. The others look
  * at those that were registered since.
  */
-final class ServiceSearch {
+public final class ServiceSearch {
 
 	private static final String NAME = ServiceSearch.class.getName();
 
@@ -29,7 +29,7 @@ final class ServiceSearch {
 	}
 
 	// Kept as a singleton, as Boot keeps its report of all conditions
-	static ServiceSearch in(ConfigurableListableBeanFactory beans) {
+	public static ServiceSearch in(ConfigurableListableBeanFactory beans) {
 		if (beans.getSingleton(NAME) instanceof ServiceSearch known) {
 			return known;
 		}
@@ -39,7 +39,7 @@ final class ServiceSearch {
 		return search;
 	}
 
-	boolean hasService() {
+	public boolean hasService() {
 		if (!this.found) {
 			boolean first = this.checked.isEmpty();
 			List<String> added = Arrays.stream(this.beans.getBeanDefinitionNames())

@@ -12,6 +12,8 @@ import org.springframework.security.oauth2.jwt.NimbusReactiveJwtDecoder.JwkSetUr
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.internal.settings.JwtProperties;
+
 /**
  * Creates decoders with the application's customizers of reactive decoders. Spring
  * Security then keeps the keys of the issuer until a token has an unknown key.

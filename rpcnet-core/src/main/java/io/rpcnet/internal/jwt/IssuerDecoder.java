@@ -34,6 +34,8 @@ import org.springframework.security.oauth2.jwt.NimbusJwtDecoder.JwkSetUriJwtDeco
 import org.springframework.web.client.RestTemplate;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.settings.JwtProperties;
+
 /**
  * Creates decoders that verify tokens with the keys of one issuer.
  */

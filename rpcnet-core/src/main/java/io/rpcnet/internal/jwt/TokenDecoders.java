@@ -13,6 +13,8 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.ReactiveJwtDecoder;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.settings.JwtProperties;
+
 /**
  * Chooses the decoder that verifies tokens, so that RPC accepts the same tokens as the
  * application's HTTP endpoints.

@@ -1,5 +1,5 @@
 /**
- * Makes typed clients, and beans of them. Open {@link ProxyRpcClientFactory} first.
+ * Creates typed clients. Open {@link ProxyRpcClientFactory} first.
  */
 @NullMarked
 package io.rpcnet.internal.proxy;

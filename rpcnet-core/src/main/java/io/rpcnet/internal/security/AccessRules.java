@@ -15,7 +15,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.jwt.JwtProperties;
+import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.security.DefaultRule;
 
 /**

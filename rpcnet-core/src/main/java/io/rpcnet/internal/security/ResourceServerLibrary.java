@@ -22,7 +22,7 @@ import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.jwt.HttpTokens;
-import io.rpcnet.internal.jwt.JwtProperties;
+import io.rpcnet.internal.settings.JwtProperties;
 
 /**
  * Uses Spring Security's library for resource servers where it is on the class path. The

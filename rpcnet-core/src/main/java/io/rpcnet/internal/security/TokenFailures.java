@@ -16,9 +16,9 @@ import org.springframework.util.StringUtils;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.jwt.JwtProperties;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.settings.JwtProperties;
 
 /**
  * Maps failures of the verification to what the caller is told. Messages of parsers are

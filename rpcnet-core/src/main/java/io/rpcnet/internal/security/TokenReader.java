@@ -18,7 +18,7 @@ import org.springframework.security.oauth2.jwt.JwtClaimNames;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.jwt.HttpTokens;
-import io.rpcnet.internal.jwt.JwtProperties;
+import io.rpcnet.internal.settings.JwtProperties;
 
 /**
  * Reads the caller and its permissions from a verified token.

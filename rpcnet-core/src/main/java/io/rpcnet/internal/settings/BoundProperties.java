@@ -1,6 +1,10 @@
 package io.rpcnet.internal.settings;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -43,6 +47,16 @@ public final class BoundProperties {
 			}
 		}
 		return false;
+	}
+
+	/**
+	 * Bind a property that is a list of strings.
+	 * @param name the name of the property
+	 * @param environment the environment of the application
+	 * @return its elements, none if it is not set
+	 */
+	public static List<String> list(String name, Environment environment) {
+		return Binder.get(environment).bind(name, Bindable.listOf(String.class)).orElse(List.of());
 	}
 
 }

@@ -1,11 +1,13 @@
 package io.rpcnet.internal.settings;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
@@ -17,6 +19,21 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
  * @param advice additional advice for an unknown name; empty for none
  */
 public record ConfigurableNames(String parent, String what, Collection<String> names, String advice) {
+
+	/**
+	 * Return the names of a record's components, as they are written in keys.
+	 * @param type the record
+	 * @param parent the parent key
+	 * @param what what the names stand for, for messages
+	 * @return the names, in alphabetical order
+	 */
+	public static ConfigurableNames of(Class<? extends Record> type, String parent, String what) {
+		List<String> names = Arrays.stream(type.getRecordComponents())
+			.map((component) -> DataObjectPropertyName.toDashedForm(component.getName()))
+			.sorted()
+			.toList();
+		return new ConfigurableNames(parent, what, names, "");
+	}
 
 	/**
 	 * Return the full key of a name. Names with special characters are put in brackets.

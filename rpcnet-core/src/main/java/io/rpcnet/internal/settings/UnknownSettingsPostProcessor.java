@@ -31,6 +31,8 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 
 	private static final Logger logger = LoggerFactory.getLogger(UnknownSettingsPostProcessor.class);
 
+	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("rpcnet");
+
 	private static final Pattern INDEX = Pattern.compile("(\\[\\d+])+$");
 
 	@Override
@@ -53,7 +55,7 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 			.collect(Collectors.toCollection(HashSet::new));
 		WrittenProperties.sources(this.environment)
 			.forEach((source) -> source.stream()
-				.filter((name) -> OnSettingsCondition.ROOT.isAncestorOf(name) && !isIn(seen, name))
+				.filter((name) -> ROOT.isAncestorOf(name) && !isIn(seen, name))
 				.filter((name) -> !isEmptySection(name, source, seen) && !isVariable(name, source, known)
 						&& !isOfApplication(name, seen, beans))
 				.forEach((name) -> {

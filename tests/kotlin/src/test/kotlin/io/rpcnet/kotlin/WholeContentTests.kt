@@ -2,8 +2,8 @@ package io.rpcnet.kotlin
 
 import io.rpcnet.codec.PayloadCodec
 import io.rpcnet.internal.codec.PayloadCodecs
-import io.rpcnet.internal.jackson.RandomObjects
-import io.rpcnet.internal.jackson.RandomObjects.Place
+import io.rpcnet.internal.codec.RandomObjects
+import io.rpcnet.internal.codec.RandomObjects.Place
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
 import java.util.Random

@@ -27,7 +27,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.proxy.ImportedContract;
+import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.transport.TransportAutoConfiguration;
 

@@ -37,8 +37,8 @@ import tools.jackson.databind.module.SimpleModule;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.ImmutableSamples.Partial;
 import io.rpcnet.internal.codec.ValueTypesTests.Bean;
-import io.rpcnet.internal.jackson.ImmutableSamples.Partial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

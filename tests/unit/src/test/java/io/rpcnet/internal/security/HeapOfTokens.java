@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.jwt.HttpTokens;
-import io.rpcnet.internal.jwt.JwtProperties;
+import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**

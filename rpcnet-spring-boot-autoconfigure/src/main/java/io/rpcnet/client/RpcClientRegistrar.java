@@ -1,0 +1,114 @@
+package io.rpcnet.client;
+
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.util.ClassUtils;
+
+import io.rpcnet.RpcContract;
+import io.rpcnet.internal.contract.ContractNames;
+import io.rpcnet.internal.injection.ImportedContract;
+import io.rpcnet.internal.injection.RpcClientFactoryBean;
+
+/** Registers a client bean for each contract that {@link ImportRpcClients} imports. */
+record RpcClientRegistrar(Environment environment,
+		ResourceLoader resourceLoader) implements ImportBeanDefinitionRegistrar {
+
+	private static final Logger logger = LoggerFactory.getLogger(RpcClientRegistrar.class);
+
+	@Override
+	public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
+		MergedAnnotation<ImportRpcClients> annotation = importing.getAnnotations().get(ImportRpcClients.class);
+		Set<Class<?>> contracts = new LinkedHashSet<>(Arrays.asList(annotation.getClassArray("types")));
+		String[] packages = annotation.getStringArray("basePackages");
+		if (packages.length == 0 && contracts.isEmpty()) {
+			packages = new String[] { ClassUtils.getPackageName(importing.getClassName()) };
+		}
+		for (String basePackage : packages) {
+			scan(basePackage, contracts);
+		}
+		if (contracts.isEmpty()) {
+			logger.warn(
+					"@ImportRpcClients on {} imports nothing: no interface in {} has @RpcContract. List the contracts in 'types', or their packages in 'basePackages'",
+					importing.getClassName(), Arrays.toString(packages));
+		}
+		contracts.forEach((contract) -> register(contract, registry));
+		imported(registry).forEach(new ContractNames()::add);
+	}
+
+	private void scan(String basePackage, Set<Class<?>> contracts) {
+		ContractScanner scanner = new ContractScanner(this.environment);
+		scanner.setResourceLoader(this.resourceLoader);
+		for (BeanDefinition found : scanner.findCandidateComponents(basePackage)) {
+			contracts.add(ClassUtils.resolveClassName(String.valueOf(found.getBeanClassName()),
+					this.resourceLoader.getClassLoader()));
+		}
+	}
+
+	// Includes the contracts of other classes with the annotation
+	private static Stream<Class<?>> imported(BeanDefinitionRegistry registry) {
+		return Arrays.stream(registry.getBeanDefinitionNames())
+			.map(registry::getBeanDefinition)
+			.filter((definition) -> RpcClientFactoryBean.class.getName().equals(definition.getBeanClassName()))
+			.map((definition) -> definition.getAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE))
+			.filter(Class.class::isInstance)
+			.map((type) -> (Class<?>) type);
+	}
+
+	private static void register(Class<?> contract, BeanDefinitionRegistry registry) {
+		if (!contract.isInterface()) {
+			throw new FailureAnalyzedException(
+					"@ImportRpcClients names %s, which is not an interface.".formatted(contract.getName()),
+					"Use the contract's interface, because a client is a proxy of it.");
+		}
+		String name = ImportedContract.clientBeanName(contract);
+		if (registry.containsBeanDefinition(name)) {
+			return;
+		}
+		RootBeanDefinition definition = new RootBeanDefinition(RpcClientFactoryBean.class);
+		definition.setTargetType(ResolvableType.forClassWithGenerics(RpcClientFactoryBean.class, contract));
+		definition.getConstructorArgumentValues().addIndexedArgumentValue(0, contract);
+		definition.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+		definition.setAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE, contract);
+		definition.setFallback(true);
+		registry.registerBeanDefinition(name, definition);
+		RootBeanDefinition imported = new RootBeanDefinition(ImportedContract.class);
+		imported.getConstructorArgumentValues().addIndexedArgumentValue(0, contract);
+		registry.registerBeanDefinition(ImportedContract.beanName(contract), imported);
+	}
+
+	/** Scans for interfaces, where component scanning accepts only classes. */
+	private static final class ContractScanner extends ClassPathScanningCandidateComponentProvider {
+
+		private ContractScanner(Environment environment) {
+			super(false, environment);
+			addIncludeFilter(new AnnotationTypeFilter(RpcContract.class));
+		}
+
+		@Override
+		protected boolean isCandidateComponent(AnnotatedBeanDefinition candidate) {
+			return candidate.getMetadata().isInterface() && candidate.getMetadata().isIndependent();
+		}
+
+	}
+
+}

@@ -1,0 +1,39 @@
+package io.rpcnet.internal.condition;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionMessage;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.transport.RpcServer;
+
+/**
+ * The condition of {@link ConditionalOnRpcNode}.
+ */
+final class OnRpcNodeCondition extends SpringBootCondition implements ConfigurationCondition {
+
+	@Override
+	public ConfigurationPhase getConfigurationPhase() {
+		return ConfigurationPhase.REGISTER_BEAN;
+	}
+
+	@Override
+	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+		ListableBeanFactory beans = context.getBeanFactory();
+		boolean match = has(RpcServer.class, beans) || has(ClusterMembership.class, beans);
+		return new ConditionOutcome(match, ConditionMessage.forCondition(ConditionalOnRpcNode.class)
+			.because(match ? "there is a listener or a membership" : "there is neither a listener nor a membership"));
+	}
+
+	private static boolean has(Class<?> type, @Nullable ListableBeanFactory beans) {
+		return beans != null
+				&& BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
+	}
+
+}

@@ -1,0 +1,53 @@
+package io.rpcnet.internal.condition;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
+import org.springframework.core.env.Environment;
+
+import io.rpcnet.internal.settings.BoundProperties;
+
+/**
+ * Implements {@link LazyUnlessSet}. Also makes the properties beans themselves lazy.
+ *
+ * @param environment the environment of the application
+ */
+public record UnsetSettingsPostProcessor(Environment environment) implements BeanFactoryPostProcessor {
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		// Settings that are missing at build time may be present at run time
+		if (SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)) {
+			return;
+		}
+		Map<String, Boolean> unset = new HashMap<>();
+		for (String name : beans.getBeanDefinitionNames()) {
+			BeanDefinition definition = beans.getBeanDefinition(name);
+			String prefix = prefix(name, definition);
+			if (prefix != null
+					&& unset.computeIfAbsent(prefix, (key) -> !BoundProperties.areSet(key, this.environment))) {
+				definition.setLazyInit(true);
+			}
+		}
+	}
+
+	private static @Nullable String prefix(String name, BeanDefinition definition) {
+		String bound = BoundProperties.prefix(name);
+		if (bound != null) {
+			return bound;
+		}
+		return (definition instanceof AnnotatedBeanDefinition annotated) ? annotated.getMetadata()
+			.getAnnotations()
+			.get(LazyUnlessSet.class)
+			.getValue("value", String.class)
+			.orElse(null) : null;
+	}
+
+}

@@ -1,0 +1,51 @@
+package io.rpcnet.internal.injection;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.Order;
+
+import io.rpcnet.RpcContract;
+
+/**
+ * Explains a missing bean whose type is an RPC contract. Comes before Spring Boot's
+ * analyzer of missing beans, which would ask for such a bean to be defined.
+ */
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class MissingClientFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
+
+	private final @Nullable BeanFactory beans;
+
+	MissingClientFailureAnalyzer(@Nullable BeanFactory beans) {
+		this.beans = beans;
+	}
+
+	@Override
+	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, NoSuchBeanDefinitionException cause) {
+		Class<?> type = cause.getBeanType();
+		if (type == null || cause.getNumberOfBeansFound() > 0
+				|| !AnnotatedElementUtils.hasAnnotation(type, RpcContract.class)) {
+			return null;
+		}
+		if (this.beans != null && this.beans.containsBean(ImportedContract.clientBeanName(type))) {
+			return new FailureAnalysis(
+					"There is no bean of type %s. The imported client has a class of the same name, which another class loader has loaded."
+						.formatted(type.getName()),
+					"With Spring Boot DevTools, let the class loader of the application load the JAR that imports the client: "
+							+ "add 'restart.include.<any name>=<regular expression for its path>' to "
+							+ "META-INF/spring-devtools.properties.",
+					cause);
+		}
+		return new FailureAnalysis(
+				"There is no bean of type %s, which is an RPC contract: the application neither imports a client for it nor implements it."
+					.formatted(type.getName()),
+				"To call the contract, add @ImportRpcClients(types = %s.class) to a configuration class. To implement it here, add @RpcService to the class that does."
+					.formatted(type.getSimpleName()),
+				cause);
+	}
+
+}

@@ -1,0 +1,63 @@
+package io.rpcnet.internal.injection;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.BeanNameAware;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+
+import io.rpcnet.client.RpcClientFactory;
+
+/**
+ * Creates the client bean of one contract. Public for the code that is generated ahead of
+ * time in the package of the contract.
+ *
+ * @param <T> the contract
+ */
+public final class RpcClientFactoryBean<T> implements FactoryBean<T>, BeanFactoryAware, BeanNameAware {
+
+	/** The name of the bean with the connections of all clients. */
+	public static final String CONNECTIONS = "rpcNodeConnections";
+
+	private final Class<T> contract;
+
+	private final ObjectProvider<RpcClientFactory> factory;
+
+	private @Nullable ConfigurableBeanFactory beans;
+
+	private @Nullable String name;
+
+	RpcClientFactoryBean(Class<T> contract, ObjectProvider<RpcClientFactory> factory) {
+		this.contract = contract;
+		this.factory = factory;
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beans) {
+		this.beans = (beans instanceof ConfigurableBeanFactory known) ? known : null;
+	}
+
+	@Override
+	public void setBeanName(String name) {
+		this.name = name;
+	}
+
+	@Override
+	public T getObject() {
+		T client = this.factory.getObject().create(this.contract);
+		if (this.beans != null && this.name != null) {
+			// Spring destroys dependent beans first: users of the client must end before
+			// the connections, even if they were created earlier
+			this.beans.registerDependentBean(CONNECTIONS, this.name);
+		}
+		return client;
+	}
+
+	@Override
+	public Class<?> getObjectType() {
+		return this.contract;
+	}
+
+}

@@ -1,0 +1,176 @@
+package io.rpcnet.internal.codec;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import io.rpcnet.internal.codec.ImmutableSamples.Fluent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LostContent}.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class LostContentTests {
+
+	@Test
+	void whenConstructorHasAnotherNameThenWarnsOnce(CapturedOutput output) {
+		check(Renamed.class, Renamed[].class);
+		assertThat(output).containsOnlyOnce("'id'").containsOnlyOnce("'identifier'").contains("@JsonProperty");
+	}
+
+	@Test
+	void fieldOfACollectionIsNamedWithTheWayOut(CapturedOutput output) {
+		check(Page.class);
+		assertThat(output).containsOnlyOnce("'total'").contains("$Page", "Use a record");
+	}
+
+	@Test
+	void classThatJacksonDoesNotKnowIsNamedWithTheWayOut(CapturedOutput output) {
+		check(Days.class);
+		assertThat(output).containsOnlyOnce("java.util.BitSet").contains("Use an array");
+	}
+
+	@Test
+	void propertyWithoutGetterIsNamed(CapturedOutput output) {
+		check(Fluent.class);
+		assertThat(output).containsOnlyOnce("'size'").contains("no getter");
+	}
+
+	@Test
+	void valueThatEachObjectMakesAnewIsNamed(CapturedOutput output) {
+		check(Generated.class);
+		assertThat(output).containsOnlyOnce("'id'").doesNotContain("'kind'");
+	}
+
+	@Test
+	void whatIsComputedOrArrivesIsNotNamed(CapturedOutput output) {
+		check(Computing.class, Usual.class, Object.class, Exception.class, Instant.class, List.class);
+		assertThat(output).doesNotContain("arrive");
+	}
+
+	private static void check(Class<?>... types) {
+		JacksonPayloadCodec cbor = Format.cbor();
+		Stream.of(types).forEach(cbor::value);
+		cbor.prepare();
+	}
+
+	public static final class Renamed {
+
+		private final String id;
+
+		@JsonCreator
+		Renamed(String identifier, int count) {
+			this.id = identifier + count;
+		}
+
+		public String getId() {
+			return this.id;
+		}
+
+	}
+
+	public static class Page extends ArrayList<String> {
+
+		private static final long serialVersionUID = 1L;
+
+		private int total;
+
+		public int getTotal() {
+			return this.total;
+		}
+
+		public void setTotal(int total) {
+			this.total = total;
+		}
+
+	}
+
+	record Days(BitSet open) {
+
+	}
+
+	public static class Generated {
+
+		private final UUID id = UUID.randomUUID();
+
+		private final String kind = "a";
+
+		public UUID getId() {
+			return this.id;
+		}
+
+		public String getKind() {
+			return this.kind;
+		}
+
+	}
+
+	record Computing(int price, int count) {
+
+		@JsonProperty
+		int getTotal() {
+			return this.price * this.count;
+		}
+
+	}
+
+	public static class Usual {
+
+		private Long id;
+
+		private transient String cache;
+
+		private final List<String> tags = new ArrayList<>();
+
+		private String secret;
+
+		public Long getId() {
+			return this.id;
+		}
+
+		public String getCache() {
+			return this.cache;
+		}
+
+		public List<String> getTags() {
+			return this.tags;
+		}
+
+		public List<String> getSorted() {
+			return this.tags.stream().sorted().toList();
+		}
+
+		public String getNothing() {
+			return null;
+		}
+
+		@JsonProperty(access = JsonProperty.Access.READ_ONLY)
+		public int getSize() {
+			return this.tags.size();
+		}
+
+		@JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+		public void setSecret(String secret) {
+			this.secret = secret;
+		}
+
+		@Override
+		public String toString() {
+			return this.id + this.secret;
+		}
+
+	}
+
+}
