@@ -11,13 +11,13 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.Balancing;
 import io.rpcnet.internal.balancer.DirectorNodes;
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.NodePicker;
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.client.ClientSettings;
-import io.rpcnet.internal.client.ContractProperties;
+import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.credentials.ClientTokens;
@@ -45,7 +45,7 @@ public final class RegionsAutoConfiguration {
 		// Created before the connections, so that they are destroyed after them
 		EventLoops shared = loops.getObject();
 		boolean encrypted = RpcClientAutoConfiguration.isEncrypted(properties, server) && !shared.areInMemory();
-		Duration patience = NodePicker.waitTime(settings.waitForWorker());
+		Duration patience = LoadBalancingSelector.waitTime(settings.waitForWorker());
 		return (region) -> {
 			TlsContext tls = encrypted ? tls(region, properties, tlsContexts) : null;
 			MemberConnector connector = new MemberConnector(
@@ -53,7 +53,7 @@ public final class RegionsAutoConfiguration {
 					tokens.ofConnections());
 			boolean verifyHost = properties.ssl().verifyHostNames();
 			DirectorNodes directors = new DirectorNodes(
-					ContractProperties.addresses(region.directors(), region.key() + ".directors"), region.name(),
+					ContractSettingsReader.addresses(region.directors(), region.key() + ".directors"), region.name(),
 					patience);
 			return new NodeConnections(directors,
 					(address, mimeType) -> connector.connect(address, verifyHost ? directors.host(address) : null),
@@ -74,7 +74,7 @@ public final class RegionsAutoConfiguration {
 	Regions rpcRegions(OverflowSettings overflow, RegionConnector connector, NodeConnections connections,
 			ClientSettings settings, ObjectProvider<Reachability> reachability) {
 		Reachability told = reachability.getIfAvailable(Reachability::new);
-		Mono<?> found = connections.joined().then(Mono.delay(NodePicker.waitTime(settings.waitForWorker())));
+		Mono<?> found = connections.joined().then(Mono.delay(LoadBalancingSelector.waitTime(settings.waitForWorker())));
 		Regions regions = new Regions(overflow, connector::connect, told::changed, found);
 		told.overflowTo(regions);
 		return regions;

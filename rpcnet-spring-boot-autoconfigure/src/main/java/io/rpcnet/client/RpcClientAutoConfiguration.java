@@ -44,10 +44,10 @@ import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.client.ClientSettings;
-import io.rpcnet.internal.client.ContractProperties;
 import io.rpcnet.internal.client.ContractSettings;
-import io.rpcnet.internal.client.TokenProperties;
-import io.rpcnet.internal.cluster.AttachedProperties;
+import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.TokenSettingsReader;
+import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.LazyUnlessSet;
@@ -67,7 +67,7 @@ import io.rpcnet.internal.proxy.NodeBroadcast;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.server.RouteTable;
 import io.rpcnet.internal.settings.ConfigurableNames;
-import io.rpcnet.internal.settings.RoughlyNamedProperties;
+import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.ServerProperties;
@@ -80,7 +80,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
  * @since 0.1.0
  */
 @AutoConfiguration(after = TransportAutoConfiguration.class, afterName = "io.rpcnet.cluster.ClusterAutoConfiguration")
-@LazyUnlessSet(ContractProperties.CLIENT)
+@LazyUnlessSet(ContractSettingsReader.CLIENT)
 @EnableConfigurationProperties({ RpcClientProperties.class, NodeProperties.class })
 public final class RpcClientAutoConfiguration {
 
@@ -99,11 +99,11 @@ public final class RpcClientAutoConfiguration {
 	ClientSettings rpcClientSettings(RpcClientProperties properties, ObjectProvider<ImportedContract> imported,
 			ObjectProvider<PayloadCodec> codecs, Environment environment, NodeProperties node) {
 		directorAddresses(properties, node);
-		return new ContractProperties(properties,
-				RoughlyNamedProperties.bind(environment, ContractProperties.CONTRACTS,
+		return new ContractSettingsReader(properties,
+				RelaxedNameSource.bind(environment, ContractSettingsReader.CONTRACTS,
 						RpcClientProperties.Contract.class),
 				SingletonSupplier.of(() -> mimeTypes(codecs)))
-			.read(RoughlyNamedProperties.keys(environment, ContractProperties.CONTRACTS),
+			.read(RelaxedNameSource.keys(environment, ContractSettingsReader.CONTRACTS),
 					() -> imported.stream().map(ImportedContract::read).toList());
 	}
 
@@ -112,7 +112,7 @@ public final class RpcClientAutoConfiguration {
 	@Lazy(false)
 	ClientTokens rpcClientTokens(RpcClientProperties properties, ClientSettings settings,
 			ObjectProvider<ServerProperties> server, ListableBeanFactory beans) {
-		return new TokenProperties(beans).read(properties.token(), settings.contracts(),
+		return new TokenSettingsReader(beans).read(properties.token(), settings.contracts(),
 				() -> isEncrypted(properties, server.getObject()));
 	}
 
@@ -142,8 +142,9 @@ public final class RpcClientAutoConfiguration {
 	static RpcConnectionFactory connectionFactory(RpcClientProperties properties, ClientSettings settings,
 			Supplier<EventLoops> loops, @Nullable TlsContext tls, BooleanSupplier countsItself) {
 		return new RpcConnectionFactory(loops, () -> tls, settings.dataMimeType(),
-				ContractProperties.positive(properties.keepaliveInterval(), "rpcnet.client.keepalive-interval"),
-				ContractProperties.positive(properties.keepaliveMaxLifetime(), "rpcnet.client.keepalive-max-lifetime"),
+				ContractSettingsReader.positive(properties.keepaliveInterval(), "rpcnet.client.keepalive-interval"),
+				ContractSettingsReader.positive(properties.keepaliveMaxLifetime(),
+						"rpcnet.client.keepalive-max-lifetime"),
 				RpcConnectionFactory.clientLimits(maxPayload(properties)), countsItself);
 	}
 
@@ -267,8 +268,8 @@ public final class RpcClientAutoConfiguration {
 
 	private static List<HostAndPort> directorAddresses(RpcClientProperties properties, NodeProperties node) {
 		// An attached worker knows nobody else
-		List<HostAndPort> addresses = properties.directors().isEmpty() ? AttachedProperties.directors(node)
-				: ContractProperties.addresses(properties.directors(), DIRECTORS);
+		List<HostAndPort> addresses = properties.directors().isEmpty() ? AttachedSettingsReader.directors(node)
+				: ContractSettingsReader.addresses(properties.directors(), DIRECTORS);
 		if (!addresses.isEmpty() && properties.discovery() != RpcClientProperties.Discovery.GOSSIP) {
 			throw new InvalidConfigurationPropertyValueException("rpcnet.client.discovery", properties.discovery(),
 					"It has no effect if '%s' is set: remove one of the two.".formatted(DIRECTORS));
@@ -290,7 +291,7 @@ public final class RpcClientAutoConfiguration {
 					"No service is configured for '%s', but 'rpcnet.client.discovery' is 'spring-cloud'."
 						.formatted(contract.name()),
 					"Set '%s.service-id', or 'addresses' there."
-						.formatted(ConfigurableNames.key(ContractProperties.CONTRACTS, contract.name())));
+						.formatted(ConfigurableNames.key(ContractSettingsReader.CONTRACTS, contract.name())));
 		}
 		return new NodeDiscovery.ServedContract(contract.name(), contract.version(), own.serviceId(), own.port());
 	}

@@ -22,8 +22,8 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.cluster.ActuatorEntries;
 import io.rpcnet.internal.cluster.EarlierMembers;
-import io.rpcnet.internal.cluster.MembershipProperties;
 import io.rpcnet.internal.cluster.MembershipSettings;
+import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
@@ -66,7 +66,7 @@ public final class ClusterAutoConfiguration {
 		boolean alone = TestRun.isUnawareOf("rpcnet.cluster.seeds", environment);
 		// With ahead-of-time processing, the bean is there if the build had the setting
 		DevNodes neighbours = development ? nodes.getIfAvailable() : null;
-		MembershipSettings settings = MembershipProperties
+		MembershipSettings settings = MembershipSettingsReader
 			.read(cluster, tls(cluster.ssl(), tlsContexts), development, earlier.getIfAvailable(() -> List::of),
 					(bound) -> (neighbours != null)
 							? neighbours.meet(cluster.namespace(), bound,

@@ -13,8 +13,8 @@ import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.observability.ObservedSpan;
-import io.rpcnet.internal.observability.PassedTrace;
-import io.rpcnet.internal.observability.PassedTraces;
+import io.rpcnet.internal.observability.PropagatedTrace;
+import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
@@ -29,7 +29,7 @@ import io.rpcnet.internal.wire.TraceParent;
 record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		@Nullable RpcServerObservationConvention serverConvention,
 		@Nullable RpcClientObservationConvention clientConvention,
-		@Nullable PassedTraces passed) implements CallTracer {
+		@Nullable TracePropagation passed) implements CallTracer {
 
 	private static final RpcServerObservationConvention serverDefault = new DefaultRpcServerObservationConvention();
 
@@ -61,7 +61,7 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 	@Override
 	public @Nullable CallSpan client(ContractMethod method, String requestId, ContextView reactor) {
 		CallSpan handled = reactor.getOrDefault(CallSpan.class, null);
-		if (handled instanceof PassedTrace trace && trace.isUntouched() && trace.header().isUnsampled()) {
+		if (handled instanceof PropagatedTrace trace && trace.isUntouched() && trace.header().isUnsampled()) {
 			return trace;
 		}
 		Observation parent = reactor.getOrDefault(ObservationThreadLocalAccessor.KEY, null);

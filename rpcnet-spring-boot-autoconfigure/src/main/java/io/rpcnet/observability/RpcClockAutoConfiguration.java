@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Primary;
 
 import io.rpcnet.internal.observability.EventLoopClock;
-import io.rpcnet.internal.observability.OnClockOfBootCondition;
+import io.rpcnet.internal.observability.OnDefaultClockCondition;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
@@ -17,13 +17,13 @@ import io.rpcnet.transport.TransportAutoConfiguration;
  *
  * @since 0.1.0
  */
-@AutoConfiguration(after = TransportAutoConfiguration.class, afterName = OnClockOfBootCondition.METRICS)
+@AutoConfiguration(after = TransportAutoConfiguration.class, afterName = OnDefaultClockCondition.METRICS)
 @ConditionalOnClass(Clock.class)
 public final class RpcClockAutoConfiguration {
 
 	@Bean
 	@Primary
-	@Conditional(OnClockOfBootCondition.class)
+	@Conditional(OnDefaultClockCondition.class)
 	EventLoopClock rpcMeterClock() {
 		return new EventLoopClock();
 	}

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Lazy;
 
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.observability.Observers;
-import io.rpcnet.internal.observability.PassedTraces;
+import io.rpcnet.internal.observability.TracePropagation;
 
 /**
  * Auto-configuration of observations. Calls are observed if there is a tracer or any
@@ -40,8 +40,8 @@ public final class RpcTracingAutoConfiguration {
 	@Bean
 	CallTracer rpcCallTracer(ObservationRegistry registry, ConfigurableListableBeanFactory beans,
 			ObjectProvider<RpcServerObservationConvention> serverConvention,
-			ObjectProvider<RpcClientObservationConvention> clientConvention, ObjectProvider<PassedTraces> passed) {
-		PassedTraces traces = passed.getIfAvailable();
+			ObjectProvider<RpcClientObservationConvention> clientConvention, ObjectProvider<TracePropagation> passed) {
+		TracePropagation traces = passed.getIfAvailable();
 		Observers observers = observers(beans);
 		boolean traced = observers.tracers() && (traces == null || traces.isTracing());
 		return new ObservationCallTracer(registry, !registry.isNoop() && (traced || observers.others()),
@@ -76,9 +76,9 @@ public final class RpcTracingAutoConfiguration {
 		@Bean
 		@Lazy
 		@ConditionalOnBean(Tracer.class)
-		PassedTraces rpcPassedTraces(Tracer tracer, ObservationRegistry registry,
+		TracePropagation rpcPassedTraces(Tracer tracer, ObservationRegistry registry,
 				ConfigurableListableBeanFactory beans) {
-			return new PassedTraces(tracer, registry, !observers(beans).others());
+			return new TracePropagation(tracer, registry, !observers(beans).others());
 		}
 
 	}

@@ -18,7 +18,7 @@ import io.rpcnet.internal.condition.OnSettingsCondition;
 import io.rpcnet.internal.settings.BareTimesBindHandler;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.EmptySettingsBindHandler;
-import io.rpcnet.internal.settings.TextOfProperties;
+import io.rpcnet.internal.settings.RawPropertyText;
 import io.rpcnet.internal.settings.UnknownSettingsPostProcessor;
 
 /**
@@ -46,7 +46,7 @@ public final class SettingsAutoConfiguration {
 			.filter(Objects::nonNull)
 			.map(ConfigurationPropertyName::of)
 			.toList();
-		TextOfProperties ours = new TextOfProperties(environment, prefixes);
+		RawPropertyText ours = new RawPropertyText(environment, prefixes);
 		return (parent) -> new EmptySettingsBindHandler(new BareTimesBindHandler(parent, ours), ours);
 	}
 

@@ -34,7 +34,7 @@ import org.springframework.util.unit.DataSize;
 
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.cluster.AttachedProperties;
+import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
@@ -57,7 +57,7 @@ import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.LocalPorts;
 import io.rpcnet.internal.settings.OneMachine;
 import io.rpcnet.internal.tls.CertificateFollower;
-import io.rpcnet.internal.tls.RefusedPeers;
+import io.rpcnet.internal.tls.RefusedPeerListener;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.tls.RpcCertificates;
@@ -75,7 +75,7 @@ public final class TransportAutoConfiguration {
 
 	@Bean
 	TlsContexts rpcTlsContexts(SslBundles bundles, Environment environment, ObjectProvider<SslProperties> ssl,
-			ObjectProvider<CertificateFollower> followers, ObjectProvider<RefusedPeers> refused) {
+			ObjectProvider<CertificateFollower> followers, ObjectProvider<RefusedPeerListener> refused) {
 		String bundle = environment.getProperty("rpcnet.server.ssl.bundle");
 		TlsContexts contexts = new TlsContexts(bundles, StringUtils.hasText(bundle) ? bundle : null,
 				isDevelopment(environment), environment, ApplicationResourceLoader.get(),
@@ -166,10 +166,10 @@ public final class TransportAutoConfiguration {
 				NodeProperties node, ObjectProvider<NodeMetadataContributor> contributors,
 				ObjectProvider<Attachments> attachments) {
 			if (!node.attachTo().isEmpty()) {
-				AttachedProperties.check(environment);
+				AttachedSettingsReader.check(environment);
 				return new AttachedRpcServer(
-						new AttachedRpcServer.Settings(loops, AttachedProperties.directors(node),
-								loops.areInMemory() ? null : AttachedProperties.tls(environment, tlsContexts),
+						new AttachedRpcServer.Settings(loops, AttachedSettingsReader.directors(node),
+								loops.areInMemory() ? null : AttachedSettingsReader.tls(environment, tlsContexts),
 								limits(properties), PayloadCodecs.CBOR),
 						acceptor, notices,
 						() -> NodeDescriber.write(NodeDescriber.complete(NodeDescriber.describe(node, environment),

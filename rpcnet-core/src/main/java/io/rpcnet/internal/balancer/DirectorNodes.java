@@ -23,7 +23,7 @@ import io.rpcnet.internal.net.HostAndPort;
  * A load balancer ties each connection to one director. So there are at least three
  * connections, even to a single address.
  */
-public final class DirectorNodes extends FoundNodes {
+public final class DirectorNodes extends PollingMembership {
 
 	private static final Logger logger = LoggerFactory.getLogger(DirectorNodes.class);
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.connection.RpcConnectionFactory;
-import io.rpcnet.internal.credentials.KeptToken;
+import io.rpcnet.internal.credentials.CachedToken;
 
 /**
  * Connects to members of the cluster with the application's own token. When the token is
@@ -14,7 +14,7 @@ import io.rpcnet.internal.credentials.KeptToken;
  * @param factory opens connections
  * @param token the application's token, or null to identify by certificate alone
  */
-public record MemberConnector(RpcConnectionFactory factory, @Nullable KeptToken token) {
+public record MemberConnector(RpcConnectionFactory factory, @Nullable CachedToken token) {
 
 	/**
 	 * Connect to a node.
@@ -27,7 +27,7 @@ public record MemberConnector(RpcConnectionFactory factory, @Nullable KeptToken 
 						.doOnNext((opened) -> replaceWith(version, opened)));
 	}
 
-	private static void replaceWith(KeptToken.Version version, RSocket opened) {
+	private static void replaceWith(CachedToken.Version version, RSocket opened) {
 		version.replaced()
 			.takeUntilOther(opened.onClose().onErrorComplete())
 			.subscribe((next) -> RpcConnectionFactory.expire(opened));

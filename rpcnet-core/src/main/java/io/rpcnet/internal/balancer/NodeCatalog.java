@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.wire.OwnRequest;
+import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -50,10 +50,10 @@ final class NodeCatalog {
 	 * contract; an error if the node has no catalog, or does not show it
 	 */
 	static Mono<Set<NodeMethod>> request(RSocket node) {
-		return OwnRequest.of(METHODS, TIME)
+		return InternalRequest.of(METHODS, TIME)
 			.send(node)
 			.onErrorResume((failure) -> WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED),
-					(failure) -> OwnRequest.of(SERVICES, TIME).send(node))
+					(failure) -> InternalRequest.of(SERVICES, TIME).send(node))
 			.publishOn(Schedulers.parallel())
 			.map(NodeCatalog::read);
 	}

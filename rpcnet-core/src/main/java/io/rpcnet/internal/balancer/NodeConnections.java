@@ -58,7 +58,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 	/** All open sockets, including those of retired connections. */
 	private final Set<RSocket> sockets = ConcurrentHashMap.newKeySet();
 
-	private final List<NodePicker> pickers = new CopyOnWriteArrayList<>();
+	private final List<LoadBalancingSelector> pickers = new CopyOnWriteArrayList<>();
 
 	private final NodeConnection.Listener listener = new Listener();
 
@@ -140,7 +140,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 				&& this.pickers.stream().anyMatch((picker) -> !picker.isFixed() && picker.wants(member));
 	}
 
-	public synchronized void add(NodePicker picker) {
+	public synchronized void add(LoadBalancingSelector picker) {
 		this.pickers.add(picker);
 		if (picker.isFixed() && !this.closed) {
 			connectFixed(picker);
@@ -150,7 +150,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 		refresh();
 	}
 
-	private void connectFixed(NodePicker picker) {
+	private void connectFixed(LoadBalancingSelector picker) {
 		picker.candidates(picker.addresses().stream().map(this::connection).toList());
 	}
 
@@ -254,7 +254,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 			.filter(Node::isCallable)
 			.collect(Collectors.toMap(Node::id, (node) -> node, (one, other) -> other));
 		this.connections.values().removeIf((connection) -> retireIfGone(connection, callable));
-		for (NodePicker picker : this.pickers) {
+		for (LoadBalancingSelector picker : this.pickers) {
 			if (!picker.isFixed()) {
 				picker.candidates(callable.values().stream().filter(picker::wants).map(this::connection).toList());
 			}
@@ -320,7 +320,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 		}
 		if (this.fixed.containsValue(ending)) {
 			this.fixed.replaceAll((address, known) -> (known == ending) ? successor.get() : known);
-			this.pickers.stream().filter(NodePicker::isFixed).forEach(this::connectFixed);
+			this.pickers.stream().filter(LoadBalancingSelector::isFixed).forEach(this::connectFixed);
 			return true;
 		}
 		return false;
@@ -355,7 +355,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 		@Override
 		public void opened() {
 			NodeConnections.this.learned();
-			NodeConnections.this.pickers.forEach(NodePicker::wake);
+			NodeConnections.this.pickers.forEach(LoadBalancingSelector::wake);
 			NodeConnections.this.changed.run();
 		}
 

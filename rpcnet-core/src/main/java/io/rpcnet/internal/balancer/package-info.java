@@ -1,6 +1,6 @@
 /**
  * Connects to nodes, and chooses one for each call. Open {@link NodeConnections} first,
- * then {@link NodePicker}.
+ * then {@link LoadBalancingSelector}.
  */
 @NullMarked
 package io.rpcnet.internal.balancer;

@@ -21,7 +21,7 @@ import reactor.util.context.Context;
  * @param <I> the type of the source's items
  * @param <O> the type of the converted items
  */
-public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I>, Guard.Call {
+public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I>, UserCodeErrors.Call {
 
 	private final Publisher<I> source;
 
@@ -119,7 +119,7 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 	public final void onSubscribe(Subscription subscription) {
 		if (Operators.validate(this.upstream, subscription)) {
 			this.upstream = subscription;
-			Guard.subscribe(actual(), this);
+			UserCodeErrors.subscribe(actual(), this);
 		}
 	}
 
@@ -137,7 +137,7 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 	public final void cancel() {
 		boolean wanted = !isOver();
 		this.cancelled = true;
-		Guard.cancel(this.upstream, this);
+		UserCodeErrors.cancel(this.upstream, this);
 		if (wanted) {
 			cancelled();
 		}
@@ -169,7 +169,7 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 
 	private void abort(Throwable thrown) {
 		this.broken = true;
-		Guard.unwind(thrown, () -> tell(thrown));
+		UserCodeErrors.unwind(thrown, () -> tell(thrown));
 	}
 
 	private void tell(Throwable thrown) {
@@ -179,11 +179,11 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 		}
 		// Even if cancelled: Flux.next() cancels before it passes on its item
 		this.done = true;
-		Guard.cancel(this.upstream, this);
+		UserCodeErrors.cancel(this.upstream, this);
 		if (this.upstream == null) {
 			onSubscribe(Operators.emptySubscription());
 		}
-		Guard.tell(this.actual, thrown, this);
+		UserCodeErrors.tell(this.actual, thrown, this);
 	}
 
 	@Override
@@ -195,10 +195,10 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 		this.done = true;
 		Throwable told = failure(failure);
 		if (told != null) {
-			Guard.fail(actual(), told, this);
+			UserCodeErrors.fail(actual(), told, this);
 		}
 		else {
-			Guard.complete(actual(), this);
+			UserCodeErrors.complete(actual(), this);
 		}
 	}
 
@@ -207,7 +207,7 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 		if (!isOver()) {
 			this.done = true;
 			completed();
-			Guard.complete(actual(), this);
+			UserCodeErrors.complete(actual(), this);
 		}
 	}
 

@@ -23,7 +23,7 @@ import reactor.util.context.Context;
  * @param <I> the type of the source's item
  * @param <O> the type of the result
  */
-public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I>, Guard.Call {
+public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I>, UserCodeErrors.Call {
 
 	@SuppressWarnings("rawtypes")
 	private static final AtomicIntegerFieldUpdater<CallMono> STATE = AtomicIntegerFieldUpdater
@@ -170,7 +170,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 			return;
 		}
 		this.actual = actual;
-		Guard.subscribe(actual, this);
+		UserCodeErrors.subscribe(actual, this);
 	}
 
 	@Override
@@ -196,7 +196,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 			}
 		}
 		catch (Throwable ex) {
-			Guard.unwind(ex, () -> onError(ex));
+			UserCodeErrors.unwind(ex, () -> onError(ex));
 		}
 	}
 
@@ -205,7 +205,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 			begin(now);
 		}
 		catch (Throwable ex) {
-			Guard.unwind(ex, () -> onError(ex));
+			UserCodeErrors.unwind(ex, () -> onError(ex));
 		}
 	}
 
@@ -243,8 +243,8 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 
 	final void expire() {
 		if (end(false)) {
-			Guard.cancel(this.upstream, this);
-			Guard.fail(actual(), tooLate(), this);
+			UserCodeErrors.cancel(this.upstream, this);
+			UserCodeErrors.fail(actual(), tooLate(), this);
 		}
 	}
 
@@ -253,7 +253,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	 * @param thrown the exception that was thrown
 	 */
 	protected final void abort(Throwable thrown) {
-		Guard.unwind(thrown, () -> {
+		UserCodeErrors.unwind(thrown, () -> {
 			if (end(false)) {
 				tell(thrown);
 			}
@@ -261,14 +261,14 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	}
 
 	private void tell(Throwable thrown) {
-		Guard.cancel(this.upstream, this);
-		Guard.tell(this.actual, thrown, this);
+		UserCodeErrors.cancel(this.upstream, this);
+		UserCodeErrors.tell(this.actual, thrown, this);
 	}
 
 	@Override
 	public final void cancel() {
 		if (end(false)) {
-			Guard.cancel(this.upstream, this);
+			UserCodeErrors.cancel(this.upstream, this);
 			cancelled();
 		}
 	}
@@ -283,7 +283,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 		this.upstream = subscription;
 		// end() sets the state before reading upstream, so that one of the two cancels
 		if (this.state == OVER) {
-			Guard.cancel(subscription, this);
+			UserCodeErrors.cancel(subscription, this);
 			return;
 		}
 		try {
@@ -315,16 +315,16 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 			}
 		}
 		catch (Throwable ex) {
-			Guard.unwind(ex, () -> tell(ex));
+			UserCodeErrors.unwind(ex, () -> tell(ex));
 			return;
 		}
-		Guard.complete(actual(), this);
+		UserCodeErrors.complete(actual(), this);
 	}
 
 	@Override
 	public final void onError(Throwable failure) {
 		if (end(true)) {
-			Guard.fail(actual(), failure(failure), this);
+			UserCodeErrors.fail(actual(), failure(failure), this);
 		}
 		else {
 			Operators.onErrorDropped(failure, this.context);
@@ -335,7 +335,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	public final void onComplete() {
 		if (end(true)) {
 			completed();
-			Guard.complete(actual(), this);
+			UserCodeErrors.complete(actual(), this);
 		}
 	}
 

@@ -45,7 +45,7 @@ public final class Coroutines {
 			return (Object) function.invokeExact(arguments);
 		}
 		catch (Throwable ex) {
-			throw Guard.propagate(ex);
+			throw UserCodeErrors.propagate(ex);
 		}
 	}
 

@@ -37,7 +37,7 @@ public final class DroppedErrors {
 	 * @return the hook, the value of {@link #KEY}
 	 */
 	public static Consumer<Throwable> quiet(Logger logger, String message) {
-		return (failure) -> logger.debug(message, Guard.logged(failure));
+		return (failure) -> logger.debug(message, UserCodeErrors.logged(failure));
 	}
 
 }

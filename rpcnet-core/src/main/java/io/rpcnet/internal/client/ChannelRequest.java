@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.balancer.Attempt;
 import io.rpcnet.internal.call.CallFlux;
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.contract.ContractMethod.Stream;
 import io.rpcnet.internal.wire.OwnedPayload;
 
@@ -139,7 +139,7 @@ final class ChannelRequest {
 
 		@Override
 		public void log(Throwable thrown) {
-			Guard.log(ChannelRequest.this.call, thrown);
+			UserCodeErrors.log(ChannelRequest.this.call, thrown);
 		}
 
 	}

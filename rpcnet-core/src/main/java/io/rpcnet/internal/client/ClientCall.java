@@ -31,13 +31,13 @@ import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.ForwardedRequest;
-import io.rpcnet.internal.call.Guard;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.MonitoredCall;
 import io.rpcnet.internal.call.RetryReason;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.contract.ContractMethod.Stream;
+import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.credentials.CallToken;
-import io.rpcnet.internal.credentials.KeptToken;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.EventLoops;
@@ -49,7 +49,7 @@ import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * One call, from its subscription to its end: what is sent, the nodes that it may be sent
- * to, and what monitors and traces learn of it. {@link Sending} sends its attempts.
+ * to, and what monitors and traces learn of it. {@link AttemptSender} sends its attempts.
  */
 public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCall {
 
@@ -106,7 +106,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	private @Nullable Attempt sent;
 
 	/** Null until an attempt fails or its node is silent, which is rare. */
-	private volatile @Nullable Attempts attempts;
+	private volatile @Nullable RetryCoordinator attempts;
 
 	/** Null unless the call sends a stream. */
 	private volatile @Nullable ChannelRequest channel;
@@ -283,7 +283,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 			}
 		}
 		catch (Throwable ex) {
-			Guard.log(this, ex);
+			UserCodeErrors.log(this, ex);
 		}
 	}
 
@@ -295,7 +295,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 			}
 		}
 		catch (Throwable ex) {
-			Guard.log(this, ex);
+			UserCodeErrors.log(this, ex);
 		}
 	}
 
@@ -314,7 +314,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	}
 
 	private @Nullable Attempt lastAttempt() {
-		Attempts known = this.attempts;
+		RetryCoordinator known = this.attempts;
 		return (known != null) ? known.last() : (this.node != null) ? this.sent : null;
 	}
 
@@ -327,7 +327,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 		if (!tryAuthenticate(attempt)) {
 			return null;
 		}
-		Attempts known = this.attempts;
+		RetryCoordinator known = this.attempts;
 		return (known != null) ? this.method.picker().pick(this.tags, known.refusing(), known.failing(), this.affinity)
 				: this.method.picker().pick(this.tags, Set.of(), this.affinity);
 	}
@@ -354,7 +354,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	}
 
 	private Set<String> refusing() {
-		Attempts known = this.attempts;
+		RetryCoordinator known = this.attempts;
 		return (known != null) ? known.refusing() : Set.of();
 	}
 
@@ -422,14 +422,15 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	}
 
 	/** Return the record of attempts, or null if the first one is still the only one. */
-	@Nullable Attempts attempts() {
+	@Nullable RetryCoordinator attempts() {
 		return this.attempts;
 	}
 
 	/** Return the record of attempts, which begins with the given one. */
-	synchronized Attempts attempts(Sending first) {
-		Attempts known = this.attempts;
-		Attempts used = (known != null) ? known : new Attempts(this, retry(), this.method.budget(), first);
+	synchronized RetryCoordinator attempts(AttemptSender first) {
+		RetryCoordinator known = this.attempts;
+		RetryCoordinator used = (known != null) ? known
+				: new RetryCoordinator(this, retry(), this.method.budget(), first);
 		this.attempts = used;
 		return used;
 	}
@@ -600,7 +601,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 		if (thrown instanceof RpcException) {
 			return fail(thrown);
 		}
-		Guard.log(this, thrown);
+		UserCodeErrors.log(this, thrown);
 		return fail(failed("The call to '%s' failed in this application: see the cause.", thrown));
 	}
 
@@ -614,7 +615,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 			return tooLate(failure);
 		}
 		RpcException known = decode(failure);
-		KeptToken ownToken = this.method.ownToken();
+		CachedToken ownToken = this.method.ownToken();
 		// An interceptor of this side may refuse a call as well: only the server counts
 		if (ownToken != null && known.status() == RpcStatus.UNAUTHENTICATED
 				&& failure instanceof RSocketErrorException) {
@@ -625,7 +626,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 
 	/** Return the failure of an attempt as the caller would get it. */
 	RpcException decode(Throwable failure) {
-		return WireErrors.decode(Guard.described(failure), this.requestId, this.method.method().idempotent());
+		return WireErrors.decode(UserCodeErrors.described(failure), this.requestId, this.method.method().idempotent());
 	}
 
 	/** Return the failure of an attempt that has reached its own time limit. */

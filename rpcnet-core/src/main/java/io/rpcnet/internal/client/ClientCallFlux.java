@@ -12,7 +12,7 @@ import reactor.util.context.Context;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallFlux;
 import io.rpcnet.internal.call.Deadlines;
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 
 /**
  * The results of a call that has many: the {@link StreamResponses responses} to one of
@@ -75,7 +75,7 @@ public final class ClientCallFlux extends CallFlux<Payload, Object> {
 
 	@Override
 	public void log(Throwable thrown) {
-		Guard.log(this.call, thrown);
+		UserCodeErrors.log(this.call, thrown);
 	}
 
 	@Override

@@ -8,7 +8,7 @@ import reactor.util.context.Context;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallMono;
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 
 /**
  * The result of a call that has at most one: the first response to any of its attempts.
@@ -18,7 +18,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 	private final ClientCall call;
 
-	private final Sending first;
+	private final AttemptSender first;
 
 	public ClientCallMono(ClientCall call) {
 		this.call = call;
@@ -75,7 +75,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 	@Override
 	public void log(Throwable thrown) {
-		Guard.log(this.call, thrown);
+		UserCodeErrors.log(this.call, thrown);
 	}
 
 	@Override
@@ -102,7 +102,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 	@Override
 	protected void ended(boolean answered) {
-		Attempts attempts = this.call.attempts();
+		RetryCoordinator attempts = this.call.attempts();
 		if (attempts != null) {
 			attempts.close();
 		}
@@ -112,7 +112,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 	}
 
 	/** Sends one attempt, whose response is the result unless another one was faster. */
-	private final class SingleSending extends Sending {
+	private final class SingleSending extends AttemptSender {
 
 		private volatile boolean abandoned;
 
@@ -123,7 +123,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 		}
 
 		@Override
-		Sending another() {
+		AttemptSender another() {
 			return new SingleSending();
 		}
 

@@ -24,7 +24,7 @@ import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
-import io.rpcnet.internal.credentials.KeptToken;
+import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.wire.RouteMetadata;
 
@@ -49,7 +49,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
  */
 public record ClientMethod(ContractMethod method, int version, MethodCodec codec, RouteMetadata metadata,
 		NodeSelector picker, CallSettings settings, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
-		@Nullable CallTracer tracer, @Nullable TokenSource tokens, @Nullable KeptToken ownToken, RetryBudget budget,
+		@Nullable CallTracer tracer, @Nullable TokenSource tokens, @Nullable CachedToken ownToken, RetryBudget budget,
 		MethodLatency latency) {
 
 	public ClientMethod {

@@ -49,7 +49,7 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		Map<String, String> set = (own != null && !own.tags().isEmpty()) ? own.tags() : this.tags;
 		Map<String, String> used = chosen.isEmpty() ? set : chosen;
 		String path = "%s.methods.%s".formatted(key(method), method.method().getName());
-		RetryPolicy policy = ((own != null) ? RetryProperties.read(this.retry, own, path) : this.retry).of(method);
+		RetryPolicy policy = ((own != null) ? RetryPolicyReader.read(this.retry, own, path) : this.retry).of(method);
 		if (own != null && own.timeout() != null) {
 			return new CallSettings(own.timeout(), path + ".timeout", true, used, policy);
 		}
@@ -58,11 +58,11 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		}
 		Duration annotated = method.timeout();
 		return (annotated != null) ? new CallSettings(annotated, "@RpcMethod(timeout)", true, used, policy)
-				: new CallSettings(this.clientTimeout, ContractProperties.CLIENT + ".timeout", false, used, policy);
+				: new CallSettings(this.clientTimeout, ContractSettingsReader.CLIENT + ".timeout", false, used, policy);
 	}
 
 	private static String key(ContractMethod method) {
-		return ConfigurableNames.key(ContractProperties.CONTRACTS, method.service());
+		return ConfigurableNames.key(ContractSettingsReader.CONTRACTS, method.service());
 	}
 
 	/** Return the fixed addresses of the contract; empty to follow membership. */

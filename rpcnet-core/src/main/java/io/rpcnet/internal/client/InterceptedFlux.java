@@ -4,7 +4,7 @@ import reactor.core.publisher.Flux;
 import reactor.util.context.Context;
 
 import io.rpcnet.internal.call.CallFlux;
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 
 /** The results of a call, as its interceptors return them. */
 final class InterceptedFlux extends CallFlux<Object, Object> {
@@ -38,7 +38,7 @@ final class InterceptedFlux extends CallFlux<Object, Object> {
 
 	@Override
 	public void log(Throwable thrown) {
-		Guard.log(this.call, thrown);
+		UserCodeErrors.log(this.call, thrown);
 	}
 
 }

@@ -16,7 +16,7 @@ import reactor.core.publisher.Operators;
 import reactor.core.publisher.Signal;
 import reactor.util.context.Context;
 
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 
 /**
  * The stream that a caller sends. It is subscribed to once, even if the call is sent
@@ -114,7 +114,7 @@ final class SentStream implements CoreSubscriber<Object> {
 			this.upstream.cancel();
 		}
 		catch (Throwable ex) {
-			logger.debug("A caller's stream failed when it was cancelled", Guard.logged(ex));
+			logger.debug("A caller's stream failed when it was cancelled", UserCodeErrors.logged(ex));
 		}
 	}
 
@@ -318,7 +318,7 @@ final class SentStream implements CoreSubscriber<Object> {
 				signal.accept(actual());
 			}
 			catch (Throwable ex) {
-				logger.debug("A call failed when its caller's stream ended", Guard.logged(ex));
+				logger.debug("A call failed when its caller's stream ended", UserCodeErrors.logged(ex));
 			}
 		}
 

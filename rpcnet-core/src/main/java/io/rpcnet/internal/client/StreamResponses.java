@@ -89,7 +89,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 	}
 
 	private void end() {
-		Attempts attempts = this.call.attempts();
+		RetryCoordinator attempts = this.call.attempts();
 		if (attempts != null) {
 			attempts.close();
 		}
@@ -108,7 +108,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 			this.chosen = sending;
 			this.open.removeIf((other) -> other != sending);
 		}
-		Attempts attempts = this.call.attempts();
+		RetryCoordinator attempts = this.call.attempts();
 		if (attempts != null) {
 			attempts.answeredBy(sending);
 		}
@@ -117,7 +117,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 	}
 
 	/** Sends one attempt, and receives its responses. */
-	private final class StreamSending extends Sending {
+	private final class StreamSending extends AttemptSender {
 
 		private boolean abandoned;
 
@@ -129,7 +129,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 		}
 
 		@Override
-		Sending another() {
+		AttemptSender another() {
 			return new StreamSending();
 		}
 

@@ -19,7 +19,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeUpdated;
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
 
 /**
@@ -111,7 +111,7 @@ final class ClusterEvents {
 			listener.accept(event);
 		}
 		catch (RuntimeException ex) {
-			logger.warn("A listener failed to handle {}", Printable.text(event), Guard.logged(ex));
+			logger.warn("A listener failed to handle {}", Printable.text(event), UserCodeErrors.logged(ex));
 		}
 	}
 

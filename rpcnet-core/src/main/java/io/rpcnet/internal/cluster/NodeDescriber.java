@@ -29,7 +29,7 @@ public final class NodeDescriber {
 	 */
 	public static Node describe(NodeProperties properties, Environment environment) {
 		String application = environment.getProperty("spring.application.name", "");
-		return OwnProperties.read(properties, UUID.randomUUID().toString(),
+		return NodePropertiesReader.read(properties, UUID.randomUUID().toString(),
 				application.isBlank() ? "application" : application,
 				environment.getProperty("spring.application.version"));
 	}
@@ -50,9 +50,12 @@ public final class NodeDescriber {
 	 */
 	public static @Nullable Node read(byte[] description) {
 		Node read = new NodeCodec().decode("unreadable", "", ByteBuffer.wrap(description));
-		boolean valid = read.state() != NodeState.UNREADABLE && OwnProperties.isLabel(read.label())
-				&& OwnProperties.isWeight(read.weight())
-				&& read.tags().entrySet().stream().allMatch((tag) -> OwnProperties.isTag(tag.getKey(), tag.getValue()));
+		boolean valid = read.state() != NodeState.UNREADABLE && NodePropertiesReader.isLabel(read.label())
+				&& NodePropertiesReader.isWeight(read.weight())
+				&& read.tags()
+					.entrySet()
+					.stream()
+					.allMatch((tag) -> NodePropertiesReader.isTag(tag.getKey(), tag.getValue()));
 		return valid ? read : null;
 	}
 

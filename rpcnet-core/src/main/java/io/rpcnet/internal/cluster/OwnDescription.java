@@ -87,14 +87,14 @@ final class OwnDescription {
 	}
 
 	static UnaryOperator<Node> weight(int weight) {
-		Assert.isTrue(OwnProperties.isWeight(weight),
-				() -> "'weight' is %d. %s".formatted(weight, OwnProperties.WEIGHT));
+		Assert.isTrue(NodePropertiesReader.isWeight(weight),
+				() -> "'weight' is %d. %s".formatted(weight, NodePropertiesReader.WEIGHT));
 		return (node) -> node.toBuilder().weight(weight).build();
 	}
 
 	static UnaryOperator<Node> tags(Map<String, @Nullable String> tags) {
-		tags.forEach((name, value) -> Assert.isTrue(OwnProperties.isTag(name, (value != null) ? value : name),
-				() -> "The tag '%s' is '%s'. %s".formatted(name, value, OwnProperties.TAGS)));
+		tags.forEach((name, value) -> Assert.isTrue(NodePropertiesReader.isTag(name, (value != null) ? value : name),
+				() -> "The tag '%s' is '%s'. %s".formatted(name, value, NodePropertiesReader.TAGS)));
 		return (node) -> node.toBuilder().tags(merge(node.tags(), tags)).build();
 	}
 

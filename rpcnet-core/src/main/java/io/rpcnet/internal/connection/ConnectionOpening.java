@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.rpcnet.internal.call.Guard;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
@@ -103,7 +103,7 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 	}
 
 	private void refused(Throwable failure) {
-		logger.debug("Closing the connection with {}", this.connection.remoteAddress(), Guard.logged(failure));
+		logger.debug("Closing the connection with {}", this.connection.remoteAddress(), UserCodeErrors.logged(failure));
 		if (failure instanceof TimeoutException) {
 			warn("no SETUP within 'rpcnet.server.setup-timeout'");
 		}

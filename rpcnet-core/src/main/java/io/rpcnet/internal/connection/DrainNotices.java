@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
@@ -91,7 +91,7 @@ public final class DrainNotices {
 
 	private static void push(RSocket connection, ByteBuf notice) {
 		connection.metadataPush(OwnedPayload.of(Unpooled.EMPTY_BUFFER, notice))
-			.subscribe(null, (ex) -> logger.debug("A peer cannot be told to go elsewhere", Guard.logged(ex)));
+			.subscribe(null, (ex) -> logger.debug("A peer cannot be told to go elsewhere", UserCodeErrors.logged(ex)));
 	}
 
 }

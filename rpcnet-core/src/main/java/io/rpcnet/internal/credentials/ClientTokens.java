@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * relayed
  * @param ofContracts the tokens of single contracts, by name
  */
-public record ClientTokens(@Nullable KeptToken ofConnections, @Nullable TokenSource relayed,
+public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenSource relayed,
 		Map<String, TokenSource> ofContracts) implements AutoCloseable {
 
 	public static final ClientTokens NONE = new ClientTokens(null, null, Map.of());
@@ -48,12 +48,12 @@ public record ClientTokens(@Nullable KeptToken ofConnections, @Nullable TokenSou
 	 * @param fixed as above
 	 * @return the token, or null when calls have none or that of another caller
 	 */
-	public @Nullable KeptToken ofApplication(String contract, boolean fixed) {
+	public @Nullable CachedToken ofApplication(String contract, boolean fixed) {
 		TokenSource requests = ofRequests(contract, fixed);
 		if (requests == null) {
 			return fixed ? null : this.ofConnections;
 		}
-		return (requests instanceof KeptToken own) ? own : null;
+		return (requests instanceof CachedToken own) ? own : null;
 	}
 
 	@Override
@@ -63,9 +63,9 @@ public record ClientTokens(@Nullable KeptToken ofConnections, @Nullable TokenSou
 		}
 		this.ofContracts.values()
 			.stream()
-			.filter(KeptToken.class::isInstance)
-			.map(KeptToken.class::cast)
-			.forEach(KeptToken::close);
+			.filter(CachedToken.class::isInstance)
+			.map(CachedToken.class::cast)
+			.forEach(CachedToken::close);
 	}
 
 }

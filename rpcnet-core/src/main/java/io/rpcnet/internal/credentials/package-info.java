@@ -1,6 +1,6 @@
 /**
  * Gets the tokens that calls of this application carry, and renews them. Open
- * {@link KeptToken} first.
+ * {@link CachedToken} first.
  */
 @NullMarked
 package io.rpcnet.internal.credentials;

@@ -30,7 +30,7 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.NodeDescriber;
-import io.rpcnet.internal.cluster.OwnProperties;
+import io.rpcnet.internal.cluster.NodePropertiesReader;
 import io.rpcnet.internal.connection.Attachment;
 import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
@@ -205,7 +205,7 @@ public final class AttachedWorkers implements Attachments {
 	private static Node attached(Node described, List<NodeContract> contracts, String identity, RpcPeer worker) {
 		Map<String, String> tags = new HashMap<>(described.tags());
 		tags.remove(IDENTITY);
-		if (OwnProperties.isTag(IDENTITY, identity)) {
+		if (NodePropertiesReader.isTag(IDENTITY, identity)) {
 			tags.put(IDENTITY, identity);
 		}
 		return Node.builder(AttachedMembers.ID_PREFIX + identity + "/" + described.id(), described.label())

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.rpcnet.internal.balancer.NodePicker;
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.log.Printable;
 
 /**
@@ -17,14 +17,14 @@ final class DisplacedContracts {
 
 	private static final Logger logger = LoggerFactory.getLogger(DisplacedContracts.class);
 
-	private final Map<String, NodePicker> workers = new ConcurrentHashMap<>();
+	private final Map<String, LoadBalancingSelector> workers = new ConcurrentHashMap<>();
 
 	/**
 	 * Record that calls leave this region.
 	 * @param workers finds the workers of this region
 	 * @param region the name of the other region
 	 */
-	void add(NodePicker workers, String region) {
+	void add(LoadBalancingSelector workers, String region) {
 		if (this.workers.putIfAbsent(workers.contract(), workers) == null) {
 			logger.warn("No worker of this region takes calls to '{}' any more: they go to the region '{}'",
 					Printable.text(workers.contract()), region);
@@ -32,7 +32,7 @@ final class DisplacedContracts {
 	}
 
 	/** Record that calls stay in this region again. */
-	void remove(NodePicker workers) {
+	void remove(LoadBalancingSelector workers) {
 		if (this.workers.remove(workers.contract()) != null) {
 			logger.info("Calls to '{}' stay in this region again", Printable.text(workers.contract()));
 		}

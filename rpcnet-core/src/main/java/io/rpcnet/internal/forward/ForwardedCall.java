@@ -18,7 +18,7 @@ import io.rpcnet.internal.client.ClientCallFlux;
 import io.rpcnet.internal.client.ClientCallMono;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.contract.Interaction;
-import io.rpcnet.internal.wire.LentPayload;
+import io.rpcnet.internal.wire.BorrowedPayload;
 
 /**
  * Passes one request on to a node, and its responses back. The kind of request decides
@@ -73,7 +73,7 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 
 	// An item is sent on another thread, and the first one perhaps to several nodes
 	private static ByteBuf data(Payload payload) {
-		return LentPayload.keepData(payload);
+		return BorrowedPayload.keepData(payload);
 	}
 
 	private void call(Interaction interaction, Object argument, CoreSubscriber<?> actual) {

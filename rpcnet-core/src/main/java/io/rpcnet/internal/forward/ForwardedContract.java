@@ -8,9 +8,9 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
+import io.rpcnet.internal.balancer.MethodAwareSelector;
 import io.rpcnet.internal.balancer.MethodLatency;
-import io.rpcnet.internal.balancer.MethodNodes;
-import io.rpcnet.internal.balancer.NodePicker;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
@@ -31,7 +31,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
  */
 final class ForwardedContract {
 
-	private final NodePicker workers;
+	private final LoadBalancingSelector workers;
 
 	private final NodeSelector picker;
 
@@ -58,11 +58,11 @@ final class ForwardedContract {
 	 * were not executed
 	 * @param tracer creates the spans of its calls
 	 */
-	ForwardedContract(String name, NodePicker workers, NodeSelector picker, RetryPolicy retry, CallMonitor monitor,
-			CallTracer tracer) {
+	ForwardedContract(String name, LoadBalancingSelector workers, NodeSelector picker, RetryPolicy retry,
+			CallMonitor monitor, CallTracer tracer) {
 		this.workers = workers;
 		this.picker = picker;
-		this.visitorPicker = new ImmediatePicker(workers);
+		this.visitorPicker = new ImmediateSelector(workers);
 		this.settings = settings(retry.limitedTo(1));
 		// The caller repeats the call, too
 		this.repeatable = settings(retry.limitedTo(2));
@@ -85,8 +85,8 @@ final class ForwardedContract {
 			MethodCodec codec) {
 		return new ClientMethod(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
 				new RouteMetadata(request.route(), request.version(), dataMimeType, request.repeatable()),
-				new MethodNodes(request.fromRegion() ? this.visitorPicker : this.picker, this.workers, request.route(),
-						request.version(), interaction == Interaction.FIRE_AND_FORGET),
+				new MethodAwareSelector(request.fromRegion() ? this.visitorPicker : this.picker, this.workers,
+						request.route(), request.version(), interaction == Interaction.FIRE_AND_FORGET),
 				request.repeatable() ? this.repeatable : this.settings, List.of(),
 				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, null, this.budget,
 				new MethodLatency(interaction != Interaction.FIRE_AND_FORGET));

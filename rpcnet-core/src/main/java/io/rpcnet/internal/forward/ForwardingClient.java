@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.NodePicker;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallSpan;
@@ -83,7 +83,7 @@ public final class ForwardingClient {
 	 * @param contract the name of the contract
 	 */
 	public void follow(String contract) {
-		contract(new NodeContract(contract, NodePicker.ANY_VERSION));
+		contract(new NodeContract(contract, LoadBalancingSelector.ANY_VERSION));
 	}
 
 	/**
@@ -92,7 +92,7 @@ public final class ForwardingClient {
 	 * @return whether requests to it can be passed on
 	 */
 	public boolean follows(String contract) {
-		return this.contracts.containsKey(new NodeContract(contract, NodePicker.ANY_VERSION));
+		return this.contracts.containsKey(new NodeContract(contract, LoadBalancingSelector.ANY_VERSION));
 	}
 
 	/**
@@ -149,8 +149,8 @@ public final class ForwardingClient {
 				|| this.connections.nodes().stream().anyMatch((node) -> node.contracts().contains(requested));
 		// A node that has another version says which ones there are. Names that no member
 		// has exported share one entry
-		ForwardedContract contract = contract(exported ? requested
-				: new NodeContract(follows(request.contract()) ? request.contract() : UNKNOWN, NodePicker.ANY_VERSION));
+		ForwardedContract contract = contract(exported ? requested : new NodeContract(
+				follows(request.contract()) ? request.contract() : UNKNOWN, LoadBalancingSelector.ANY_VERSION));
 		String announced = dataMimeType.equals(this.settings.dataMimeType()) ? null : dataMimeType;
 		ClientMethod prepared = contract.method(request.metadata(), announced, interaction,
 				Objects.requireNonNull(this.codecs.get(interaction)));
@@ -178,12 +178,13 @@ public final class ForwardingClient {
 
 	private ForwardedContract open(NodeContract contract) {
 		ContractSettings own = this.settings.contract(contract.name());
-		NodePicker picker = new NodePicker(contract, this.connections, own.waitForWorker(), own.fixedAddresses());
+		LoadBalancingSelector picker = new LoadBalancingSelector(contract, this.connections, own.waitForWorker(),
+				own.fixedAddresses());
 		this.connections.add(picker);
 		NodeSelector selector = (this.regions != null && contract.name().equals(UNKNOWN))
-				? new OverflowPicker(picker, this.regions) : OverflowPicker.of(picker, this.regions);
+				? new OverflowSelector(picker, this.regions) : OverflowSelector.of(picker, this.regions);
 		return new ForwardedContract(contract.name(), picker, selector, own.retry(), this.monitor,
-				(this.tracer != null) ? this.tracer : PassedSpan.TRACER);
+				(this.tracer != null) ? this.tracer : PropagatedSpan.TRACER);
 	}
 
 	/**
@@ -195,7 +196,7 @@ public final class ForwardingClient {
 		if (this.tracer != null) {
 			return this.tracer.server(method.method(), request.metadata().requestId(), request.peer(), trace);
 		}
-		return (trace != null) ? new PassedSpan(trace) : null;
+		return (trace != null) ? new PropagatedSpan(trace) : null;
 	}
 
 	/**

@@ -11,9 +11,9 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.balancer.ClientConnections;
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.NodePicker;
 import io.rpcnet.internal.balancer.WaitingCalls;
 import io.rpcnet.internal.cluster.OtherRegions;
 
@@ -147,12 +147,12 @@ public final class Regions implements OtherRegions, AutoCloseable {
 	 * @param connections the connections to its directors
 	 * @param picker chooses one of them
 	 */
-	private record Connected(String name, NodeConnections connections, NodePicker picker) {
+	private record Connected(String name, NodeConnections connections, LoadBalancingSelector picker) {
 
-		private static final NodeContract ANY = new NodeContract("*", NodePicker.ANY_VERSION);
+		private static final NodeContract ANY = new NodeContract("*", LoadBalancingSelector.ANY_VERSION);
 
 		private static Connected of(String name, NodeConnections connections) {
-			return new Connected(name, connections, new NodePicker(ANY, connections, null, List.of()));
+			return new Connected(name, connections, new LoadBalancingSelector(ANY, connections, null, List.of()));
 		}
 
 		private @Nullable NodeConnection pick(Set<String> refusing, Set<String> failing) {

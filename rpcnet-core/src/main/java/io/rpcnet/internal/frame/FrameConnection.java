@@ -37,7 +37,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.CallLabels;
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.TlsFailures;
@@ -168,7 +168,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		}
 		catch (Throwable ex) {
 			// The frame is consumed, and its call has ended
-			Guard.log(this, ex);
+			UserCodeErrors.log(this, ex);
 			return true;
 		}
 	}
@@ -330,7 +330,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	// An exception or error of any handler ends its stream on both sides, and nothing
 	// else
 	private void giveUp(int streamId, Throwable thrown) {
-		Guard.log(this, thrown);
+		UserCodeErrors.log(this, thrown);
 		if (streamId == 0) {
 			return;
 		}
@@ -343,7 +343,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 			this.received.pass(own ? failure : cancellation);
 		}
 		catch (Throwable ex) {
-			Guard.log(this, ex);
+			UserCodeErrors.log(this, ex);
 		}
 	}
 
@@ -403,7 +403,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-		logger.debug("Closing the connection with {}", remoteAddress(), Guard.logged(cause));
+		logger.debug("Closing the connection with {}", remoteAddress(), UserCodeErrors.logged(cause));
 		// On a client the caller receives the failure
 		if (!this.broken && !this.ofClient && !isMereLoss(cause)) {
 			this.warnings.warn("Closing the connection with {}: {}", remoteAddress(), reason(cause));
@@ -509,7 +509,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private void close(RSocketErrorException failure) {
 		this.refusing = true;
-		Farewell.say(this.channel, this.sender, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 0, failure));
+		GracefulClose.say(this.channel, this.sender, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 0, failure));
 		closeStreams();
 	}
 
@@ -587,7 +587,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	@Override
 	public void dispose() {
 		execute(() -> {
-			Farewell.say(this.channel, this.sender, null);
+			GracefulClose.say(this.channel, this.sender, null);
 			closeStreams();
 		});
 	}

@@ -6,9 +6,9 @@ import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.FrameAllocator;
 import io.rpcnet.internal.wire.FrameMemory;
-import io.rpcnet.internal.wire.LentPayload;
 import io.rpcnet.internal.wire.ReceivedBytes;
 import io.rpcnet.internal.wire.WholeFrame;
 
@@ -100,7 +100,7 @@ final class FrameReader {
 				|| !this.limits.admitWhole(streamId, length)) {
 			return false;
 		}
-		LentPayload payload = memory.lend(in, start + body, metadata, data);
+		BorrowedPayload payload = memory.lend(in, start + body, metadata, data);
 		in.readerIndex(start + length);
 		try {
 			handler.handle(streamId, payload);

@@ -19,9 +19,9 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
+import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.FrameAllocator;
 import io.rpcnet.internal.wire.FramePayloads;
-import io.rpcnet.internal.wire.LentPayload;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
@@ -72,8 +72,8 @@ public final class RequestResponseRequester implements StreamHandler {
 	/**
 	 * Return a call, which sends its request when the response is requested.
 	 * @param payload the payload of the request, released by the call
-	 * @return the response, for one subscriber. It may be a {@link LentPayload}, which
-	 * must be read or kept before it is passed to another thread
+	 * @return the response, for one subscriber. It may be a {@link BorrowedPayload},
+	 * which must be read or kept before it is passed to another thread
 	 */
 	public Mono<Payload> request(Payload payload) {
 		return new Call(payload);
@@ -109,7 +109,7 @@ public final class RequestResponseRequester implements StreamHandler {
 	}
 
 	@Override
-	public void handle(int streamId, LentPayload answer) {
+	public void handle(int streamId, BorrowedPayload answer) {
 		Call call = this.open.remove(streamId);
 		if (call != null) {
 			call.answer(answer);

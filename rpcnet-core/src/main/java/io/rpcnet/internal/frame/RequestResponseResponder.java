@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.CoreSubscriber;
 
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.FrameAllocator;
 import io.rpcnet.internal.wire.FramePayloads;
-import io.rpcnet.internal.wire.LentPayload;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -80,7 +80,7 @@ public final class RequestResponseResponder implements StreamHandler {
 	}
 
 	@Override
-	public void handle(int streamId, LentPayload payload) {
+	public void handle(int streamId, BorrowedPayload payload) {
 		answer(streamId, payload);
 	}
 
@@ -184,7 +184,7 @@ public final class RequestResponseResponder implements StreamHandler {
 		@Override
 		public void onError(Throwable failure) {
 			if (this.over) {
-				logger.debug("A request failed after it was over", Guard.logged(failure));
+				logger.debug("A request failed after it was over", UserCodeErrors.logged(failure));
 				return;
 			}
 			this.failure = failure;

@@ -2,7 +2,7 @@ package io.rpcnet.internal.frame;
 
 import io.netty.buffer.ByteBuf;
 
-import io.rpcnet.internal.wire.LentPayload;
+import io.rpcnet.internal.wire.BorrowedPayload;
 
 /**
  * Handles the frames of some streams of a connection in place of rsocket-java, on the
@@ -34,7 +34,7 @@ interface StreamHandler {
 	 * Handle a whole payload.
 	 * @param payload valid until this method returns, unless it is kept
 	 */
-	void handle(int streamId, LentPayload payload);
+	void handle(int streamId, BorrowedPayload payload);
 
 	/**
 	 * Return whether the response to a request of the peer is still to be sent.

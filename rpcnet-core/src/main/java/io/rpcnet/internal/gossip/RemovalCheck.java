@@ -22,7 +22,7 @@ final class RemovalCheck {
 
 	private final Rounds rounds;
 
-	private final SignsOfLife signs;
+	private final LivenessTracker signs;
 
 	private final Consumer<Member> caller;
 
@@ -35,7 +35,7 @@ final class RemovalCheck {
 	 * @param caller asks a member for a sign of life, without waiting for the answer
 	 * @param listener receives membership events
 	 */
-	RemovalCheck(Rounds rounds, SignsOfLife signs, Consumer<Member> caller, Consumer<MembershipEvent> listener) {
+	RemovalCheck(Rounds rounds, LivenessTracker signs, Consumer<Member> caller, Consumer<MembershipEvent> listener) {
 		this.rounds = rounds;
 		this.signs = signs;
 		this.caller = caller;

@@ -33,9 +33,9 @@ import io.rpcnet.internal.log.Printable;
 /**
  * Runs ScaleCube's membership protocol, which is called the engine here. The engine's
  * parts are put together as its own {@code ClusterImpl} does it, but with more patience
- * for members that are late: see {@link PatientDetector}, {@link PatientScheduler},
- * {@link PatientMetadata} and {@link RemovalCheck}. Its messages are the same, but
- * {@link SparingGossip} leaves some out.
+ * for members that are late: see {@link LifeguardFailureDetector},
+ * {@link FixedDelayScheduler}, {@link CachingMetadataStore} and {@link RemovalCheck}. Its
+ * messages are the same, but {@link DeduplicatingGossip} leaves some out.
  * <p>
  * All parts run on one thread.
  */
@@ -62,15 +62,15 @@ public final class ScaleCubeProtocol {
 
 	private final Rounds rounds;
 
-	private final SignsOfLife signs;
+	private final LivenessTracker signs;
 
 	private final Sinks.Many<MembershipEvent> events = Sinks.many().multicast().directBestEffort();
 
-	private final PatientDetector detector;
+	private final LifeguardFailureDetector detector;
 
-	private final SparingGossip gossip;
+	private final DeduplicatingGossip gossip;
 
-	private final PatientMetadata metadata;
+	private final CachingMetadataStore metadata;
 
 	private final MembershipProtocolImpl membership;
 
@@ -97,18 +97,18 @@ public final class ScaleCubeProtocol {
 				config.membershipConfig().namespace());
 		this.engine = Schedulers.newSingle("sc-cluster-" + transport.address(), true);
 		this.rounds = new Rounds(this.engine);
-		this.signs = new SignsOfLife(this.rounds);
+		this.signs = new LivenessTracker(this.rounds);
 		Transport signing = new SenderTransport(transport);
-		Scheduler patient = new PatientScheduler(this.engine, this.engine::schedule);
-		this.detector = new PatientDetector(
+		Scheduler patient = new FixedDelayScheduler(this.engine, this.engine::schedule);
+		this.detector = new LifeguardFailureDetector(
 				new FailureDetectorImpl(this.self, signing, changes(), config.failureDetectorConfig(), patient),
 				this.rounds, this.signs, knownMembers.suspicions());
-		this.gossip = new SparingGossip(this.self,
+		this.gossip = new DeduplicatingGossip(this.self,
 				new GossipProtocolImpl(this.self, signing, changes(), config.gossipConfig(), patient), this.rounds);
 		MetadataStore store = new MetadataStoreImpl(this.self, signing, config.metadata(), config, patient);
-		this.metadata = new PatientMetadata(store, this.engine, this::changed);
+		this.metadata = new CachingMetadataStore(store, this.engine, this::changed);
 		this.membership = new MembershipProtocolImpl(this.self, signing, this.detector, this.gossip, this.metadata,
-				config, new PatientScheduler(this.engine, this::expire));
+				config, new FixedDelayScheduler(this.engine, this::expire));
 		this.removalCheck = new RemovalCheck(this.rounds, this.signs, this::ask, listener);
 		this.membership.listen().subscribe(this::changed);
 		knownMembers.begin(this.self);
@@ -122,7 +122,7 @@ public final class ScaleCubeProtocol {
 	// already waited for some of the time
 	private Disposable expire(Runnable removal, long delay, TimeUnit unit) {
 		long patience = Duration.of(delay, unit.toChronoUnit()).dividedBy(Rounds.LENGTH);
-		return this.rounds.after(Math.max(1, patience - PatientDetector.GRACE), removal);
+		return this.rounds.after(Math.max(1, patience - LifeguardFailureDetector.GRACE), removal);
 	}
 
 	private void changed(MembershipEvent event) {

@@ -26,12 +26,12 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
+import io.rpcnet.internal.balancer.MethodAwareSelector;
 import io.rpcnet.internal.balancer.MethodLatency;
-import io.rpcnet.internal.balancer.MethodNodes;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.NodePicker;
 import io.rpcnet.internal.balancer.NodeSelector;
-import io.rpcnet.internal.balancer.OneNode;
+import io.rpcnet.internal.balancer.SingleNodeSelector;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Side;
@@ -48,7 +48,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ContractNames;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.ClientTokens;
-import io.rpcnet.internal.forward.OverflowPicker;
+import io.rpcnet.internal.forward.OverflowSelector;
 import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.wire.RouteMetadata;
 
@@ -123,7 +123,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 */
 	<T> T create(Class<T> contract, String node) {
 		Client client = client(contract);
-		OneNode one = new OneNode(client.picker(), node);
+		SingleNodeSelector one = new SingleNodeSelector(client.picker(), node);
 		return proxy(contract, client.with((method) -> method.with(one)));
 	}
 
@@ -133,7 +133,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 * none, unless all of them drain
 	 */
 	Mono<List<Node>> nodes(Class<?> contract) {
-		NodePicker picker = client(contract).picker();
+		LoadBalancingSelector picker = client(contract).picker();
 		if (picker.isOfDirectors()) {
 			return Mono.error(new RpcException(RpcStatus.UNIMPLEMENTED,
 					"An application that calls directors ('rpcnet.client.directors') does not know the nodes to send a "
@@ -173,20 +173,20 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		Contract contract = Contract.of(type);
 		this.names.add(type);
 		ContractSettings own = this.settings.contract(contract.name());
-		NodePicker picker = new NodePicker(new NodeContract(contract.name(), contract.version()), this.connections,
-				own.waitForWorker(), own.fixedAddresses());
-		NodeSelector selector = OverflowPicker.of(picker, this.regions);
+		LoadBalancingSelector picker = new LoadBalancingSelector(new NodeContract(contract.name(), contract.version()),
+				this.connections, own.waitForWorker(), own.fixedAddresses());
+		NodeSelector selector = OverflowSelector.of(picker, this.regions);
 		RetryBudget budget = new RetryBudget(own.retry().budgetPercent(), System.nanoTime());
 		Map<String, ClientMethod> methods = new HashMap<>();
 		for (ContractMethod method : contract.methods()) {
-			if (HiddenResult.isHidden(type, method.method())) {
+			if (NonPublicResultCheck.isHidden(type, method.method())) {
 				logger.warn("Calls to '{}' will fail. {}", method.route(),
-						HiddenResult.refusal(type, method.method()).getMessage());
+						NonPublicResultCheck.refusal(type, method.method()).getMessage());
 			}
 			else {
 				methods
 					.put(method.method().getName(),
-							method(method, contract.version(), new MethodNodes(selector, picker, method.route(),
+							method(method, contract.version(), new MethodAwareSelector(selector, picker, method.route(),
 									contract.version(), method.interaction() == Interaction.FIRE_AND_FORGET), own,
 									budget));
 			}
@@ -249,7 +249,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 * @param picker chooses its nodes
 	 * @param methods the methods by name, without those that cannot be called
 	 */
-	private record Client(Class<?> type, String name, NodePicker picker,
+	private record Client(Class<?> type, String name, LoadBalancingSelector picker,
 			Map<String, ClientMethod> methods) implements InvocationHandler {
 
 		private static final Object[] NO_ARGUMENTS = {};
@@ -279,8 +279,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				return callDefault(proxy, method, given);
 			}
 			ClientMethod called = this.methods.get(method.getName());
-			if (called == null && HiddenResult.isHidden(this.type, method)) {
-				throw HiddenResult.refusal(this.type, method);
+			if (called == null && NonPublicResultCheck.isHidden(this.type, method)) {
+				throw NonPublicResultCheck.refusal(this.type, method);
 			}
 			if (called == null) {
 				throw new UnsupportedOperationException("No remote method: " + method.toGenericString());

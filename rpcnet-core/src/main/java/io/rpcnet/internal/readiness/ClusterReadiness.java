@@ -24,12 +24,12 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cluster.ClusterView;
-import io.rpcnet.internal.cluster.MembershipProperties;
+import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.readiness.Majority.Minority;
-import io.rpcnet.internal.settings.RoughName;
+import io.rpcnet.internal.settings.RelaxedName;
 
 /**
  * Decides whether this node is ready: it accepts calls, enough workers are available, and
@@ -48,7 +48,7 @@ public final class ClusterReadiness implements SmartLifecycle {
 
 	private final int minWorkers;
 
-	private final Map<String, RoughName> required = new LinkedHashMap<>();
+	private final Map<String, RelaxedName> required = new LinkedHashMap<>();
 
 	private final Supplier<View> view;
 
@@ -67,9 +67,9 @@ public final class ClusterReadiness implements SmartLifecycle {
 	private boolean accepting = true;
 
 	ClusterReadiness(ClusterProperties.Readiness settings, NodeRole role, Supplier<View> view, LongSupplier clock) {
-		MembershipProperties.check(settings);
+		MembershipSettingsReader.check(settings);
 		this.minWorkers = (settings.minWorkers() != null) ? settings.minWorkers() : (role == NodeRole.DIRECTOR) ? 1 : 0;
-		settings.requiredContracts().forEach((name) -> this.required.put(name, RoughName.of(name)));
+		settings.requiredContracts().forEach((name) -> this.required.put(name, RelaxedName.of(name)));
 		this.view = view;
 		this.patience = settings.damping();
 		this.damping = new Damping(this.patience, clock);
@@ -249,7 +249,7 @@ public final class ClusterReadiness implements SmartLifecycle {
 			return (obstacle != null) ? Stream.of(Printable.text(node.label()) + " at " + obstacle) : Stream.empty();
 		}
 
-		private int exporters(RoughName contract) {
+		private int exporters(RelaxedName contract) {
 			return (int) this.contracts.get().stream().filter((names) -> !contract.among(names).isEmpty()).count();
 		}
 

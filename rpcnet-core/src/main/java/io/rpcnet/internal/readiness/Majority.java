@@ -29,7 +29,7 @@ import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.PartitionBegan;
 import io.rpcnet.cluster.PartitionEnded;
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.log.Printable;
 
@@ -156,7 +156,7 @@ public final class Majority implements AutoCloseable {
 				this.publisher.accept(event);
 			}
 			catch (RuntimeException ex) {
-				logger.warn("A listener failed to handle {}", Printable.text(event), Guard.logged(ex));
+				logger.warn("A listener failed to handle {}", Printable.text(event), UserCodeErrors.logged(ex));
 			}
 		}
 	}

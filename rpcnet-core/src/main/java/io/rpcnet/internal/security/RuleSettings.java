@@ -11,8 +11,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.settings.RoughName;
-import io.rpcnet.internal.settings.RoughlyNamedProperties;
+import io.rpcnet.internal.settings.RelaxedName;
+import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.security.DefaultRule;
 import io.rpcnet.security.SecurityProperties;
@@ -32,9 +32,8 @@ public record RuleSettings(SecurityProperties properties, Supplier<Map<String, S
 		IdentityKeys.check(environment);
 		// Binds the contracts after the check of the keys, which reports mistakes more
 		// clearly
-		return new RuleSettings(properties,
-				SingletonSupplier.of(() -> RoughlyNamedProperties.bind(environment, AccessRules.CONTRACTS,
-						SecurityProperties.Contract.class)),
+		return new RuleSettings(properties, SingletonSupplier
+			.of(() -> RelaxedNameSource.bind(environment, AccessRules.CONTRACTS, SecurityProperties.Contract.class)),
 				new SecurityKeys(WrittenProperties.below(SecurityKeys.PREFIX, environment),
 						(key) -> WrittenProperties.areOfApplication(key, SecurityProperties.class, beans)));
 	}
@@ -46,13 +45,13 @@ public record RuleSettings(SecurityProperties properties, Supplier<Map<String, S
 
 	@Nullable AccessRule of(Contract contract, ContractMethod method) {
 		SecurityProperties.Contract set = find(contract);
-		SecurityProperties.Method ofMethod = (set != null) ? set.methods().get(RoughName.of(method.name()).letters())
+		SecurityProperties.Method ofMethod = (set != null) ? set.methods().get(RelaxedName.of(method.name()).letters())
 				: null;
 		return (ofMethod != null) ? rule(ofMethod.permissions()) : null;
 	}
 
 	private SecurityProperties.@Nullable Contract find(Contract contract) {
-		return this.contracts.get().get(RoughName.of(contract.name()).letters());
+		return this.contracts.get().get(RelaxedName.of(contract.name()).letters());
 	}
 
 	private static @Nullable AccessRule rule(@Nullable List<String> permissions) {

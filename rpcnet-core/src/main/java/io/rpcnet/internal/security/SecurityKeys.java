@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.internal.settings.ConfigurableNames;
-import io.rpcnet.internal.settings.RoughName;
+import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.settings.WrittenProperties.Written;
 
 /**
@@ -83,7 +83,7 @@ public final class SecurityKeys {
 			return;
 		}
 		if (setting == null) {
-			throw unknown(property, PREFIX + "." + RoughName.of(elements.get(0)).nearest(SETTINGS));
+			throw unknown(property, PREFIX + "." + RelaxedName.of(elements.get(0)).nearest(SETTINGS));
 		}
 		if (contracts && elements.size() > 1) {
 			String contract = new ConfigurableNames(AccessRules.CONTRACTS, "contracts that this node exports",
@@ -108,7 +108,7 @@ public final class SecurityKeys {
 			methods.forEach((method) -> known.add(METHODS + "." + method + "." + PERMISSIONS));
 			String method = match(rest.get(0), methods);
 			throw unknown(property, key + "." + ((method != null) ? METHODS + "." + method + "." + PERMISSIONS
-					: RoughName.of(String.join("", rest)).nearest(known)));
+					: RelaxedName.of(String.join("", rest)).nearest(known)));
 		}
 		else if (rest.size() > 1) {
 			String all = key + "." + METHODS;
@@ -126,7 +126,7 @@ public final class SecurityKeys {
 					"In YAML, a colon followed by a space starts a nested key. Write the permission in quotes: \"%s:%s\"."
 						.formatted(rest.get(1), property.value()));
 		}
-		if (this.decided.add(RoughName.of(key).letters()) && property.value().isBlank()) {
+		if (this.decided.add(RelaxedName.of(key).letters()) && property.value().isBlank()) {
 			throw new FailureAnalyzedException(
 					"'%s.%s' is empty, so it protects nothing. It comes from %s.".formatted(key, PERMISSIONS,
 							property.origin()),
@@ -143,7 +143,7 @@ public final class SecurityKeys {
 	}
 
 	private static @Nullable String match(String element, Collection<String> names) {
-		List<String> found = RoughName.of(element).among(names);
+		List<String> found = RelaxedName.of(element).among(names);
 		return found.isEmpty() ? null : found.get(0);
 	}
 

@@ -11,7 +11,7 @@ import reactor.core.Exceptions;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.call.Guard;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.InterruptedCallException;
@@ -38,7 +38,7 @@ public record Failures(List<RpcExceptionMapper> mappers) {
 	@SuppressWarnings("try")
 	RpcException map(Throwable failure, @Nullable ServiceMethod called, ServerCall call) {
 		Throwable unwrapped = unwrap(failure);
-		Throwable described = Guard.described(unwrapped);
+		Throwable described = UserCodeErrors.described(unwrapped);
 		if (described instanceof RpcException known) {
 			// Before the call has begun, only this node can have refused it
 			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
@@ -96,7 +96,7 @@ public record Failures(List<RpcExceptionMapper> mappers) {
 	@SuppressWarnings("try")
 	RpcException log(RpcException failure, ServerCall call) {
 		Throwable thrown = PayloadCodecs.thrownByValue(failure);
-		Throwable cause = (thrown != null) ? Guard.logged(thrown) : null;
+		Throwable cause = (thrown != null) ? UserCodeErrors.logged(thrown) : null;
 		Level level = (failure.status() == RpcStatus.INTERNAL) ? Level.ERROR
 				: (cause != null) ? Level.WARN : Level.DEBUG;
 		if (logger.isEnabledForLevel(level)) {
@@ -114,11 +114,11 @@ public record Failures(List<RpcExceptionMapper> mappers) {
 		try {
 			RpcException mapped = mapper.map(failure);
 			// An exception whose own methods throw cannot be sent
-			return (mapped != null && Guard.described(mapped) == mapped) ? mapped : null;
+			return (mapped != null && UserCodeErrors.described(mapped) == mapped) ? mapped : null;
 		}
 		catch (Throwable ex) {
 			logger.error("{} failed to map {}", mapper.getClass().getName(), failure.getClass().getName(),
-					Guard.logged(ex));
+					UserCodeErrors.logged(ex));
 			return null;
 		}
 	}

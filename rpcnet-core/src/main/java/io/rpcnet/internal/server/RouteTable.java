@@ -28,7 +28,7 @@ import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.ExportedContract;
-import io.rpcnet.internal.settings.RoughName;
+import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.wire.RouteNames;
 
 /**
@@ -182,7 +182,7 @@ public final class RouteTable {
 			.stream()
 			.filter((other) -> other.startsWith(contract) && !other.equals(route))
 			.toList();
-		return RoughName.similar(route, others);
+		return RelaxedName.similar(route, others);
 	}
 
 	private static String contractOf(String route) {

@@ -13,8 +13,8 @@ import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.BearerToken;
+import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.CallMetadata;
-import io.rpcnet.internal.wire.LentPayload;
 
 /**
  * Answers the requests of one connection, on its event loop.
@@ -157,7 +157,7 @@ final class RpcResponder implements RSocket {
 		if (other != null) {
 			// The payload is sent on another thread, when its buffer may hold another
 			// frame. Its metadata has been read
-			LentPayload.keepData(payload);
+			BorrowedPayload.keepData(payload);
 		}
 		return other;
 	}
@@ -171,7 +171,7 @@ final class RpcResponder implements RSocket {
 		boolean admitted = call.open(payload, interaction);
 		if (!admitted || call.isIntercepted()) {
 			// The payload is read later, when its buffer may hold another frame
-			LentPayload.keep(payload);
+			BorrowedPayload.keep(payload);
 		}
 		return admitted ? null : call.verifyCaller().onErrorMap((ex) -> refuse(call, payload, interaction, ex));
 	}

@@ -24,10 +24,10 @@ import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.call.DroppedErrors;
-import io.rpcnet.internal.call.Guard;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.MonitoredCall;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.log.Printable;
@@ -36,8 +36,8 @@ import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.RefusedCall;
 import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.CallMetadata;
-import io.rpcnet.internal.wire.LentPayload;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.WireErrors;
@@ -317,7 +317,7 @@ final class ServerCall implements RpcServerInterceptor.Call, MonitoredCall {
 	 */
 	void handle(Payload payload, ServerCallMono<?> to) {
 		if (!serviceMethod().readsAtOnce()) {
-			LentPayload.keep(payload);
+			BorrowedPayload.keep(payload);
 		}
 		serviceMethod().callOnce(this, () -> CallArguments.read(this, payload), to);
 	}
@@ -511,7 +511,7 @@ final class ServerCall implements RpcServerInterceptor.Call, MonitoredCall {
 	@SuppressWarnings("try")
 	void logThrown(Throwable thrown) {
 		try (CallLogScope scope = CallLogScope.open(this)) {
-			Guard.log(this, thrown);
+			UserCodeErrors.log(this, thrown);
 		}
 	}
 

@@ -29,9 +29,9 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.Coroutines;
-import io.rpcnet.internal.call.Guard;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -290,7 +290,7 @@ final class ServiceMethod {
 			return (Object) this.handle.invokeExact(arguments);
 		}
 		catch (Throwable ex) {
-			throw Guard.propagate(ex);
+			throw UserCodeErrors.propagate(ex);
 		}
 	}
 

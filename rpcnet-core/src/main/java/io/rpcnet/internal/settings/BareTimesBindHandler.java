@@ -30,9 +30,9 @@ public final class BareTimesBindHandler extends AbstractBindHandler {
 	 */
 	private static final int SMALL_PART = 100;
 
-	private final TextOfProperties texts;
+	private final RawPropertyText texts;
 
-	public BareTimesBindHandler(BindHandler parent, TextOfProperties texts) {
+	public BareTimesBindHandler(BindHandler parent, RawPropertyText texts) {
 		super(parent);
 		this.texts = texts;
 	}

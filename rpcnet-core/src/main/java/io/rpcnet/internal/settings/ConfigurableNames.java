@@ -64,7 +64,7 @@ public record ConfigurableNames(String parent, String what, Collection<String> n
 	 * @throws FailureAnalyzedException if the key fits no name, or more than one
 	 */
 	public String name(String key) {
-		List<String> found = RoughName.of(key).among(this.names);
+		List<String> found = RelaxedName.of(key).among(this.names);
 		if (found.isEmpty()) {
 			throw unknown(key);
 		}
@@ -81,7 +81,7 @@ public record ConfigurableNames(String parent, String what, Collection<String> n
 					("Remove the setting. " + this.advice).trim());
 		}
 		return new FailureAnalyzedException(
-				"%s Did you mean '%s'?".formatted(description, RoughName.of(key).nearest(this.names)),
+				"%s Did you mean '%s'?".formatted(description, RelaxedName.of(key).nearest(this.names)),
 				"Use one of these names: %s. %s".formatted(quoted(this.names), this.advice).trim());
 	}
 

@@ -14,14 +14,14 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 public final class EmptySettingsBindHandler extends AbstractBindHandler {
 
-	private final TextOfProperties texts;
+	private final RawPropertyText texts;
 
 	/**
 	 * Create a handler.
 	 * @param parent the next handler
 	 * @param texts returns the raw values of the settings to handle
 	 */
-	public EmptySettingsBindHandler(BindHandler parent, TextOfProperties texts) {
+	public EmptySettingsBindHandler(BindHandler parent, RawPropertyText texts) {
 		super(parent);
 		this.texts = texts;
 	}

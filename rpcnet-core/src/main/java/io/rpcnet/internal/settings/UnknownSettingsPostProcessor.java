@@ -60,7 +60,7 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 						&& !isOfApplication(name, seen, beans))
 				.forEach((name) -> {
 					seen.add(name);
-					warn(name, RoughName.of(name.toString()).nearest(near(name, known)),
+					warn(name, RelaxedName.of(name.toString()).nearest(near(name, known)),
 							WrittenProperties.origin(name, source));
 				}));
 	}
@@ -104,7 +104,7 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 		}
 		// Boot reads each underscore as a dot, but it may stand for a dash
 		String variable = name.toString();
-		return !RoughName.of(INDEX.matcher(variable).replaceFirst("")).among(known).isEmpty()
+		return !RelaxedName.of(INDEX.matcher(variable).replaceFirst("")).among(known).isEmpty()
 				|| ServiceLinks.isLink(variable, String.valueOf(WrittenProperties.value(name, source)));
 	}
 

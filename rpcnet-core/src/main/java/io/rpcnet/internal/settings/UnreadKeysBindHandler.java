@@ -29,7 +29,7 @@ final class UnreadKeysBindHandler extends AbstractBindHandler {
 		while (setting.isLastElementIndexed()) {
 			setting = setting.getParent();
 		}
-		RoughName name = RoughName.of(setting.toString());
+		RelaxedName name = RelaxedName.of(setting.toString());
 		// Nothing is known of a type that cannot be bound
 		return (keys.read.size() < 2 || !name.among(keys.read).isEmpty()) ? null : name.nearest(keys.read);
 	}

@@ -53,7 +53,7 @@ final class VariablesPostProcessor implements EnvironmentPostProcessor, Ordered 
 		idle.entrySet().removeIf((variable) -> !isIdle(variable.getKey(), String.valueOf(variable.getValue())));
 		if (!idle.isEmpty()) {
 			List<String> settings = KnownSettings.read().names();
-			idle.keySet().removeIf((name) -> RoughName.of(name).among(settings).isEmpty());
+			idle.keySet().removeIf((name) -> RelaxedName.of(name).among(settings).isEmpty());
 		}
 		return idle;
 	}

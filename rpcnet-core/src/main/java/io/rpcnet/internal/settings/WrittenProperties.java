@@ -75,8 +75,8 @@ public final class WrittenProperties {
 	public static <T> T bind(String prefix, Class<T> type, Environment environment) {
 		ConfigurationPropertyName name = ConfigurationPropertyName.of(prefix);
 		return Binder.get(environment)
-			.bindOrCreate(prefix, Bindable.of(type), new EmptySettingsBindHandler(BindHandler.DEFAULT,
-					new TextOfProperties(environment, List.of(name))));
+			.bindOrCreate(prefix, Bindable.of(type),
+					new EmptySettingsBindHandler(BindHandler.DEFAULT, new RawPropertyText(environment, List.of(name))));
 	}
 
 	private static @Nullable Written read(ConfigurationPropertyName name, ConfigurationPropertyName parent,

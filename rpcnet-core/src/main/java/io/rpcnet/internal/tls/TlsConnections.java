@@ -28,7 +28,7 @@ final class TlsConnections {
 
 	private final Supplier<X509TrustManager> trust;
 
-	private final RefusalRecord record;
+	private final RefusalNotifier record;
 
 	private final Set<SslHandler> open = ConcurrentHashMap.newKeySet();
 
@@ -41,7 +41,7 @@ final class TlsConnections {
 	 * @param trust returns the current trust manager
 	 * @param record gets the peers that are no longer trusted
 	 */
-	TlsConnections(Supplier<X509TrustManager> trust, RefusalRecord record) {
+	TlsConnections(Supplier<X509TrustManager> trust, RefusalNotifier record) {
 		this.trust = trust;
 		this.record = record;
 	}
@@ -74,7 +74,7 @@ final class TlsConnections {
 	}
 
 	private void record(Channel channel, X509Certificate[] chain, CertificateException refusal) {
-		String reason = RefusalReasons.of(chain, refusal, authorities(this.trust.get()), this.formerAuthorities);
+		String reason = RefusalReasonFinder.of(chain, refusal, authorities(this.trust.get()), this.formerAuthorities);
 		if (reason != null) {
 			this.record.add(chain[0], channel.remoteAddress(), reason);
 		}
@@ -136,7 +136,7 @@ final class TlsConnections {
 			// certificate
 			handler.engine().getSession().invalidate();
 			Channel channel = channel(handler);
-			this.record.add(chain[0], channel.remoteAddress(), RefusalReasons.of(ex));
+			this.record.add(chain[0], channel.remoteAddress(), RefusalReasonFinder.of(ex));
 			fire(channel,
 					new DistrustedPeer(String.valueOf(ex.getMessage()), ex instanceof RevokedCertificateException));
 			return false;

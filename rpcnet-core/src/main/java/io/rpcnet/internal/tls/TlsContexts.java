@@ -58,7 +58,7 @@ public final class TlsContexts implements AutoCloseable {
 
 	private final TlsProviders providers = new TlsProviders();
 
-	private RefusalRecord refusals = RefusalRecord.NONE;
+	private RefusalNotifier refusals = RefusalNotifier.NONE;
 
 	private final Disposable.Swap revocationChecks = Disposables.swap();
 
@@ -250,8 +250,8 @@ public final class TlsContexts implements AutoCloseable {
 	 * may block
 	 * @return this
 	 */
-	public TlsContexts tell(Supplier<List<RefusedPeers>> listeners) {
-		this.refusals = new RefusalRecord(listeners);
+	public TlsContexts tell(Supplier<List<RefusedPeerListener>> listeners) {
+		this.refusals = new RefusalNotifier(listeners);
 		return this;
 	}
 

@@ -27,9 +27,9 @@ public final class FrameMemory {
 
 	private final byte[] bytes = new byte[LONGEST_METADATA + SMALL];
 
-	private final LentBytes metadata = new LentBytes(this.bytes);
+	private final BorrowedBytes metadata = new BorrowedBytes(this.bytes);
 
-	private final LentBytes data = new LentBytes(this.bytes);
+	private final BorrowedBytes data = new BorrowedBytes(this.bytes);
 
 	private boolean lent;
 
@@ -58,12 +58,12 @@ public final class FrameMemory {
 	 * @param dataLength the length of the data
 	 * @return the payload, valid until {@link #takeBack()}
 	 */
-	public LentPayload lend(ByteBuf in, int position, int metadataLength, int dataLength) {
+	public BorrowedPayload lend(ByteBuf in, int position, int metadataLength, int dataLength) {
 		this.lent = true;
 		int before = Math.max(0, metadataLength);
 		boolean small = dataLength <= SMALL;
 		in.getBytes(position, this.bytes, 0, small ? before + dataLength : before);
-		return new LentPayload((metadataLength >= 0) ? this.metadata.show(0, before) : null,
+		return new BorrowedPayload((metadataLength >= 0) ? this.metadata.show(0, before) : null,
 				small ? this.data.show(before, dataLength) : read(in, position + before, dataLength));
 	}
 

@@ -14,8 +14,8 @@ import org.springframework.cloud.client.ServiceInstance;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
-import io.rpcnet.internal.balancer.FoundNodes;
 import io.rpcnet.internal.balancer.NodeDiscovery.ServedContract;
+import io.rpcnet.internal.balancer.PollingMembership;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.HostAndPort;
@@ -24,7 +24,7 @@ import io.rpcnet.internal.net.HostAndPort;
  * Nodes that come from a service registry of Spring Cloud. The registry is asked every
  * two seconds, and when it announces a change. If it fails, the known nodes stay.
  */
-public final class DiscoveredNodes extends FoundNodes {
+public final class DiscoveredNodes extends PollingMembership {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(2);
 

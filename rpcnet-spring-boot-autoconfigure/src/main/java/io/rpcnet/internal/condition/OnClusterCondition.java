@@ -8,7 +8,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-import io.rpcnet.internal.cluster.AttachedProperties;
+import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.transport.RpcServer;
 
@@ -30,8 +30,8 @@ public final class OnClusterCondition extends SpringBootCondition implements Con
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		ConditionMessage.Builder message = ConditionMessage.forCondition("Cluster membership");
-		if (!BoundProperties.list(AttachedProperties.KEY, context.getEnvironment()).isEmpty()) {
-			return ConditionOutcome.noMatch(message.because(AttachedProperties.KEY + " is set"));
+		if (!BoundProperties.list(AttachedSettingsReader.KEY, context.getEnvironment()).isEmpty()) {
+			return ConditionOutcome.noMatch(message.because(AttachedSettingsReader.KEY + " is set"));
 		}
 		Boolean enabled = Binder.get(context.getEnvironment()).bind(ENABLED, Boolean.class).orElse(null);
 		if (enabled != null) {

@@ -20,7 +20,7 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.RefusedCall;
 import io.rpcnet.internal.security.RefusedCallListener;
 import io.rpcnet.internal.tls.CertificateNames;
-import io.rpcnet.internal.tls.RefusedPeers;
+import io.rpcnet.internal.tls.RefusedPeerListener;
 
 /**
  * Records refused calls, peers and actions, and the actions of operators. Writes them to
@@ -30,7 +30,7 @@ import io.rpcnet.internal.tls.RefusedPeers;
  * Implements {@link Lifecycle} without a phase, so that it stops after the servers and
  * before the beans that store events are destroyed.
  */
-public final class AuditTrail implements RefusedCallListener, RefusedPeers, Lifecycle, AutoCloseable {
+public final class AuditTrail implements RefusedCallListener, RefusedPeerListener, Lifecycle, AutoCloseable {
 
 	static final String LOGGER = "io.rpcnet.audit";
 
@@ -51,11 +51,11 @@ public final class AuditTrail implements RefusedCallListener, RefusedPeers, Life
 
 	private final AuditQueue queue = new AuditQueue(PATIENCE);
 
-	private final Refusals calls = new Refusals();
+	private final RefusalRateLimiter calls = new RefusalRateLimiter();
 
-	private final Refusals peers = new Refusals();
+	private final RefusalRateLimiter peers = new RefusalRateLimiter();
 
-	private final Refusals actions = new Refusals();
+	private final RefusalRateLimiter actions = new RefusalRateLimiter();
 
 	private volatile boolean running = true;
 

@@ -20,7 +20,7 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
-import io.rpcnet.internal.wire.OwnRequest;
+import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -41,14 +41,14 @@ public final class OtherNodes {
 	/** More handshakes at a time would only wait for a processor. */
 	private static final int AT_ONCE = 32;
 
-	private final KeptConnections connections;
+	private final ConnectionCache connections;
 
 	/**
 	 * Create the questioner. It connects to no node before it is asked.
 	 * @param connections connects to the address of a node
 	 */
 	public OtherNodes(Function<String, Mono<RSocket>> connections) {
-		this.connections = new KeptConnections(connections);
+		this.connections = new ConnectionCache(connections);
 	}
 
 	/**
@@ -102,7 +102,8 @@ public final class OtherNodes {
 	 * @return the answers as JSON, or an {@link RpcException}
 	 */
 	public Flux<byte[]> call(Member node, RouteMetadata route, byte[] arguments, boolean stream) {
-		OwnRequest request = new OwnRequest(route, arguments, CallMetadata.newRequestId(), CALL, Map.of(), null);
+		InternalRequest request = new InternalRequest(route, arguments, CallMetadata.newRequestId(), CALL, Map.of(),
+				null);
 		String address = Objects.requireNonNull(node.rpcAddress());
 		return this.connections.to(address)
 			.onErrorMap((ex) -> unreachable(node.label(), address, ex))
@@ -123,8 +124,8 @@ public final class OtherNodes {
 		// counts
 		BearerToken token = (caller != null) ? Objects.requireNonNullElse(caller.token(), BearerToken.NOBODY) : null;
 		Map<String, String> entries = (names != null) ? Map.of(CallMetadata.CALLER_MIME_TYPE, names) : Map.of();
-		return new OwnRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument, requestId, PATIENCE, entries,
-				token)
+		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument, requestId, PATIENCE,
+				entries, token)
 			.send(node);
 	}
 

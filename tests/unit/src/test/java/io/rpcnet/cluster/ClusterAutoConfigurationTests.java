@@ -33,7 +33,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
 
 import io.rpcnet.TestCertificates;
-import io.rpcnet.internal.cluster.MembershipProperties;
+import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.settings.SettingsAutoConfiguration;
@@ -236,11 +236,12 @@ class ClusterAutoConfigurationTests {
 				ClusterProperties.Startup.LAZY, Duration.ofSeconds(30), "rpcnet",
 				new ClusterProperties.Ssl(false, null, List.of()),
 				new ClusterProperties.Readiness(null, List.of(), Duration.ZERO));
-		assertThat(MembershipProperties.read(settings, null, true, List::of, (bound) -> List.of()).anyPortInstead())
+		assertThat(MembershipSettingsReader.read(settings, null, true, List::of, (bound) -> List.of()).anyPortInstead())
 			.isTrue();
-		assertThat(MembershipProperties.read(settings, null, true, List::of, (bound) -> List.of()).address())
+		assertThat(MembershipSettingsReader.read(settings, null, true, List::of, (bound) -> List.of()).address())
 			.isEqualTo(new InetSocketAddress(7946));
-		assertThat(MembershipProperties.read(settings, null, false, List::of, (bound) -> List.of()).anyPortInstead())
+		assertThat(
+				MembershipSettingsReader.read(settings, null, false, List::of, (bound) -> List.of()).anyPortInstead())
 			.isFalse();
 	}
 

@@ -268,7 +268,7 @@ class BundleUpdatesTests {
 
 	}
 
-	static final class Refusals implements RefusedPeers {
+	static final class Refusals implements RefusedPeerListener {
 
 		private final List<String> told = new CopyOnWriteArrayList<>();
 

@@ -232,7 +232,7 @@ class TracingTests {
 	@SuppressWarnings("try")
 	void unsampledTraceIsCurrentAloneUntilItsScopeCloses() {
 		Tracer tracer = applications.tracer();
-		PassedTrace passed = new PassedTraces(tracer, observations(), true).pass(new TraceParent(1, 2, 3, 0));
+		PropagatedTrace passed = new TracePropagation(tracer, observations(), true).pass(new TraceParent(1, 2, 3, 0));
 		applications.inUnsampled(() -> {
 			try (RpcContext.Scope scope = passed.makeCurrent()) {
 				assertThat(TracedApplications.seen(tracer)).isEqualTo("00000000000000010000000000000002 false");

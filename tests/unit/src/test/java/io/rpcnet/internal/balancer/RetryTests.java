@@ -58,7 +58,7 @@ import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@code Attempts}: calls that are sent again, to three workers whose
+ * Tests for {@code RetryCoordinator}: calls that are sent again, to three workers whose
  * connections can be cut and frozen.
  */
 @ExtendWith(OutputCaptureExtension.class)

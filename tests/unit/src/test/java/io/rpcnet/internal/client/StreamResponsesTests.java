@@ -102,11 +102,11 @@ class StreamResponsesTests {
 		given(call.pickNode(any())).willReturn(this.connection);
 		given(call.isSettled()).willAnswer((invocation) -> stream.isSettled());
 		given(call.decode(any())).willReturn(new RpcException(RpcStatus.UNAVAILABLE, "refused"));
-		Attempts[] attempts = new Attempts[1];
+		RetryCoordinator[] attempts = new RetryCoordinator[1];
 		given(call.attempts()).willAnswer((invocation) -> attempts[0]);
 		given(call.attempts(any())).willAnswer((invocation) -> {
-			attempts[0] = (attempts[0] != null) ? attempts[0]
-					: new Attempts(call, RetryPolicy.DEFAULT, new RetryBudget(20, 0), invocation.getArgument(0));
+			attempts[0] = (attempts[0] != null) ? attempts[0] : new RetryCoordinator(call, RetryPolicy.DEFAULT,
+					new RetryBudget(20, 0), invocation.getArgument(0));
 			return attempts[0];
 		});
 		willAnswer((invocation) -> {

@@ -26,7 +26,7 @@ class RemovalCheckTests {
 
 	private final Rounds rounds = new Rounds(Schedulers.immediate());
 
-	private final SignsOfLife signs = new SignsOfLife(this.rounds);
+	private final LivenessTracker signs = new LivenessTracker(this.rounds);
 
 	private final RemovalCheck removalCheck = new RemovalCheck(this.rounds, this.signs, this.called::add,
 			this.told::add);

@@ -29,7 +29,7 @@ import io.rpcnet.TestCertificates;
 import io.rpcnet.audit.AuditTrailAutoConfiguration;
 import io.rpcnet.internal.security.RefusedCall;
 import io.rpcnet.internal.security.RefusedCallListener;
-import io.rpcnet.internal.tls.RefusedPeers;
+import io.rpcnet.internal.tls.RefusedPeerListener;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
@@ -73,8 +73,8 @@ class AuditTrailTests {
 
 	@Test
 	void whenAPeerIsRefusedThenTheEventNamesItsCertificate() {
-		this.contextRunner
-			.run((context) -> context.getBean(RefusedPeers.class).refused(certificate, address, "it is revoked"));
+		this.contextRunner.run(
+				(context) -> context.getBean(RefusedPeerListener.class).refused(certificate, address, "it is revoked"));
 		assertThat(this.events.all).singleElement().satisfies((event) -> {
 			assertThat(event.getType()).isEqualTo("RPC_PEER_REFUSED");
 			assertThat(event.getPrincipal()).isEqualTo("till.shop.example.com");

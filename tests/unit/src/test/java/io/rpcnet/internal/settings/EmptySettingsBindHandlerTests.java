@@ -39,7 +39,7 @@ class EmptySettingsBindHandlerTests {
 	private static Object bind(Class<?> settings, Map<String, String> values) {
 		return new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("x", Bindable.of(settings),
 				new EmptySettingsBindHandler(BindHandler.DEFAULT,
-						new TextOfProperties(new MockEnvironment(), List.of(ConfigurationPropertyName.of("x")))));
+						new RawPropertyText(new MockEnvironment(), List.of(ConfigurationPropertyName.of("x")))));
 	}
 
 	private static Stream<String> keys(Class<?> settings) {

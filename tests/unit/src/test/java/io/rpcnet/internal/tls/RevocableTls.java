@@ -25,7 +25,7 @@ public final class RevocableTls {
 
 	private final SslProvider provider;
 
-	private final RefusalRecord record;
+	private final RefusalNotifier record;
 
 	private final RevokedCertificates revoked;
 
@@ -56,10 +56,10 @@ public final class RevocableTls {
 	 * @throws IOException if the file cannot be written
 	 * @throws GeneralSecurityException if the library cannot use the bundle
 	 */
-	public RevocableTls(SslBundle bundle, SslProvider provider, Path folder, List<RefusedPeers> listeners)
+	public RevocableTls(SslBundle bundle, SslProvider provider, Path folder, List<RefusedPeerListener> listeners)
 			throws IOException, GeneralSecurityException {
 		this.provider = provider;
-		this.record = new RefusalRecord(() -> listeners);
+		this.record = new RefusalNotifier(() -> listeners);
 		this.file = Files.createTempFile(folder, "revoked", "");
 		this.revoked = new RevokedCertificates(List.of(this.file.toUri().toString()), new DefaultResourceLoader());
 		this.context = open(bundle);

@@ -16,7 +16,7 @@ class TlsConnectionsTests {
 	@Test
 	void trustManagerMayNameNoAuthorities() {
 		X509TrustManager trusting = new Trusting();
-		TlsConnections connections = new TlsConnections(() -> trusting, RefusalRecord.NONE);
+		TlsConnections connections = new TlsConnections(() -> trusting, RefusalNotifier.NONE);
 		assertThatNoException().isThrownBy(() -> connections.rememberAuthorities(trusting));
 	}
 

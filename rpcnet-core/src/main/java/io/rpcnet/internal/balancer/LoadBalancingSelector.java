@@ -1,0 +1,299 @@
+package io.rpcnet.internal.balancer;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.cluster.NodeRole;
+import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.contract.Contract;
+
+/**
+ * Chooses the node for each call of one contract, among {@link Candidates} that are
+ * replaced when membership changes. Choosing takes no lock.
+ */
+public final class LoadBalancingSelector implements NodeSelector {
+
+	private final NodeContract contract;
+
+	/** The version of a contract whose nodes may export any version. */
+	public static final int ANY_VERSION = 0;
+
+	private final NodeConnections connections;
+
+	/**
+	 * The default of {@code rpcnet.client.wait-for-worker}, as in RpcClientProperties. It
+	 * means the same whether it is set or not.
+	 */
+	private static final Duration USUAL_WAIT = Duration.ofSeconds(2);
+
+	private final @Nullable Duration waitForWorker;
+
+	private final WaitingCalls waiting = new WaitingCalls();
+
+	private final List<FixedAddress> addresses;
+
+	private volatile Candidates candidates;
+
+	private volatile boolean served;
+
+	/**
+	 * Create a picker that knows no node yet.
+	 * @param contract the contract that nodes must export; {@link #ANY_VERSION} stands
+	 * for all of its versions
+	 * @param waitForWorker how long a call waits for a node; null for the default, and
+	 * longer while a member is connected to for the first time
+	 * @param addresses the fixed addresses of the contract; empty to follow membership
+	 */
+	public LoadBalancingSelector(NodeContract contract, NodeConnections connections, @Nullable Duration waitForWorker,
+			List<FixedAddress> addresses) {
+		this.contract = contract;
+		this.connections = connections;
+		this.candidates = new Candidates(List.of(), connections.balancing());
+		this.waitForWorker = USUAL_WAIT.equals(waitForWorker) ? null : waitForWorker;
+		this.addresses = List.copyOf(addresses);
+	}
+
+	/** Return whether calls go to directors, which forward them. */
+	public boolean isOfDirectors() {
+		return !isFixed() && this.connections.directors() != null;
+	}
+
+	/**
+	 * Return the tags that called nodes must have. Directors find the node with others.
+	 */
+	Map<String, String> ofNodes(Map<String, String> tags) {
+		return isOfDirectors() ? Map.of() : tags;
+	}
+
+	/** Return the name of the contract. */
+	public String contract() {
+		return this.contract.name();
+	}
+
+	/** Return the fixed addresses of the contract; empty when it follows membership. */
+	List<FixedAddress> addresses() {
+		return this.addresses;
+	}
+
+	public boolean isFixed() {
+		return !this.addresses.isEmpty();
+	}
+
+	boolean wants(Node node) {
+		// Every node with a listener has the built-in contracts, and does not list them
+		if (this.connections.directors() != null || Contract.isBuiltIn(this.contract.name())) {
+			return node.rpcAddress() != null;
+		}
+		return (this.contract.version() != ANY_VERSION) ? node.exports(this.contract.name(), this.contract.version())
+				: node.exports(this.contract.name());
+	}
+
+	/**
+	 * Return whether a node has a version of the contract, as far as membership tells.
+	 */
+	boolean exports(Node node, int version) {
+		return version == ANY_VERSION || isFixed() || Contract.isBuiltIn(this.contract.name())
+				|| node.exports(this.contract.name(), version);
+	}
+
+	Candidates candidates() {
+		return this.candidates;
+	}
+
+	/** Return how often the nodes have changed, or what is known of them. */
+	int changes() {
+		return this.connections.changes();
+	}
+
+	void candidates(List<NodeConnection> candidates) {
+		this.candidates = this.candidates.replaceBy(candidates);
+		this.served = this.served || !candidates.isEmpty();
+		this.connections.learned();
+		wake();
+	}
+
+	/**
+	 * Return the nodes that export the contract: first those that may be called,
+	 * connected or not, then those that drain.
+	 */
+	public List<Node> nodes() {
+		List<Node> callable = this.candidates.nodes();
+		Set<String> ids = callable.stream().map(Node::id).collect(Collectors.toSet());
+		return Stream.concat(callable.stream(), drainingNodes().stream().filter((node) -> !ids.contains(node.id())))
+			.toList();
+	}
+
+	private List<Node> drainingNodes() {
+		return isFixed() ? List.of() : this.connections.nodes()
+			.stream()
+			.filter((node) -> node.state() == NodeState.DRAINING && node.role() != NodeRole.CLIENT && wants(node))
+			.toList();
+	}
+
+	/** Return whether a node is connected that is not silent. */
+	public boolean isServed() {
+		NodeConnection any = pick(Map.of(), Set.of());
+		return any != null && !any.isSilent();
+	}
+
+	/** Return whether a node exports the contract, or has exported it before. */
+	public boolean wasServed() {
+		return this.served;
+	}
+
+	/** Return why no node is connected, or null when nothing is known. */
+	public @Nullable String obstacle() {
+		DirectorNodes directors = this.connections.directors();
+		String unknown = (directors != null) ? directors.obstacle() : null;
+		return (unknown != null) ? unknown : this.candidates.obstacle(Map.of());
+	}
+
+	/** Give nodes to waiting calls. */
+	void wake() {
+		this.waiting.wake();
+	}
+
+	/** Return the connection to the node with the given id, or null if there is none. */
+	@Nullable NodeConnection pick(String id) {
+		return this.candidates.find(id);
+	}
+
+	/**
+	 * Choose a node without waiting.
+	 * @param tags the tags that it must have
+	 * @param refusing the ids of the nodes that have refused the call
+	 * @return its connection, or null when no such node is connected
+	 */
+	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing) {
+		return pick(tags, refusing, null);
+	}
+
+	@Override
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+		return this.candidates.pick(ofNodes(tags), refusing, affinity);
+	}
+
+	@Override
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
+			@Nullable String affinity) {
+		Set<String> avoided = new HashSet<>(refusing);
+		avoided.addAll(failing);
+		NodeConnection other = pick(tags, avoided, affinity);
+		return (other != null) ? other : pick(tags, refusing, affinity);
+	}
+
+	@Override
+	public @Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided) {
+		return this.candidates.pickSpeaking(ofNodes(tags), avoided);
+	}
+
+	/**
+	 * Choose a node, and wait for one if there is none.
+	 * <p>
+	 * The time limit starts when this node has joined the cluster, or knows that it is
+	 * alone. Unless a limit is configured, the call also waits for members that are
+	 * connected to for the first time, which takes long on a busy machine.
+	 * @param tags the tags that it must have
+	 * @param refusing the ids of the nodes that have refused the call
+	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
+	 */
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing) {
+		return await(tags, () -> pick(tags, refusing), () -> this.candidates.firstAnswers(ofNodes(tags), refusing));
+	}
+
+	/** Wait for the node with the given id. */
+	Mono<NodeConnection> pickOrWait(String id) {
+		return await(Map.of(), () -> pick(id), () -> this.candidates.firstAnswers(id));
+	}
+
+	private Mono<NodeConnection> await(Map<String, String> tags, Supplier<@Nullable NodeConnection> picker,
+			Supplier<List<Mono<Void>>> coming) {
+		if (this.connections.isClosed() || neverComes() != null) {
+			return Mono.error(() -> none(tags, Duration.ZERO));
+		}
+		// No event tells that membership has started
+		this.connections.refresh();
+		Mono<NodeConnection> picked = this.waiting.add(picker);
+		long began = System.nanoTime();
+		return picked.timeout(joined().then(Mono.delay(waitTime())).then(untilNoneIsExpected(coming)), Mono
+			.error(() -> none(tags,
+					(this.waitForWorker != null) ? this.waitForWorker : Duration.ofNanos(System.nanoTime() - began))));
+	}
+
+	private @Nullable String neverComes() {
+		boolean mayCome = isFixed() || this.connections.nodes().stream().anyMatch(this::wants);
+		return mayCome ? null : this.connections.missing(this.contract);
+	}
+
+	@Override
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+		Mono<NodeConnection> any = pickOrWait(tags, refusing);
+		return (affinity != null)
+				? any.map((found) -> Objects.requireNonNullElse(pick(tags, refusing, affinity), found)) : any;
+	}
+
+	private Duration waitTime() {
+		return waitTime(this.waitForWorker);
+	}
+
+	/** Return how long calls wait for a node, or the default for null. */
+	public static Duration waitTime(@Nullable Duration configured) {
+		return (configured != null) ? configured : USUAL_WAIT;
+	}
+
+	private Mono<Void> joined() {
+		if (isFixed()) {
+			return Mono.empty();
+		}
+		this.connections.hurry();
+		return this.connections.joined();
+	}
+
+	private Mono<Void> untilNoneIsExpected(Supplier<List<Mono<Void>>> coming) {
+		if (this.waitForWorker != null || isFixed()) {
+			return Mono.empty();
+		}
+		return Mono.defer(() -> {
+			List<Mono<Void>> now = coming.get();
+			return now.isEmpty() ? Mono.empty() : Mono.when(now).then(untilNoneIsExpected(coming));
+		});
+	}
+
+	@Override
+	public String missing(Map<String, String> tags) {
+		return String.valueOf(none(tags, waitTime()).getMessage());
+	}
+
+	private RpcException none(Map<String, String> tags, Duration waited) {
+		if (this.connections.isClosed()) {
+			return new RpcException(RpcStatus.UNAVAILABLE,
+					"No node for '%s': this application is shutting down.".formatted(this.contract.name()));
+		}
+		String never = neverComes();
+		if (never != null) {
+			return new RpcException(RpcStatus.UNIMPLEMENTED, never);
+		}
+		DirectorNodes directors = this.connections.directors();
+		if (!isFixed() && directors != null) {
+			return new NoNodeDiagnosis(this.contract, waited, Map.of(), this.candidates.obstacle(Map.of()))
+				.among(directors);
+		}
+		NoNodeDiagnosis missing = new NoNodeDiagnosis(this.contract, waited, tags, this.candidates.obstacle(tags));
+		return isFixed() ? missing.among(this.addresses) : missing.among(this.connections, this::wants);
+	}
+
+}

@@ -1,0 +1,198 @@
+package io.rpcnet.internal.balancer;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.log.Printable;
+
+/**
+ * Finds the node for each call of one method. During a rolling update, nodes of the same
+ * contract may lack it.
+ * <p>
+ * A node that lacks the method refuses the call, which then goes elsewhere. One-way calls
+ * cannot be refused, so they only go to nodes that certainly have the method, and to
+ * those that do not tell.
+ */
+public final class MethodAwareSelector implements NodeSelector {
+
+	private final NodeSelector nodes;
+
+	private final LoadBalancingSelector workers;
+
+	private final NodeMethod method;
+
+	private final boolean oneWay;
+
+	private volatile Unfit unfit = new Unfit(-1, Set.of());
+
+	/**
+	 * Create the selector of a method.
+	 * @param nodes finds a node for calls of the contract
+	 * @param workers the nodes of this cluster among them
+	 * @param route the route, {@code Contract.method}
+	 * @param version the version of the contract, or 0 for any
+	 * @param oneWay whether the caller gets no response
+	 */
+	public MethodAwareSelector(NodeSelector nodes, LoadBalancingSelector workers, String route, int version,
+			boolean oneWay) {
+		this.nodes = nodes;
+		this.workers = workers;
+		this.method = new NodeMethod(route, version);
+		this.oneWay = oneWay;
+	}
+
+	@Override
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+		return this.nodes.pick(tags, refusing.isEmpty() ? unfit() : withUnfit(refusing), affinity);
+	}
+
+	@Override
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
+			@Nullable String affinity) {
+		return this.nodes.pick(tags, withUnfit(refusing), failing, affinity);
+	}
+
+	@Override
+	public @Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided) {
+		return this.nodes.pickSpeaking(tags, withUnfit(avoided));
+	}
+
+	private Set<String> withUnfit(Set<String> refusing) {
+		Set<String> all = new HashSet<>(refusing);
+		all.addAll(unfit());
+		return all;
+	}
+
+	private Set<String> unfit() {
+		Unfit known = this.unfit;
+		return (known.changes() == this.workers.changes()) ? known.nodes() : findUnfit();
+	}
+
+	private Set<String> findUnfit() {
+		// Read first: what changes meanwhile is found by the next call
+		int changes = this.workers.changes();
+		List<NodeConnection> all = this.workers.candidates().all();
+		if (this.oneWay) {
+			all.forEach(MethodAwareSelector::ask);
+		}
+		Set<String> found = all.stream()
+			.filter(this::isUnfit)
+			.map((candidate) -> candidate.node().id())
+			.collect(Collectors.toUnmodifiableSet());
+		this.unfit = new Unfit(changes, found);
+		return found;
+	}
+
+	private boolean isUnfit(NodeConnection candidate) {
+		if (candidate.directors() != null) {
+			return false;
+		}
+		KnownMethods known = candidate.methods();
+		return !this.workers.exports(candidate.node(), this.method.version())
+				|| (known != null && known.isMissing(this.method))
+				|| (this.oneWay && (known == null || known.isUnsure()));
+	}
+
+	private static Mono<Void> ask(NodeConnection candidate) {
+		KnownMethods known = candidate.methods();
+		return (known != null && candidate.directors() == null && candidate.isUsable()) ? known.ask() : Mono.empty();
+	}
+
+	private boolean isFit(NodeConnection candidate) {
+		return candidate.isUsable() && !isUnfit(candidate);
+	}
+
+	/**
+	 * Wait until a node is known to be fit, or none is expected to be.
+	 * @param tags the tags that the node must have
+	 */
+	private Mono<Void> findFit(Map<String, String> tags) {
+		return Flux.fromIterable(this.workers.candidates().all())
+			.filter((candidate) -> candidate.node().hasTags(this.workers.ofNodes(tags)))
+			.flatMap((candidate) -> settled(candidate).thenReturn(candidate), Integer.MAX_VALUE)
+			.any(this::isFit)
+			.then();
+	}
+
+	private Mono<Void> settled(NodeConnection candidate) {
+		// A node that is connected to for the first time may be the only one
+		Mono<Void> first = candidate.firstAnswer();
+		Mono<Void> connected = (first != null) ? first.take(KnownMethods.PATIENCE) : Mono.empty();
+		return this.oneWay ? connected.then(Mono.defer(() -> ask(candidate))) : connected;
+	}
+
+	@Override
+	public Mono<Boolean> checkUnexecuted(NodeConnection called, boolean told) {
+		KnownMethods known = called.methods();
+		if (known == null || called.directors() != null) {
+			return Mono.just(told);
+		}
+		List<NodeConnection> all = this.workers.candidates().all();
+		if (!told) {
+			// The others are probably of an earlier version, too
+			all.forEach(MethodAwareSelector::ask);
+			return known.ask()
+				.then(Mono
+					.defer(() -> known.isMissing(this.method) ? findFit(Map.of()).thenReturn(true) : Mono.just(false)));
+		}
+		if (this.workers.isFixed()) {
+			// It may be a director, which only lacks the method for now
+			ask(called);
+		}
+		else {
+			known.refuse(this.method);
+		}
+		return all.stream().anyMatch(this::isFit) ? Mono.just(true) : findFit(Map.of()).thenReturn(true);
+	}
+
+	@Override
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+		return Mono.defer(() -> {
+			// If all nodes lack the method, one of them is called, and says so
+			NodeConnection any = this.nodes.pick(tags, refusing, affinity);
+			Mono<NodeConnection> found = (any != null) ? Mono.just(any)
+					: this.nodes.pickOrWait(tags, refusing, affinity);
+			return this.oneWay ? found.flatMap((node) -> fit(node, tags, refusing, affinity)) : found;
+		});
+	}
+
+	private Mono<NodeConnection> fit(NodeConnection found, Map<String, String> tags, Set<String> refusing,
+			@Nullable String affinity) {
+		if (!isUnfit(found)) {
+			return Mono.just(found);
+		}
+		return findFit(tags).then(Mono.fromSupplier(() -> pick(tags, refusing, affinity)))
+			.switchIfEmpty(Mono.error(this::missing));
+	}
+
+	private RpcException missing() {
+		return new RpcException(RpcStatus.UNIMPLEMENTED,
+				"No node has the method '%s': update the nodes of this contract before their callers."
+					.formatted(Printable.text(this.method.route())));
+	}
+
+	@Override
+	public String missing(Map<String, String> tags) {
+		return this.nodes.missing(tags);
+	}
+
+	/**
+	 * The nodes that must not get the calls.
+	 *
+	 * @param changes how often anything had changed when this was found out
+	 * @param nodes their ids
+	 */
+	private record Unfit(int changes, Set<String> nodes) {
+
+	}
+
+}

@@ -1,0 +1,122 @@
+package io.rpcnet.internal.balancer;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.cluster.Joining;
+import io.rpcnet.internal.settings.RelaxedName;
+
+/**
+ * Explains why there is no node for a call.
+ *
+ * @param contract the contract that is called
+ * @param waited how long the call has waited
+ * @param tags the tags that the node must have
+ * @param obstacle why a connection to one of the nodes failed last, or null
+ */
+record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, String> tags, @Nullable String obstacle) {
+
+	private static final int MAX_SHOWN = 3;
+
+	/** Explain why none of the fixed addresses can be called. */
+	RpcException among(List<FixedAddress> addresses) {
+		List<String> tried = addresses.stream().map(FixedAddress::address).toList();
+		if (!this.tags.isEmpty()) {
+			return unavailable(
+					"No node for '%s' has the tags %s: the contract has fixed addresses, %s, which have no tags."
+						.formatted(this.contract.name(), this.tags.keySet(), tried));
+		}
+		return unavailable("No connection for '%s' within %d ms: none of its fixed addresses is connected, %s.%s"
+			.formatted(this.contract.name(), this.waited.toMillis(), tried, last()));
+	}
+
+	/** Explain why no director can be called. */
+	RpcException among(DirectorNodes directors) {
+		String obstacle = directors.obstacle();
+		return unavailable("No connection for '%s' within %d ms: none of the directors is connected, %s.%s".formatted(
+				this.contract.name(), this.waited.toMillis(), directors, (obstacle != null) ? " " + obstacle : last()));
+	}
+
+	/**
+	 * Explain why no member of the cluster can be called.
+	 * @param exports selects the members that export the contract
+	 */
+	RpcException among(NodeConnections connections, Predicate<Node> exports) {
+		String name = this.contract.name();
+		if (!connections.hasMembership()) {
+			return unavailable(
+					"No node for '%s': this application is not a member of a cluster. Set 'rpcnet.cluster.seeds', or 'rpcnet.dev.enabled' to find the nodes of this machine."
+						.formatted(name));
+		}
+		List<Node> nodes = connections.nodes();
+		List<Node> exporting = nodes.stream().filter(exports).toList();
+		Joining joining = connections.joining();
+		String alone = (joining != null) ? joining.obstacle() : null;
+		if (!exporting.isEmpty()) {
+			return unavailable("No node for '%s' within %d ms: %d export it, %s".formatted(name, this.waited.toMillis(),
+					exporting.size(), unfit(exporting)));
+		}
+		if (alone != null) {
+			return unavailable("No node for '%s': this node has not joined the cluster. %s".formatted(name, alone));
+		}
+		return new RpcException(RpcStatus.UNIMPLEMENTED,
+				"No member of the cluster exports '%s'%s.%s%s".formatted(name, version(), advice(nodes),
+						(joining == null || nodes.size() > 1) ? ""
+								: " This node is the only one: 'rpcnet.cluster.seeds' names no other node."));
+	}
+
+	private String version() {
+		int version = this.contract.version();
+		return (version != LoadBalancingSelector.ANY_VERSION) ? " in version " + version : "";
+	}
+
+	private String unfit(List<Node> exporting) {
+		List<Node> callable = exporting.stream().filter(Node::isCallable).toList();
+		if (callable.isEmpty()) {
+			return "but none takes calls: %s.".formatted(exporting.stream()
+				.limit(MAX_SHOWN)
+				.map((node) -> "%s is %s".formatted(node.label(), node.state()))
+				.collect(Collectors.joining(", ")));
+		}
+		long tagged = callable.stream().filter((node) -> node.hasTags(this.tags)).count();
+		if (tagged == 0) {
+			return "but none that takes calls has the tags %s.".formatted(this.tags);
+		}
+		return "of which %d can take calls%s, but none is connected.%s".formatted(tagged,
+				this.tags.isEmpty() ? "" : " and match the tags " + this.tags.keySet(), last());
+	}
+
+	private String advice(List<Node> nodes) {
+		List<NodeContract> exported = nodes.stream().flatMap((node) -> node.contracts().stream()).distinct().toList();
+		List<Integer> versions = exported.stream()
+			.filter((other) -> other.name().equals(this.contract.name()))
+			.map(NodeContract::version)
+			.sorted()
+			.toList();
+		if (!versions.isEmpty()) {
+			return " It is exported in version %s."
+				.formatted(versions.stream().map(String::valueOf).collect(Collectors.joining(" and ")));
+		}
+		String similar = RelaxedName.similar(this.contract.name(), exported.stream().map(NodeContract::name).toList());
+		return (similar != null) ? " The most similar contract that is exported is '%s'.".formatted(similar)
+				: " Start a node with this service.";
+	}
+
+	private String last() {
+		return (this.obstacle != null) ? " " + this.obstacle : "";
+	}
+
+	private static RpcException unavailable(String message) {
+		return new RpcException(RpcStatus.UNAVAILABLE, message);
+	}
+
+}

@@ -1,0 +1,139 @@
+package io.rpcnet.internal.balancer;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.cluster.ClusterEvent;
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeJoined;
+import io.rpcnet.cluster.NodeLeft;
+import io.rpcnet.cluster.NodeRegistry;
+import io.rpcnet.cluster.NodeRole;
+import io.rpcnet.cluster.WorkerRegistry;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.WarningThrottle;
+
+/**
+ * Nodes that are found without gossip, presented as the members of a cluster. This
+ * application is not one of them. Thread-safe.
+ */
+public abstract class PollingMembership implements ClusterMembership, NodeRegistry, WorkerRegistry, AutoCloseable {
+
+	private final WarningThrottle warnings = new WarningThrottle(LoggerFactory.getLogger(getClass()));
+
+	private final List<Consumer<ClusterEvent>> listeners = new CopyOnWriteArrayList<>();
+
+	private final AtomicBoolean asked = new AtomicBoolean();
+
+	private final Disposable.Swap looking = Disposables.swap();
+
+	private volatile Map<String, Node> nodes = Map.of();
+
+	/**
+	 * Look for nodes now and then at intervals.
+	 */
+	protected final void begin(Duration interval) {
+		this.looking.update(Schedulers.boundedElastic()
+			.schedulePeriodically(this::look, 0, interval.toMillis(), TimeUnit.MILLISECONDS));
+	}
+
+	/**
+	 * Look for nodes soon, because they may have changed. Returns at once.
+	 */
+	public final void refreshSoon() {
+		if (!this.looking.isDisposed() && this.asked.compareAndSet(false, true)) {
+			Schedulers.boundedElastic().schedule(this::look);
+		}
+	}
+
+	private synchronized void look() {
+		this.asked.set(false);
+		refresh();
+	}
+
+	/**
+	 * Look for nodes, and {@link #replace} the known ones. May block.
+	 */
+	protected abstract void refresh();
+
+	/**
+	 * Replace the nodes, and tell the listeners what has changed. A node with another
+	 * description has left and joined.
+	 * @param found the nodes by id
+	 */
+	protected final void replace(Map<String, Node> found) {
+		Map<String, Node> before = this.nodes;
+		this.nodes = Map.copyOf(found);
+		Stream<ClusterEvent> left = before.values()
+			.stream()
+			.filter((node) -> !node.equals(found.get(node.id())))
+			.map(NodeLeft::new);
+		Stream<ClusterEvent> joined = found.values()
+			.stream()
+			.filter((node) -> !node.equals(before.get(node.id())))
+			.map(NodeJoined::new);
+		Stream.concat(left, joined)
+			.toList()
+			.forEach((event) -> this.listeners.forEach((listener) -> tell(listener, event)));
+	}
+
+	private void tell(Consumer<ClusterEvent> listener, ClusterEvent event) {
+		try {
+			listener.accept(event);
+		}
+		catch (RuntimeException ex) {
+			this.warnings.warn("A listener failed to handle {}: {}", Printable.text(event), String.valueOf(ex));
+		}
+	}
+
+	/**
+	 * Return the known nodes.
+	 * @return an immutable map of the nodes by id
+	 */
+	protected final Map<String, Node> known() {
+		return this.nodes;
+	}
+
+	@Override
+	public final Node self() {
+		return Node.builder("", "client").role(NodeRole.CLIENT).build();
+	}
+
+	@Override
+	public final NodeRegistry nodes() {
+		return this;
+	}
+
+	@Override
+	public final WorkerRegistry workers() {
+		return this;
+	}
+
+	@Override
+	public final void addListener(Consumer<ClusterEvent> listener) {
+		this.listeners.add(listener);
+	}
+
+	@Override
+	public final List<Node> all() {
+		return List.copyOf(this.nodes.values());
+	}
+
+	@Override
+	public final void close() {
+		this.looking.dispose();
+	}
+
+}

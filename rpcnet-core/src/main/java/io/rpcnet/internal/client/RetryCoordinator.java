@@ -1,0 +1,341 @@
+package io.rpcnet.internal.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.balancer.Attempt;
+import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.call.RetryReason;
+import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.wire.NotExecutedException;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * The attempts of one call, and the decision whether another one follows. Created when
+ * the first attempt fails or its node falls silent, which happens to few calls.
+ * <p>
+ * Several attempts may be open at a time, because a silent node may still answer. The
+ * first answer ends the call, and {@link #close} cancels the others. Thread-safe.
+ */
+final class RetryCoordinator {
+
+	/** How often a call is sent whose attempts are all refused without being executed. */
+	private static final int MAX_UNEXECUTED = 3;
+
+	/** A call under which so many connections were lost may be what kills the nodes. */
+	private static final int MAX_LOST = 2;
+
+	/** The longest wait until the only node of a large request may have memory for it. */
+	private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private final ClientCall call;
+
+	private final RetryPolicy policy;
+
+	private final RetryBudget budget;
+
+	/**
+	 * The ids of nodes that refused the call without executing it, and the names of
+	 * regions that have no worker for it.
+	 */
+	private final Set<String> refusing = new HashSet<>();
+
+	/** The ids of nodes that failed the call, which get it again only if no other can. */
+	private final Set<String> failing = new HashSet<>();
+
+	private final List<AttemptSender> open = new ArrayList<>(2);
+
+	private int sent = 1;
+
+	private int lost;
+
+	/** The attempt that decided how the call ended, or else the last one. */
+	private Attempt last;
+
+	private @Nullable Throwable failure;
+
+	private boolean decided;
+
+	private boolean over;
+
+	RetryCoordinator(ClientCall call, RetryPolicy policy, RetryBudget budget, AttemptSender first) {
+		this.call = call;
+		this.policy = policy;
+		this.budget = budget;
+		this.last = first.attempt();
+		this.open.add(first);
+	}
+
+	synchronized Attempt last() {
+		return this.last;
+	}
+
+	/** Return the ids of nodes that must not get the call, as an immutable copy. */
+	synchronized Set<String> refusing() {
+		return Set.copyOf(this.refusing);
+	}
+
+	/** Return the ids of nodes that should not get the call, as an immutable copy. */
+	synchronized Set<String> failing() {
+		return Set.copyOf(this.failing);
+	}
+
+	/**
+	 * Send the call again after an attempt has failed, if that is allowed.
+	 * @param reason why the call may be sent again, or null if it must not be
+	 * @return false if the call has failed
+	 */
+	boolean recover(AttemptSender failed, @Nullable RetryReason reason, Throwable failure) {
+		AttemptSender next;
+		long delay;
+		synchronized (this) {
+			if (this.over || !this.open.remove(failed)) {
+				// An abandoned attempt fails late
+				return true;
+			}
+			this.last = failed.attempt();
+			if (reason == null) {
+				this.decided = true;
+				return false;
+			}
+			delay = delay(failed.attempt(), reason, failure);
+			if (delay < 0) {
+				this.decided = reason == RetryReason.REFUSED || this.open.isEmpty();
+				return !this.decided;
+			}
+			avoid(failed.attempt(), reason, failure);
+			this.failure = failure;
+			next = open(failed);
+		}
+		RpcStatus status = this.call.decode(failure).status();
+		if (reason == RetryReason.UNEXECUTED) {
+			failed.attempt().answered(this.call.latency(), status, System.nanoTime());
+		}
+		else {
+			failed.attempt().ended(this.call.latency(), status, System.nanoTime());
+		}
+		this.call.repeated(reason);
+		if (delay == 0) {
+			send(next, null);
+		}
+		else {
+			Schedulers.parallel().schedule(() -> send(next, null), delay, TimeUnit.NANOSECONDS);
+		}
+		return true;
+	}
+
+	/**
+	 * Return the time until the next attempt in nanoseconds, or -1 if there must be none.
+	 */
+	private long delay(Attempt failed, RetryReason reason, Throwable failure) {
+		if (WireErrors.isWithoutMemory(failure)) {
+			return canGoElsewhere(failed, failure) ? 0 : inTime(ThreadLocalRandom.current().nextLong(MEMORY_NANOS));
+		}
+		if (reason == RetryReason.UNEXECUTED) {
+			boolean another = this.sent < Math.max(MAX_UNEXECUTED, this.policy.maxAttempts());
+			return (another || isAskedOnce(failed, failure)) ? 0 : -1;
+		}
+		if (this.sent >= this.policy.maxAttempts()) {
+			return -1;
+		}
+		if (reason == RetryReason.LOST) {
+			return (++this.lost < MAX_LOST) ? 0 : -1;
+		}
+		long delay = inTime(this.policy.delay(this.sent, retryAfter(failure)));
+		return (delay >= 0 && this.budget.tryTake(System.nanoTime())) ? delay : -1;
+	}
+
+	/** Return a delay, or -1 if the call has ended by then. */
+	private long inTime(long delay) {
+		Duration remaining = this.call.deadline().remaining();
+		return (remaining == null || remaining.toNanos() > delay) ? delay : -1;
+	}
+
+	/**
+	 * Return whether a node lacks the method, or a region a worker. Each is asked only
+	 * once, so the number of such attempts needs no limit.
+	 */
+	private static boolean isAskedOnce(Attempt failed, Throwable failure) {
+		NodeConnection called = failed.chosen();
+		return WireErrors.isWithoutWorker(failure) || (WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED)
+				&& called != null && called.directors() == null);
+	}
+
+	private @Nullable Duration retryAfter(Throwable failure) {
+		return this.call.decode(failure).retryAfter();
+	}
+
+	/**
+	 * Return whether a call that a node has refused, without executing it, can be sent to
+	 * another one. If the node drains, this is always so, because another one may come.
+	 */
+	boolean canGoElsewhere(Attempt refused, Throwable failure) {
+		NodeConnection called = refused.chosen();
+		boolean lacking = WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED);
+		if (called == null || !(lacking || isFull(failure))) {
+			return true;
+		}
+		Set<String> avoided = new HashSet<>();
+		synchronized (this) {
+			avoided.addAll(this.refusing);
+			avoided.addAll(this.failing);
+		}
+		avoided.add(refusing(called, failure));
+		// Calls do not leave their region because its workers are busy
+		return this.call.canGoElsewhere(avoided, lacking);
+	}
+
+	private static boolean isFull(Throwable failure) {
+		return WireErrors.hasStatus(failure, RpcStatus.RESOURCE_EXHAUSTED) || WireErrors.isWithoutMemory(failure);
+	}
+
+	private void avoid(Attempt failed, RetryReason reason, Throwable failure) {
+		NodeConnection chosen = failed.chosen();
+		if (chosen == null || failure instanceof NotExecutedException) {
+			return;
+		}
+		if (reason == RetryReason.UNEXECUTED && !isFull(failure)) {
+			this.refusing.add(refusing(chosen, failure));
+		}
+		else {
+			this.failing.add(chosen.node().id());
+		}
+	}
+
+	/** Return the id of a node that has refused the call, or the name of its region. */
+	private static String refusing(NodeConnection chosen, Throwable failure) {
+		String region = chosen.region();
+		boolean all = WireErrors.isWithoutWorker(failure) || WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED);
+		return (region != null && all) ? region : chosen.node().id();
+	}
+
+	private AttemptSender open(AttemptSender before) {
+		AttemptSender next = before.another();
+		this.sent++;
+		this.open.add(next);
+		this.last = next.attempt();
+		return next;
+	}
+
+	/**
+	 * Send the call to another node, too, because the node of an attempt is silent. If
+	 * there is no other, or the budget is spent, the attempt waits on.
+	 */
+	void leave(AttemptSender silent) {
+		// A caller's stream has one receiver at a time
+		boolean alone = this.call.isChannel();
+		AttemptSender next;
+		NodeConnection other;
+		synchronized (this) {
+			NodeConnection chosen = silent.attempt().chosen();
+			if (this.over || chosen == null || this.sent >= this.policy.maxAttempts() || !this.open.contains(silent)
+					|| !this.failing.add(chosen.node().id())) {
+				return;
+			}
+			Set<String> avoided = new HashSet<>(this.refusing);
+			avoided.addAll(this.failing);
+			other = this.call.pickSpeaking(avoided);
+			if (other == null || !this.budget.tryTake(System.nanoTime())) {
+				this.failing.remove(chosen.node().id());
+				return;
+			}
+			next = open(silent);
+			if (alone) {
+				this.open.remove(silent);
+			}
+		}
+		if (alone) {
+			silent.abandon();
+			silent.attempt().answered(this.call.latency(), RpcStatus.CANCELLED, System.nanoTime());
+		}
+		this.call.repeated(RetryReason.SILENT);
+		send(next, other);
+	}
+
+	/** End an attempt that has taken too long, and send the call again. */
+	void expire(AttemptSender late) {
+		synchronized (this) {
+			if (this.over || !this.open.contains(late)) {
+				return;
+			}
+		}
+		RpcException failure = this.call.attemptTooLate();
+		late.abandon();
+		if (!recover(late, RetryReason.TIMEOUT, failure)) {
+			late.fail(failure);
+		}
+	}
+
+	private void send(AttemptSender next, @Nullable NodeConnection chosen) {
+		synchronized (this) {
+			if (this.over) {
+				return;
+			}
+		}
+		try {
+			next.send(chosen, System.nanoTime());
+			next.watch();
+		}
+		catch (Throwable ex) {
+			UserCodeErrors.unwind(ex, () -> notSent(next, ex));
+		}
+	}
+
+	private void notSent(AttemptSender next, Throwable thrown) {
+		if (thrown instanceof NotExecutedException) {
+			if (!recover(next, RetryReason.UNEXECUTED, thrown)) {
+				next.fail(thrown);
+			}
+			return;
+		}
+		// The arguments may have been released by now: the caller gets the first failure
+		Throwable first;
+		synchronized (this) {
+			this.open.remove(next);
+			first = (this.failure != null) ? this.failure : thrown;
+			if (!this.open.isEmpty()) {
+				return;
+			}
+		}
+		next.fail(first);
+	}
+
+	/** Record that an attempt has got the answer, before the call ends. */
+	synchronized void answeredBy(AttemptSender sending) {
+		if (!this.decided) {
+			this.decided = true;
+			this.last = sending.attempt();
+			this.open.remove(sending);
+		}
+	}
+
+	/** Send nothing more, and cancel all attempts that are still open. */
+	void close() {
+		List<AttemptSender> left;
+		Attempt decisive;
+		synchronized (this) {
+			this.over = true;
+			decisive = this.last;
+			left = List.copyOf(this.open);
+			this.open.clear();
+		}
+		long now = System.nanoTime();
+		for (AttemptSender sending : left) {
+			sending.abandon();
+			if (sending.attempt() != decisive) {
+				sending.attempt().answered(this.call.latency(), RpcStatus.CANCELLED, now);
+			}
+		}
+	}
+
+}

@@ -1,0 +1,151 @@
+package io.rpcnet.internal.client;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.util.ClassUtils;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.internal.credentials.CachedToken;
+import io.rpcnet.internal.credentials.ClientCredentialsTokens;
+import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.credentials.TokenFile;
+import io.rpcnet.internal.credentials.TokenRelay;
+import io.rpcnet.internal.credentials.TokenSource;
+import io.rpcnet.internal.credentials.TokenText;
+import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.token.RpcTokenProvider;
+
+/**
+ * Reads where calls get their tokens: from {@code rpcnet.client.token},
+ * {@code rpcnet.client.contracts.<name>.token}, or a bean.
+ */
+public record TokenSettingsReader(ListableBeanFactory beans) {
+
+	private static final String COMMON = ContractSettingsReader.CLIENT + ".token";
+
+	private static final String WEB_SECURITY = "org.springframework.security.web.FilterChainProxy";
+
+	private static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
+
+	/**
+	 * Read the settings.
+	 * @param common the settings of all contracts, or null
+	 * @param contracts the settings of single contracts, by name
+	 * @param encrypted whether connections use TLS
+	 * @return the tokens, none of which is requested yet
+	 */
+	public ClientTokens read(RpcClientProperties.@Nullable Token common, Map<String, ContractSettings> contracts,
+			BooleanSupplier encrypted) {
+		Map<String, TokenSource> ofContracts = new HashMap<>();
+		Set<String> named = new HashSet<>();
+		contracts.forEach((name, contract) -> {
+			RpcClientProperties.Token own = contract.token();
+			TokenSource source = source(own, ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token");
+			if (own != null && source != null) {
+				ofContracts.put(name, source);
+				named.add(String.valueOf(own.provider()));
+			}
+		});
+		TokenSource ofAll = source(common, COMMON);
+		if (ofAll == null) {
+			ofAll = ofBean(named);
+		}
+		if ((ofAll != null || !ofContracts.isEmpty()) && !encrypted.getAsBoolean()) {
+			throw new FailureAnalyzedException(
+					"Calls would send a token over connections without TLS, where others could read and use it.",
+					"Set an SSL bundle in 'rpcnet.server.ssl.bundle' or 'rpcnet.client.ssl.bundle', "
+							+ "or remove the settings under '%s' and 'rpcnet.client.contracts.<name>.token'."
+								.formatted(COMMON));
+		}
+		return (ofAll instanceof CachedToken own) ? new ClientTokens(own, null, ofContracts)
+				: new ClientTokens(null, ofAll, ofContracts);
+	}
+
+	private @Nullable TokenSource source(RpcClientProperties.@Nullable Token token, String key) {
+		if (token == null) {
+			return null;
+		}
+		MutuallyExclusiveConfigurationPropertiesException.throwIfMultipleNonNullValuesIn((entries) -> {
+			entries.put(key + ".value", token.value());
+			entries.put(key + ".file", token.file());
+			entries.put(key + ".registration", token.registration());
+			entries.put(key + ".provider", token.provider());
+			entries.put(key + ".relay", token.relay() ? true : null);
+		});
+		if (token.relay()) {
+			return new TokenRelay(key + ".relay", ClassUtils.isPresent(WEB_SECURITY, getClass().getClassLoader()));
+		}
+		if (token.value() != null) {
+			String value = token.value();
+			return kept("'%s.value'".formatted(key), () -> Mono.just(value), Duration.ofDays(1));
+		}
+		if (token.file() != null) {
+			return kept("'%s.file'".formatted(key), new TokenFile(token.file()), FILE_INTERVAL);
+		}
+		if (token.registration() != null) {
+			return new CachedToken("'%s.registration'".formatted(key),
+					registration(token.registration(), key + ".registration"), null);
+		}
+		return (token.provider() != null) ? provider(token.provider(), key + ".provider") : null;
+	}
+
+	private static TokenSource kept(String origin, RpcTokenProvider provider, @Nullable Duration interval) {
+		return new CachedToken(origin, () -> provider.token().map(TokenText::read), interval);
+	}
+
+	private Supplier<Mono<TokenText>> registration(String name, String key) {
+		if (!ClassUtils.isPresent("org.springframework.security.oauth2.client.OAuth2AuthorizedClientManager",
+				getClass().getClassLoader())) {
+			throw new FailureAnalyzedException("'%s' is set, but the library that reads it is missing.".formatted(key),
+					"Add the dependency org.springframework.boot:spring-boot-starter-security-oauth2-client.");
+		}
+		if (!ClientCredentialsTokens.isAnyIn(this.beans)) {
+			throw new FailureAnalyzedException(
+					"'%s' is '%s', but no OAuth 2 client is registered.".formatted(key, name),
+					"Set 'spring.security.oauth2.client.registration.%s.client-id' and the settings that go with it, with the "
+						.formatted(name)
+							+ "dependency org.springframework.boot:spring-boot-starter-security-oauth2-client, or declare "
+							+ "a ClientRegistrationRepository.");
+		}
+		return new ClientCredentialsTokens(this.beans, name);
+	}
+
+	private TokenSource provider(String bean, String key) {
+		List<String> names = List.of(this.beans.getBeanNamesForType(RpcTokenProvider.class));
+		if (!names.contains(bean)) {
+			throw new FailureAnalyzedException(
+					"'%s' is '%s', but no bean of type RpcTokenProvider has that name.".formatted(key, bean),
+					names.isEmpty() ? "Declare one." : "Use one of %s.".formatted(names));
+		}
+		return kept("'%s'".formatted(key), () -> this.beans.getBean(bean, RpcTokenProvider.class).token(), null);
+	}
+
+	// Created with the first token, so that the bean may itself depend on clients
+	private @Nullable TokenSource ofBean(Set<String> named) {
+		List<String> names = Stream.of(this.beans.getBeanNamesForType(RpcTokenProvider.class))
+			.filter((name) -> !named.contains(name))
+			.toList();
+		if (names.isEmpty()) {
+			return null;
+		}
+		return kept("the RpcTokenProvider of the application",
+				() -> ((names.size() == 1) ? this.beans.getBean(names.get(0), RpcTokenProvider.class)
+						: this.beans.getBean(RpcTokenProvider.class))
+					.token(),
+				null);
+	}
+
+}

@@ -1,0 +1,107 @@
+package io.rpcnet.internal.cluster;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+
+import io.rpcnet.cluster.ClusterProperties;
+import io.rpcnet.cluster.ClusterProperties.OnMinority;
+import io.rpcnet.internal.net.AdvertisedAddress;
+import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.settings.RelaxedName;
+import io.rpcnet.internal.tls.TlsContext;
+
+/**
+ * Reads the settings of membership, and rejects impossible values.
+ */
+public final class MembershipSettingsReader {
+
+	private static final int DEFAULT_PORT = 7946;
+
+	private static final int MAX_PORT = 0xFFFF;
+
+	// The engine requires two characters, and takes a slash as a hierarchy in which
+	// members of different namespaces see each other
+	private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}[A-Za-z0-9]");
+
+	private MembershipSettingsReader() {
+	}
+
+	public static MembershipSettings read(ClusterProperties cluster, @Nullable TlsContext tls, boolean development,
+			EarlierMembers earlier, Function<InetSocketAddress, List<HostAndPort>> neighbours) {
+		check("port", cluster.port(), 0);
+		check("advertised-port", cluster.advertisedPort(), 1);
+		if (cluster.advertisedAddress() != null && !AdvertisedAddress.isHost(cluster.advertisedAddress())) {
+			throw invalid("advertised-address", cluster.advertisedAddress(),
+					"Expected a host name or an IP address, without a port.");
+		}
+		if (!NAMESPACE.matcher(cluster.namespace()).matches()) {
+			throw invalid("namespace", cluster.namespace(),
+					"Expected 2 to 64 letters, digits, '.', '_' or '-', beginning and ending with a letter or digit.");
+		}
+		if (cluster.startupTimeout().isNegative() || cluster.startupTimeout().isZero()) {
+			throw invalid("startup-timeout", cluster.startupTimeout(), "Expected a duration longer than zero.");
+		}
+		check(cluster.readiness());
+		checkExpected(cluster);
+		int listened = (cluster.port() != null) ? cluster.port() : DEFAULT_PORT;
+		return new MembershipSettings(new InetSocketAddress(cluster.address(), listened),
+				development && cluster.port() == null, cluster.advertisedAddress(), cluster.advertisedPort(),
+				cluster.seeds().stream().map(MembershipSettingsReader::seed).toList(), earlier, neighbours,
+				cluster.startup(), cluster.startupTimeout(), cluster.namespace(), tls);
+	}
+
+	private static void check(String name, @Nullable Integer port, int least) {
+		if (port != null && (port < least || port > MAX_PORT)) {
+			throw invalid(name, port, "Expected a port from %d to %d.".formatted(least, MAX_PORT));
+		}
+	}
+
+	private static void checkExpected(ClusterProperties cluster) {
+		int size = cluster.expectedSize();
+		if (size < 0) {
+			throw invalid("expected-size", size, "Expected the number of nodes, or 0 if it is not known.");
+		}
+		if (cluster.onMinority() == OnMinority.OUT_OF_SERVICE && (size < 3 || size % 2 == 0)) {
+			throw invalid("expected-size", size,
+					"With 'rpcnet.cluster.on-minority' set to 'out-of-service', expected an odd number of 3 or more: of two nodes, the crash of one would take both out of service. To be warned only, set 'rpcnet.cluster.on-minority' to 'report'.");
+		}
+	}
+
+	private static HostAndPort seed(String value) {
+		HostAndPort seed = HostAndPort.parse(value);
+		if (seed == null) {
+			throw invalid("seeds", value,
+					"Expected host:port, such as 'node-1.example.com:7946' or '[2001:db8::1]:7946'.");
+		}
+		return seed;
+	}
+
+	private static InvalidConfigurationPropertyValueException invalid(String name, Object value, String reason) {
+		return new InvalidConfigurationPropertyValueException("rpcnet.cluster." + name, value, reason);
+	}
+
+	/**
+	 * Reject impossible settings of readiness, which nodes without a cluster have, too.
+	 */
+	public static void check(ClusterProperties.Readiness settings) {
+		if (settings.minWorkers() != null && settings.minWorkers() < 0) {
+			throw invalid("readiness.min-workers", settings.minWorkers(), "Expected 0 or more.");
+		}
+		if (settings.damping().isNegative()) {
+			throw invalid("readiness.damping", settings.damping(), "Expected a duration of 0 or longer.");
+		}
+		settings.requiredContracts()
+			.stream()
+			.filter((name) -> RelaxedName.of(name).letters().isEmpty())
+			.forEach((name) -> {
+				throw invalid("readiness.required-contracts", name,
+						"Expected contract names, such as 'text.WordCount'.");
+			});
+	}
+
+}

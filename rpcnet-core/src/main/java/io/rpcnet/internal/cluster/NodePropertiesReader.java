@@ -1,0 +1,85 @@
+package io.rpcnet.internal.cluster;
+
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.log.Printable;
+
+/**
+ * Reads the settings of this node, and rejects impossible values.
+ */
+public final class NodePropertiesReader {
+
+	private static final String PRINTABLE = "Expected 1 to %d printable characters.";
+
+	private static final int SHORT_ID = 6;
+
+	private static final int MAX_LABEL = 128;
+
+	private static final int MAX_WEIGHT = 10_000;
+
+	static final String WEIGHT = "Expected a number from 1 to %d.".formatted(MAX_WEIGHT);
+
+	static final String TAGS = "Expected a name and a value without spaces, commas or equals signs, because callers select nodes by 'name=value,…'.";
+
+	private static final Pattern TAG = Pattern.compile("[^\\s,=]+");
+
+	private NodePropertiesReader() {
+	}
+
+	static Node read(NodeProperties node, String id, String application, @Nullable String version) {
+		String shown = (node.label() != null) ? node.label() : application + "-" + id.substring(0, SHORT_ID);
+		if (!isLabel(shown)) {
+			throw (node.label() != null) ? invalid("label", shown, PRINTABLE.formatted(MAX_LABEL))
+					: new InvalidConfigurationPropertyValueException("spring.application.name", application, PRINTABLE
+						.formatted(MAX_LABEL - SHORT_ID - 1)
+							+ " The label of the node starts with this name, unless 'rpcnet.node.label' is set.");
+		}
+		if (!isWeight(node.weight())) {
+			throw invalid("weight", node.weight(), WEIGHT);
+		}
+		node.tags().forEach((name, value) -> {
+			if (!isTag(name, value)) {
+				throw invalid("tags." + name, value, TAGS);
+			}
+		});
+		return Node.builder(id, shown)
+			.role(node.role())
+			.state(NodeState.STARTING)
+			.zone(node.zone())
+			.region(node.region())
+			.weight(node.weight())
+			.applicationVersion(version)
+			.tags(node.tags())
+			.application(application)
+			.build();
+	}
+
+	static boolean isLabel(String label) {
+		return !label.isBlank() && label.length() <= MAX_LABEL && Printable.isPrintable(label);
+	}
+
+	static boolean isWeight(int weight) {
+		return weight >= 1 && weight <= MAX_WEIGHT;
+	}
+
+	/**
+	 * Return whether callers can select nodes by a tag.
+	 * @param name its name
+	 * @param value its value
+	 * @return false if it is empty, or has a space, a comma or an equals sign
+	 */
+	public static boolean isTag(String name, String value) {
+		return TAG.matcher(name).matches() && TAG.matcher(value).matches();
+	}
+
+	private static InvalidConfigurationPropertyValueException invalid(String name, Object value, String reason) {
+		return new InvalidConfigurationPropertyValueException("rpcnet.node." + name, value, reason);
+	}
+
+}

@@ -1,0 +1,208 @@
+package io.rpcnet.internal.credentials;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.wire.BearerToken;
+
+/**
+ * Caches a token. Gets a new one before it expires, or when a server refuses it. The
+ * first token is requested when the first call needs it.
+ */
+public final class CachedToken implements TokenSource, CallToken, AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(CachedToken.class);
+
+	private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+	private static final Duration SOONEST = Duration.ofSeconds(1);
+
+	private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+
+	private static final Duration WITHOUT_END = Duration.ofSeconds(20);
+
+	/** Limits the requests to the issuer if every new token is refused, too. */
+	private static final Duration BETWEEN_REFUSALS = Duration.ofMinutes(1);
+
+	private final String origin;
+
+	private final Supplier<Mono<TokenText>> provider;
+
+	private final @Nullable Duration interval;
+
+	private final Scheduler threads = Schedulers.boundedElastic();
+
+	private final WarningThrottle warnings = new WarningThrottle(logger);
+
+	private final Disposable.Swap renewal = Disposables.swap();
+
+	private volatile @Nullable Version version;
+
+	private @Nullable Mono<Version> asked;
+
+	/** When a refused token was last replaced, as {@code System.nanoTime()}. */
+	private long replacedAt = System.nanoTime() - BETWEEN_REFUSALS.toNanos();
+
+	/**
+	 * Create a cache without a token.
+	 * @param origin where the token comes from, for messages
+	 * @param provider returns a new token, on a thread that may block
+	 * @param interval how often to get a new token, whatever its expiry; null to follow
+	 * its expiry
+	 */
+	public CachedToken(String origin, Supplier<Mono<TokenText>> provider, @Nullable Duration interval) {
+		this.origin = origin;
+		this.provider = provider;
+		this.interval = interval;
+	}
+
+	@Override
+	public CallToken of(ContextView reactor) {
+		return this;
+	}
+
+	@Override
+	public @Nullable BearerToken now() {
+		Version known = this.version;
+		return (known != null && known.isValid()) ? known.token() : null;
+	}
+
+	@Override
+	public Mono<BearerToken> get() {
+		return current().map(Version::token);
+	}
+
+	/**
+	 * Return the token together with its replacement.
+	 * @return the token, or an {@link RpcException} if there is none
+	 */
+	public Mono<Version> current() {
+		return Mono.defer(() -> {
+			Version known = this.version;
+			return (known != null && known.isValid()) ? Mono.just(known) : ask();
+		});
+	}
+
+	/**
+	 * Request a new token because a server has refused a call with this one. Returns at
+	 * once, and does nothing if this was done less than a minute ago.
+	 */
+	public synchronized void replace() {
+		long now = System.nanoTime();
+		if (now - this.replacedAt >= BETWEEN_REFUSALS.toNanos()) {
+			this.replacedAt = now;
+			logger.debug("A call was refused as unauthenticated. Requesting another token from {}", this.origin);
+			renewAfter(Duration.ZERO);
+		}
+	}
+
+	private synchronized Mono<Version> ask() {
+		if (this.asked == null) {
+			this.asked = Mono.defer(this.provider)
+				.subscribeOn(this.threads)
+				.switchIfEmpty(Mono.error(() -> new IllegalStateException("it returned no token")))
+				.timeout(LONGEST_WAIT)
+				.map(this::keep)
+				.onErrorMap(this::failure)
+				.doOnSuccess((kept) -> forget())
+				// Keeps the failure for a moment, so that not every call asks a provider
+				// that fails
+				.doOnError((failure) -> this.threads.schedule(this::forget, SOONEST.toMillis(), TimeUnit.MILLISECONDS))
+				.cache();
+		}
+		return this.asked;
+	}
+
+	private synchronized void forget() {
+		this.asked = null;
+	}
+
+	// The cause may contain internal host names or the token: it is logged here, and not
+	// sent to callers
+	private RpcException failure(Throwable failure) {
+		boolean usedOn = now() != null;
+		this.warnings.warn("Cannot get a new token from {}" + (usedOn ? ", so the old one stays in use" : "") + ": {}",
+				this.origin, UserCodeErrors.described(failure).toString());
+		logger.debug("Cannot get a new token from {}", this.origin, UserCodeErrors.logged(failure));
+		return new RpcException(RpcStatus.UNAVAILABLE,
+				"The call has no token, because %s provides none. The log of the calling application says why."
+					.formatted(this.origin));
+	}
+
+	private Version keep(TokenText read) {
+		Version before = this.version;
+		boolean same = before != null && before.token().equals(read.token());
+		// An issuer may extend the life of the same token
+		Version kept = new Version(read.token(), read.end(),
+				(before != null && same) ? before.successor() : Sinks.one());
+		this.version = kept;
+		if (before != null && !same) {
+			before.successor().tryEmitValue(kept);
+		}
+		renewAfter(untilNextLook(read.end()));
+		return kept;
+	}
+
+	private Duration untilNextLook(@Nullable Instant end) {
+		if (this.interval != null) {
+			return this.interval;
+		}
+		if (end == null) {
+			return WITHOUT_END;
+		}
+		Duration most = Duration.between(Instant.now(), end).multipliedBy(4).dividedBy(5);
+		return (most.compareTo(SOONEST) > 0) ? most : SOONEST;
+	}
+
+	private void renewAfter(Duration time) {
+		this.renewal.update(Mono.delay(time, this.threads)
+			.then(Mono.defer(this::ask))
+			.subscribe(null, (failure) -> renewAfter(AFTER_FAILURE)));
+	}
+
+	@Override
+	public void close() {
+		this.renewal.dispose();
+	}
+
+	/**
+	 * A token and the one that replaces it.
+	 *
+	 * @param token the token
+	 * @param end when it expires, or null if unknown
+	 * @param successor emits the token that replaces this one
+	 */
+	public record Version(BearerToken token, @Nullable Instant end, Sinks.One<Version> successor) {
+
+		private boolean isValid() {
+			return this.end == null || Instant.now().isBefore(this.end);
+		}
+
+		/**
+		 * Return the token that replaces this one.
+		 * @return the next token, as soon as there is one
+		 */
+		public Mono<Version> replaced() {
+			return this.successor.asMono();
+		}
+
+	}
+
+}

@@ -1,0 +1,166 @@
+package io.rpcnet.internal.gossip;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.scalecube.cluster.Member;
+import io.scalecube.cluster.membership.MembershipEvent;
+import io.scalecube.cluster.metadata.MetadataStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.WarningThrottle;
+
+/**
+ * Knows what members say of themselves, and asks them. The engine wants an answer before
+ * it believes that a member lives or has changed. If the member is known, this class
+ * returns what it said last, so that a suspected member is believed at once. It asks
+ * aside, until there is an answer, and reports a change itself. Runs on the thread of the
+ * engine.
+ */
+final class CachingMetadataStore implements MetadataStore {
+
+	private static final Logger logger = LoggerFactory.getLogger(CachingMetadataStore.class);
+
+	/** The mean time between two questions to strangers if many come at once. */
+	private static final Duration SPACING = Duration.ofMillis(15);
+
+	private static final Duration PAUSE = Duration.ofSeconds(1);
+
+	private final MetadataStore store;
+
+	private final Scheduler engine;
+
+	private final Consumer<MembershipEvent> listener;
+
+	private final WarningThrottle warnings = new WarningThrottle(logger);
+
+	private final Map<Member, Mono<ByteBuffer>> strangers = new HashMap<>();
+
+	// True if the member has changed since it was asked
+	private final Map<Member, Boolean> asked = new HashMap<>();
+
+	/**
+	 * Create a store.
+	 * @param store keeps the descriptions, and asks once
+	 * @param engine the thread of the engine
+	 * @param listener receives changes of members
+	 */
+	CachingMetadataStore(MetadataStore store, Scheduler engine, Consumer<MembershipEvent> listener) {
+		this.store = store;
+		this.engine = engine;
+		this.listener = listener;
+	}
+
+	@Override
+	public Mono<ByteBuffer> fetchMetadata(Member member) {
+		return Mono.defer(() -> {
+			Optional<ByteBuffer> known = this.store.metadata(member);
+			if (known.isEmpty()) {
+				return this.strangers.computeIfAbsent(member, this::meet);
+			}
+			ask(member);
+			return Mono.just(known.get());
+		});
+	}
+
+	// After a split, each member of one half meets all of the other
+	private Mono<ByteBuffer> meet(Member member) {
+		long most = 2 * SPACING.toMillis() * this.strangers.size();
+		Duration delay = Duration.ofMillis(ThreadLocalRandom.current().nextLong(most + 1));
+		return Mono.delay(delay, this.engine)
+			.then(Mono.defer(() -> this.store.fetchMetadata(member)))
+			.retry(1)
+			.doOnError((ex) -> warn(member, ex))
+			.doOnTerminate(() -> this.strangers.remove(member))
+			.cache();
+	}
+
+	private void ask(Member member) {
+		if (this.asked.replace(member, true) == null) {
+			this.asked.put(member, false);
+			this.store.fetchMetadata(member)
+				.subscribe((answer) -> answered(member, answer), (ex) -> unanswered(member, ex));
+		}
+	}
+
+	private void answered(Member member, ByteBuffer answer) {
+		boolean changedSince = Boolean.TRUE.equals(this.asked.remove(member));
+		this.store.metadata(member).ifPresent((before) -> {
+			this.store.updateMetadata(member, answer);
+			if (!answer.equals(before)) {
+				this.listener.accept(MembershipEvent.createUpdated(member, before, answer, System.currentTimeMillis()));
+			}
+			if (changedSince) {
+				ask(member);
+			}
+		});
+	}
+
+	private void unanswered(Member member, Throwable cause) {
+		if (this.store.metadata(member).isPresent()) {
+			warn(member, cause);
+			this.engine.schedule(() -> askAgain(member), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		else {
+			this.asked.remove(member);
+		}
+	}
+
+	private void askAgain(Member member) {
+		this.asked.remove(member);
+		if (this.store.metadata(member).isPresent()) {
+			ask(member);
+		}
+	}
+
+	private void warn(Member member, Throwable cause) {
+		this.warnings.warn("The node at {} does not answer when it is asked to describe itself: {}", member.address(),
+				Printable.text(cause.getMessage()));
+	}
+
+	@Override
+	public void start() {
+		this.store.start();
+	}
+
+	@Override
+	public void stop() {
+		this.store.stop();
+	}
+
+	@Override
+	public <T> Optional<T> metadata() {
+		return this.store.metadata();
+	}
+
+	@Override
+	public Optional<ByteBuffer> metadata(Member member) {
+		return this.store.metadata(member);
+	}
+
+	@Override
+	public void updateMetadata(Object metadata) {
+		this.store.updateMetadata(metadata);
+	}
+
+	@Override
+	public ByteBuffer updateMetadata(Member member, ByteBuffer metadata) {
+		return this.store.updateMetadata(member, metadata);
+	}
+
+	@Override
+	public ByteBuffer removeMetadata(Member member) {
+		return this.store.removeMetadata(member);
+	}
+
+}

@@ -1,0 +1,115 @@
+package io.rpcnet.internal.gossip;
+
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.scheduler.Scheduler;
+
+/**
+ * The thread of the engine, for a node that may be late. After a repeated task has run,
+ * the full period passes before it runs again. The engine's own scheduler would make up
+ * for each missed run at once.
+ *
+ * @param scheduler the thread
+ * @param timer runs a task once after a delay
+ */
+record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements Scheduler {
+
+	@Override
+	public Disposable schedule(Runnable task) {
+		return this.scheduler.schedule(task);
+	}
+
+	@Override
+	public Disposable schedule(Runnable task, long delay, TimeUnit unit) {
+		return this.timer.schedule(task, delay, unit);
+	}
+
+	@Override
+	public Disposable schedulePeriodically(Runnable task, long initialDelay, long period, TimeUnit unit) {
+		Repetition repetition = new Repetition(task, period, unit);
+		repetition.plan(initialDelay);
+		return repetition;
+	}
+
+	@Override
+	public Worker createWorker() {
+		return this.scheduler.createWorker();
+	}
+
+	@Override
+	public boolean isDisposed() {
+		return this.scheduler.isDisposed();
+	}
+
+	@Override
+	public void dispose() {
+		this.scheduler.dispose();
+	}
+
+	/**
+	 * Runs a task once after a delay.
+	 */
+	interface Timer {
+
+		Disposable schedule(Runnable task, long delay, TimeUnit unit);
+
+	}
+
+	private final class Repetition implements Runnable, Disposable {
+
+		private final Runnable task;
+
+		private final long period;
+
+		private final TimeUnit unit;
+
+		private final Disposable.Swap next = Disposables.swap();
+
+		private Repetition(Runnable task, long period, TimeUnit unit) {
+			this.task = task;
+			this.period = period;
+			this.unit = unit;
+		}
+
+		private void plan(long delay) {
+			this.next.update(FixedDelayScheduler.this.scheduler.schedule(this, delay, this.unit));
+		}
+
+		@Override
+		public void run() {
+			try {
+				this.task.run();
+			}
+			finally {
+				repeat();
+			}
+		}
+
+		private void repeat() {
+			if (this.next.isDisposed()) {
+				return;
+			}
+			try {
+				plan(this.period);
+			}
+			catch (RejectedExecutionException ex) {
+				// The thread has ended
+			}
+		}
+
+		@Override
+		public void dispose() {
+			this.next.dispose();
+		}
+
+		@Override
+		public boolean isDisposed() {
+			return this.next.isDisposed();
+		}
+
+	}
+
+}

@@ -1,0 +1,31 @@
+package io.rpcnet.internal.settings;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.Environment;
+
+/**
+ * Returns the text of a setting, as it was written, while it is bound.
+ *
+ * @param environment resolves placeholders
+ * @param prefixes the keys above the settings to look at
+ */
+public record RawPropertyText(Environment environment, List<ConfigurationPropertyName> prefixes) {
+
+	/**
+	 * Return the text, or null for a setting outside the prefixes, and for a value that
+	 * is no text.
+	 */
+	@Nullable String get(ConfigurationPropertyName name, BindContext context) {
+		ConfigurationProperty property = context.getConfigurationProperty();
+		return (property != null && property.getName().equals(name)
+				&& property.getValue() instanceof CharSequence written
+				&& this.prefixes.stream().anyMatch((prefix) -> prefix.isAncestorOf(name)))
+						? this.environment.resolvePlaceholders(written.toString()) : null;
+	}
+
+}

@@ -1,0 +1,90 @@
+package io.rpcnet.internal.settings;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A name reduced to what matters when it is the key of a setting. Case, dashes and dots
+ * do not matter, because environment variables cannot express them.
+ *
+ * @param letters the letters and digits, in lower case
+ */
+public record RelaxedName(String letters) {
+
+	/**
+	 * Reduce a name to its letters and digits.
+	 * @param name the name
+	 * @return the reduced name, which may be empty
+	 */
+	public static RelaxedName of(String name) {
+		StringBuilder letters = new StringBuilder();
+		name.codePoints().filter(Character::isLetterOrDigit).forEach(letters::appendCodePoint);
+		return new RelaxedName(letters.toString().toLowerCase(Locale.ROOT));
+	}
+
+	/**
+	 * Return the names that are equal to this one after reduction.
+	 * @param names the available names
+	 * @return the matching names
+	 */
+	public List<String> among(Collection<String> names) {
+		return names.stream().filter((name) -> of(name).equals(this)).toList();
+	}
+
+	/**
+	 * Return the name that is most similar to this one.
+	 * @param names the available names, at least one
+	 * @return the most similar name
+	 */
+	public String nearest(Collection<String> names) {
+		return names.stream().min(Comparator.comparingInt((name) -> distance(of(name).letters))).orElseThrow();
+	}
+
+	/**
+	 * Return the most similar of some names with dots, such as contracts, if it may be
+	 * the one that was meant.
+	 * @param name the name, which matches none of the others
+	 * @param names the available names
+	 * @return the most similar name, or null if the last part of none is similar to that
+	 * of the name
+	 */
+	public static @Nullable String similar(String name, Collection<String> names) {
+		RelaxedName last = of(lastPart(name));
+		List<String> meant = names.stream()
+			.filter((other) -> last.distance(of(lastPart(other)).letters) <= (last.letters.length() + 2) / 3)
+			.toList();
+		return meant.isEmpty() ? null : of(name).nearest(meant);
+	}
+
+	private static String lastPart(String name) {
+		return name.substring(name.lastIndexOf('.') + 1);
+	}
+
+	/**
+	 * Return how many letters to insert, remove or change to turn this name into another
+	 * one.
+	 * @see "V. I. Levenshtein, Binary codes capable of correcting deletions, insertions,
+	 * and reversals, 1966"
+	 */
+	private int distance(String other) {
+		int[] row = new int[other.length() + 1];
+		for (int j = 0; j < row.length; j++) {
+			row[j] = j;
+		}
+		for (int i = 1; i <= this.letters.length(); i++) {
+			int diagonal = row[0];
+			row[0] = i;
+			for (int j = 1; j < row.length; j++) {
+				int changed = diagonal + ((this.letters.charAt(i - 1) != other.charAt(j - 1)) ? 1 : 0);
+				diagonal = row[j];
+				row[j] = Math.min(changed, 1 + Math.min(row[j], row[j - 1]));
+			}
+		}
+		return row[other.length()];
+	}
+
+}

@@ -1,0 +1,23 @@
+package io.rpcnet.internal.tls;
+
+import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
+
+/**
+ * Listener for peers that are refused because their certificate is revoked, expired or
+ * not trusted any more.
+ */
+@FunctionalInterface
+public interface RefusedPeerListener {
+
+	/**
+	 * Record that a peer was refused. Called once an hour for each certificate and host,
+	 * on a thread that may block. The peer may not own the certificate: in a failed
+	 * handshake nobody has proved that.
+	 * @param certificate the peer's own certificate
+	 * @param address the peer's address
+	 * @param reason the reason, without text of the certificate
+	 */
+	void refused(X509Certificate certificate, SocketAddress address, String reason);
+
+}

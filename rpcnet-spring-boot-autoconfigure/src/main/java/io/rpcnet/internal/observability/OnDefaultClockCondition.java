@@ -1,0 +1,42 @@
+package io.rpcnet.internal.observability;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionMessage;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.transport.RpcServer;
+
+/**
+ * Matches if the meter registries use Boot's default clock, and the application uses RPC.
+ * An application's own clock stays in use.
+ */
+public final class OnDefaultClockCondition extends SpringBootCondition implements ConfigurationCondition {
+
+	public static final String METRICS = "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration";
+
+	private static final String CLOCK = "micrometerClock";
+
+	@Override
+	public ConfigurationPhase getConfigurationPhase() {
+		return ConfigurationPhase.REGISTER_BEAN;
+	}
+
+	@Override
+	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+		ConditionMessage.Builder message = ConditionMessage.forCondition("Clock of Spring Boot");
+		ConfigurableListableBeanFactory beans = context.getBeanFactory();
+		if (beans == null || !beans.containsBeanDefinition(CLOCK)
+				|| !METRICS.equals(beans.getBeanDefinition(CLOCK).getFactoryBeanName())) {
+			return ConditionOutcome.noMatch(message.because("there is none, or the application has its own"));
+		}
+		boolean used = BoundProperties.areSet("rpcnet", context.getEnvironment())
+				|| beans.getBeanNamesForType(RpcServer.class, true, false).length > 0;
+		return new ConditionOutcome(used, message.because(used ? "found bean '" + CLOCK + "'" : "RPC is not used"));
+	}
+
+}

@@ -1,0 +1,173 @@
+package io.rpcnet.internal.observability;
+
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.CurrentTraceContext;
+import io.micrometer.tracing.Span;
+import io.micrometer.tracing.TraceContext;
+import io.micrometer.tracing.Tracer;
+import io.micrometer.tracing.handler.TracingObservationHandler.TracingContext;
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.RpcContext;
+import io.rpcnet.internal.wire.TraceParent;
+
+/**
+ * Passes traces on without creating a span: unsampled ones, and all of them if calls are
+ * not observed. Log lines and further calls still belong to the trace.
+ */
+public final class TracePropagation {
+
+	private static final String OPEN_TELEMETRY = "io.micrometer.tracing.otel.bridge.OtelTracer";
+
+	private final Tracer tracer;
+
+	private final ObservationRegistry registry;
+
+	private final boolean openTelemetry;
+
+	private final boolean skipsUnsampled;
+
+	/**
+	 * Create the source of passed traces.
+	 * @param tracer the application's tracer
+	 * @param registry the application's registry
+	 * @param onlyTracers whether tracers are the only handlers of observations
+	 */
+	public TracePropagation(Tracer tracer, ObservationRegistry registry, boolean onlyTracers) {
+		this.tracer = tracer;
+		this.registry = registry;
+		this.openTelemetry = tracer.getClass().getName().equals(OPEN_TELEMETRY);
+		this.skipsUnsampled = onlyTracers && followsParents(tracer);
+	}
+
+	private static boolean followsParents(Tracer tracer) {
+		// Samplers that decide by trace id accept the lowest id first
+		TraceContext parent = context(tracer, new TraceParent(0, 1, 1, 0));
+		Span probe = tracer.spanBuilder().setParent(parent).name("rpcnet").start();
+		try {
+			return Boolean.FALSE.equals(probe.context().sampled());
+		}
+		finally {
+			probe.abandon();
+		}
+	}
+
+	static TraceContext context(Tracer tracer, TraceParent parent) {
+		return tracer.traceContextBuilder()
+			.traceId(parent.traceId())
+			.spanId(parent.spanIdText())
+			.sampled(parent.isSampled())
+			.build();
+	}
+
+	/**
+	 * Return whether the tracer does anything at all.
+	 */
+	public boolean isTracing() {
+		return this.tracer != Tracer.NOOP;
+	}
+
+	/**
+	 * Return the trace of a received call if it needs no span.
+	 * @param caller the remote parent span
+	 * @return the trace, or null if a span must be created
+	 */
+	public @Nullable PropagatedTrace unsampled(TraceParent caller) {
+		return (this.skipsUnsampled && caller.isUnsampled()) ? pass(caller) : null;
+	}
+
+	/**
+	 * Return the trace of a received call.
+	 */
+	public PropagatedTrace pass(TraceParent caller) {
+		return new PropagatedTrace(this, caller);
+	}
+
+	/**
+	 * Return the trace for an outgoing call if it needs no span.
+	 * @param parent the current observation, or null if there is none
+	 * @return the trace, or null if a span must be created
+	 */
+	public @Nullable PropagatedTrace unsampled(@Nullable Observation parent) {
+		if (!this.skipsUnsampled) {
+			return null;
+		}
+		if (parent == null || parent instanceof PropagatedObservation || this.tracer.currentSpan() != null) {
+			return ifUnsampled(pass(parent));
+		}
+		return remembered(parent);
+	}
+
+	// Most requests make several calls
+	private @Nullable PropagatedTrace remembered(Observation parent) {
+		PropagatedTrace known = parent.getContextView().get(PropagatedTrace.class);
+		if (known != null) {
+			return known;
+		}
+		PropagatedTrace trace = ifUnsampled(pass(parent));
+		if (trace != null) {
+			parent.getContext().put(PropagatedTrace.class, trace);
+		}
+		return trace;
+	}
+
+	private static @Nullable PropagatedTrace ifUnsampled(@Nullable PropagatedTrace trace) {
+		return (trace != null && trace.header().isUnsampled()) ? trace : null;
+	}
+
+	/**
+	 * Return the trace for an outgoing call.
+	 * @param parent the current observation, or null if there is none
+	 * @return the trace, or null if there is none or its sampling is undecided
+	 */
+	public @Nullable PropagatedTrace pass(@Nullable Observation parent) {
+		if (parent instanceof PropagatedObservation passed) {
+			return passed.trace();
+		}
+		Span span = span(parent);
+		Boolean sampled = (span != null) ? span.context().sampled() : null;
+		TraceParent header = (span != null && sampled != null) ? header(span.context(), sampled) : null;
+		return (header != null) ? new PropagatedTrace(this, header) : null;
+	}
+
+	private @Nullable Span span(@Nullable Observation parent) {
+		// Takes precedence, as in tracers: an application can make a span current by
+		// itself
+		Span current = this.tracer.currentSpan();
+		if (current != null || parent == null) {
+			return current;
+		}
+		TracingContext traced = parent.getContextView().get(TracingContext.class);
+		return (traced != null) ? traced.getSpan() : null;
+	}
+
+	private static @Nullable TraceParent header(TraceContext context, boolean sampled) {
+		try {
+			TraceParent header = TraceParent.of(context.traceId(), context.spanId(), sampled ? TraceParent.SAMPLED : 0);
+			return header.isValid() ? header : null;
+		}
+		catch (IllegalArgumentException ex) {
+			// The tracer's ids do not fit into the call header
+			return null;
+		}
+	}
+
+	/**
+	 * Make a trace current on this thread.
+	 * @param trace the trace and the parent span
+	 * @return the scope, to be closed on the same thread
+	 */
+	RpcContext.Scope open(TraceParent trace) {
+		if (this.openTelemetry) {
+			return OpenTelemetryScopes.open(trace);
+		}
+		CurrentTraceContext.Scope scope = this.tracer.currentTraceContext().newScope(context(this.tracer, trace));
+		return scope::close;
+	}
+
+	PropagatedObservation observe(PropagatedTrace trace) {
+		return new PropagatedObservation(this.registry, this.tracer, trace);
+	}
+
+}

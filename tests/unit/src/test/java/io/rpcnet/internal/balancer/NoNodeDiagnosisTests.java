@@ -1,0 +1,272 @@
+package io.rpcnet.internal.balancer;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import jakarta.annotation.PostConstruct;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcService;
+import io.rpcnet.TestCertificates;
+import io.rpcnet.client.ImportRpcClients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests for {@link NoNodeDiagnosis}: the failure of a first call in a misconfigured
+ * cluster.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class NoNodeDiagnosisTests {
+
+	private static final TestCertificates authority = new TestCertificates();
+
+	@TempDir
+	private static Path folder;
+
+	private static ConfigurableApplicationContext server;
+
+	@BeforeAll
+	static void start() {
+		server = run(Server.class, authority, "server");
+	}
+
+	@AfterAll
+	static void stop() {
+		server.close();
+	}
+
+	@Test
+	void whenNoSeedIsThereThenSaysWhatCameBack() throws Exception {
+		assertThat(failure(authority, "--rpcnet.cluster.seeds=127.0.0.1:" + freePort())).contains("has not joined",
+				"connection refused");
+	}
+
+	@Test
+	void whenTheSeedIsUnknownThenSaysSo() {
+		assertThat(failure(authority, "--rpcnet.cluster.seeds=no-such-host.invalid:7946"))
+			.contains("no-such-host.invalid:7946");
+	}
+
+	@Test
+	void whenTheTimeIsOverBeforeThereIsANodeThenSaysWhatWasMissing() throws Exception {
+		assertThat(failure(authority, "--rpcnet.client.timeout=20ms", "--rpcnet.cluster.seeds=127.0.0.1:" + freePort()))
+			.contains("within 20 ms ('rpcnet.client.timeout')", "has not joined");
+	}
+
+	@Test
+	void whenTheSeedSpeaksRpcThenNamesThePortOfGossip() {
+		assertThat(failure(authority, "--rpcnet.cluster.seeds=127.0.0.1:" + port("server")))
+			.contains("does not speak gossip", "7946");
+	}
+
+	@Test
+	void whenTheNamespaceIsAnotherThenNamesBoth() {
+		assertThat(failure(authority, seed(), "--rpcnet.cluster.namespace=production")).contains("'rpcnet'",
+				"'rpcnet.cluster.namespace'");
+	}
+
+	@Test
+	void whenTheAuthorityIsAnotherThenSaysWhoRefusesWhom() {
+		assertThat(failure(new TestCertificates(), seed())).contains("does not trust");
+	}
+
+	@Test
+	void whenTheAuthorityHasTheSameNameThenSaysTheSame() {
+		assertThat(failure(authority.impostor(), seed())).contains("does not trust");
+	}
+
+	@Test
+	void whenTheCertificateIsNotValidYetThenBothSidesSayToCompareTheClocks(CapturedOutput output) {
+		// The shared one may have warned of another node a moment ago
+		try (ConfigurableApplicationContext seed = run(Server.class, authority, "server")) {
+			List<String> arguments = new ArrayList<>(List
+				.of("--rpcnet.cluster.seeds=127.0.0.1:" + port(seed, "cluster"), "--rpcnet.cluster.ssl.bundle=later"));
+			for (String property : authority.write(directory(), "later", authority.notYetValid("client"))) {
+				arguments.add("--" + property);
+			}
+			assertThat(failure(authority, arguments.toArray(String[]::new))).contains("not valid yet",
+					"compare the clocks");
+			await().atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(output)
+					.contains("it has a certificate that is not valid yet: compare the clocks"));
+		}
+	}
+
+	@Test
+	void whenTheSeedHasNoExpectedNameThenSaysWhichItHas() {
+		assertThat(failure(authority, seed(), "--rpcnet.cluster.ssl.peer-identities=spiffe://example.com/shop/*"))
+			.contains("[DNS:localhost, IP:127.0.0.1]", "'rpcnet.cluster.ssl.peer-identities'",
+					"[spiffe://example.com/shop/*]");
+	}
+
+	@Test
+	void whenOneSideSpeaksPlainTextThenAsksForTls() {
+		assertThat(failure(authority, seed(), "--rpcnet.cluster.ssl.enabled=false")).contains("TLS");
+	}
+
+	@Test
+	void whenNobodyExportsTheContractThenNamesTheNearest() {
+		assertThat(failure(authority, seed())).isEqualTo(
+				"No member of the cluster exports 'shop.Order' in version 1. The most similar contract that is exported is 'shop.Orders'.");
+	}
+
+	@Test
+	void whenNoNameIsSimilarThenSuggestsNone() {
+		try (ConfigurableApplicationContext client = run(Client.class, authority, seed(),
+				"--rpcnet.client.wait-for-worker=100ms")) {
+			assertThatExceptionOfType(RpcException.class).isThrownBy(() -> client.getBean(Stock.class).count())
+				.withMessage(
+						"No member of the cluster exports 'shop.Stock' in version 1. Start a node with this service.");
+		}
+	}
+
+	@Test
+	void whenABeanCallsWhileItIsMadeThenTheNodeJoinsForIt() {
+		try (ConfigurableApplicationContext client = run(EagerClient.class, authority, seed())) {
+			assertThat(client.getBean(Eager.class).answer).isEqualTo("placed");
+		}
+	}
+
+	private static String failure(TestCertificates issuer, String... arguments) {
+		List<String> hasty = new ArrayList<>(List.of(arguments));
+		hasty.add("--rpcnet.client.wait-for-worker=100ms");
+		try (ConfigurableApplicationContext client = run(Client.class, issuer, hasty.toArray(String[]::new))) {
+			RpcException failure = catchThrowableOfType(RpcException.class, () -> client.getBean(Order.class).place());
+			return failure.getMessage();
+		}
+	}
+
+	private static ConfigurableApplicationContext run(Class<?> application, TestCertificates issuer,
+			String... arguments) {
+		List<String> all = new ArrayList<>(List.of(arguments));
+		all.addAll(List.of("--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0",
+				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.server.ssl.bundle=node"));
+		for (String property : issuer.write(directory(), "node")) {
+			all.add("--" + property);
+		}
+		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE).run(all.toArray(String[]::new));
+	}
+
+	private static Path directory() {
+		try {
+			return Files.createTempDirectory(folder, "node");
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static String seed() {
+		return "--rpcnet.cluster.seeds=127.0.0.1:" + port("cluster");
+	}
+
+	private static String port(String listener) {
+		return port(server, listener);
+	}
+
+	private static String port(ConfigurableApplicationContext node, String listener) {
+		return node.getEnvironment().getProperty("local.rpcnet." + listener + ".port");
+	}
+
+	private static int freePort() throws Exception {
+		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			return socket.getLocalPort();
+		}
+	}
+
+	@RpcContract(name = "shop.Orders")
+	interface Orders {
+
+		String place();
+
+	}
+
+	@RpcContract(name = "shop.Order")
+	interface Order {
+
+		String place();
+
+	}
+
+	@RpcContract(name = "shop.Stock")
+	interface Stock {
+
+		int count();
+
+	}
+
+	@RpcService
+	static class OrderService implements Orders {
+
+		@Override
+		public String place() {
+			return "placed";
+		}
+
+	}
+
+	@SpringBootConfiguration
+	@EnableAutoConfiguration
+	@Import(OrderService.class)
+	static class Server {
+
+	}
+
+	@SpringBootConfiguration
+	@EnableAutoConfiguration
+	@ImportRpcClients(types = { Order.class, Stock.class })
+	static class Client {
+
+	}
+
+	@SpringBootConfiguration
+	@EnableAutoConfiguration
+	@ImportRpcClients(types = Orders.class)
+	@Import(Eager.class)
+	static class EagerClient {
+
+	}
+
+	static class Eager {
+
+		private final Orders orders;
+
+		private String answer;
+
+		Eager(Orders orders) {
+			this.orders = orders;
+		}
+
+		@PostConstruct
+		void call() {
+			this.answer = this.orders.place();
+		}
+
+	}
+
+}

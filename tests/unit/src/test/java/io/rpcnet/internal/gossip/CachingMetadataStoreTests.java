@@ -1,0 +1,192 @@
+package io.rpcnet.internal.gossip;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+
+import io.scalecube.cluster.Member;
+import io.scalecube.cluster.membership.MembershipEvent;
+import io.scalecube.cluster.metadata.MetadataStore;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.test.scheduler.VirtualTimeScheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link CachingMetadataStore}.
+ */
+class CachingMetadataStoreTests {
+
+	private static final Member member = member(1);
+
+	private static final ByteBuffer before = ByteBuffer.wrap(new byte[] { 1 });
+
+	private static final ByteBuffer after = ByteBuffer.wrap(new byte[] { 2 });
+
+	private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
+
+	private final Store store = new Store();
+
+	private final List<MembershipEvent> changes = new ArrayList<>();
+
+	private final CachingMetadataStore metadata = new CachingMetadataStore(this.store, this.clock, this.changes::add);
+
+	private final List<ByteBuffer> answers = new ArrayList<>();
+
+	@Test
+	void knownMemberIsBelievedBeforeItAnswers() {
+		this.metadata.updateMetadata(member, before);
+		fetch(member);
+		assertThat(this.answers).containsExactly(before);
+		assertThat(this.store.questions).hasSize(1);
+		this.store.answer(before);
+		assertThat(this.changes).isEmpty();
+	}
+
+	@Test
+	void changeIsReportedWhenTheMemberAnswers() {
+		this.metadata.updateMetadata(member, before);
+		fetch(member);
+		this.store.answer(after);
+		assertThat(this.changes).singleElement()
+			.satisfies((event) -> assertThat(event.isUpdated()).isTrue())
+			.satisfies((event) -> assertThat(event.newMetadata()).isEqualTo(after));
+		assertThat(this.metadata.metadata(member)).contains(after);
+	}
+
+	@Test
+	void lateMemberIsAskedUntilItAnswers() {
+		this.metadata.updateMetadata(member, before);
+		fetch(member);
+		for (int i = 0; i < 5; i++) {
+			this.store.fail();
+			assertThat(this.store.questions).isEmpty();
+			this.clock.advanceTimeBy(Duration.ofSeconds(1));
+		}
+		this.store.answer(after);
+		assertThat(this.changes).hasSize(1);
+	}
+
+	@Test
+	void memberThatHasGoneIsNotAskedAgain() {
+		this.metadata.updateMetadata(member, before);
+		fetch(member);
+		this.store.fail();
+		this.metadata.removeMetadata(member);
+		this.clock.advanceTimeBy(Duration.ofSeconds(5));
+		assertThat(this.store.questions).isEmpty();
+	}
+
+	@Test
+	void changeDuringAQuestionIsAskedForAfterwards() {
+		this.metadata.updateMetadata(member, before);
+		fetch(member);
+		fetch(member);
+		fetch(member);
+		assertThat(this.store.questions).hasSize(1);
+		this.store.answer(before);
+		assertThat(this.store.questions).hasSize(1);
+		this.store.answer(after);
+		assertThat(this.store.questions).isEmpty();
+		assertThat(this.changes).hasSize(1);
+	}
+
+	@Test
+	void strangerIsAskedAtOnceAndOnlyOnce() {
+		fetch(member);
+		fetch(member);
+		this.clock.advanceTimeBy(Duration.ZERO);
+		assertThat(this.answers).isEmpty();
+		assertThat(this.store.questions).hasSize(1);
+		this.store.answer(after);
+		assertThat(this.answers).containsExactly(after, after);
+	}
+
+	@Test
+	void manyStrangersAreAskedWithinTwoSeconds() {
+		IntStream.range(0, 50).forEach((number) -> fetch(member(number)));
+		this.clock.advanceTimeBy(Duration.ZERO);
+		assertThat(this.store.questions).hasSizeLessThan(25);
+		this.clock.advanceTimeBy(Duration.ofSeconds(2));
+		assertThat(this.store.questions).hasSize(50);
+	}
+
+	private void fetch(Member asked) {
+		this.metadata.fetchMetadata(asked).subscribe(this.answers::add);
+	}
+
+	private static Member member(int number) {
+		return new Member("id-" + number, null, "10.0.0." + number + ":7946", "rpcnet");
+	}
+
+	/**
+	 * A store whose questions the test answers.
+	 */
+	private static final class Store implements MetadataStore {
+
+		private final Map<Member, ByteBuffer> known = new HashMap<>();
+
+		private final Deque<Sinks.One<ByteBuffer>> questions = new ArrayDeque<>();
+
+		private void answer(ByteBuffer answer) {
+			this.questions.remove().tryEmitValue(answer);
+		}
+
+		private void fail() {
+			this.questions.remove().tryEmitError(new TimeoutException("late"));
+		}
+
+		@Override
+		public Mono<ByteBuffer> fetchMetadata(Member member) {
+			return Mono.defer(() -> {
+				Sinks.One<ByteBuffer> question = Sinks.one();
+				this.questions.add(question);
+				return question.asMono();
+			});
+		}
+
+		@Override
+		public Optional<ByteBuffer> metadata(Member member) {
+			return Optional.ofNullable(this.known.get(member));
+		}
+
+		@Override
+		public ByteBuffer updateMetadata(Member member, ByteBuffer metadata) {
+			return this.known.put(member, metadata);
+		}
+
+		@Override
+		public ByteBuffer removeMetadata(Member member) {
+			return this.known.remove(member);
+		}
+
+		@Override
+		public <T> Optional<T> metadata() {
+			return Optional.empty();
+		}
+
+		@Override
+		public void updateMetadata(Object metadata) {
+		}
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+		}
+
+	}
+
+}

@@ -1,0 +1,118 @@
+package io.rpcnet.internal.gossip;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.scalecube.cluster.Member;
+import io.scalecube.cluster.gossip.GossipProtocol;
+import io.scalecube.cluster.membership.MemberStatus;
+import io.scalecube.cluster.transport.api.Message;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link DeduplicatingGossip}.
+ */
+class DeduplicatingGossipTests {
+
+	private static final Member self = new Member("self", null, "10.0.0.1:7946", "rpcnet");
+
+	private static final Member other = new Member("other", null, "10.0.0.2:7946", "rpcnet");
+
+	private final Sinks.Many<Message> heard = Sinks.many().multicast().directBestEffort();
+
+	private final List<Message> spread = new ArrayList<>();
+
+	private final Rounds rounds = new Rounds(Schedulers.immediate());
+
+	private final DeduplicatingGossip gossip = new DeduplicatingGossip(self, new EngineGossip(), this.rounds);
+
+	@BeforeEach
+	void listen() {
+		this.gossip.listen().subscribe();
+	}
+
+	@Test
+	void whatIsNewIsSpread() {
+		spread(other, MemberStatus.ALIVE);
+		assertThat(this.spread).hasSize(1);
+	}
+
+	@Test
+	void whatOthersSpreadIsNotSpreadAgain() {
+		this.heard.tryEmitNext(record(other, MemberStatus.ALIVE)).orThrow();
+		spread(other, MemberStatus.ALIVE);
+		assertThat(this.spread).isEmpty();
+		spread(other, MemberStatus.ALIVE);
+		assertThat(this.spread).as("later news").hasSize(1);
+	}
+
+	@Test
+	void membersOfAnAnswerAreNotSpread() {
+		this.gossip.told(GossipFrames.message("sc/membership/syncAck", GossipFrames.make("membership.SyncData", List
+			.of(GossipFrames.record(self, MemberStatus.ALIVE, 0), GossipFrames.record(other, MemberStatus.ALIVE, 0)))));
+		spread(other, MemberStatus.ALIVE);
+		assertThat(this.spread).isEmpty();
+		spread(self, MemberStatus.ALIVE);
+		assertThat(this.spread).as("changes of this node").hasSize(1);
+	}
+
+	@Test
+	void suspicionsAreAlwaysSpread() {
+		this.heard.tryEmitNext(record(other, MemberStatus.ALIVE)).orThrow();
+		spread(other, MemberStatus.SUSPECT);
+		assertThat(this.spread).hasSize(1);
+	}
+
+	@Test
+	void whatOthersSpreadLongAgoIsNewAgain() {
+		this.heard.tryEmitNext(record(other, MemberStatus.ALIVE)).orThrow();
+		for (int round = 0; round <= 20; round++) {
+			this.rounds.next();
+		}
+		spread(other, MemberStatus.ALIVE);
+		assertThat(this.spread).hasSize(1);
+	}
+
+	private void spread(Member member, MemberStatus status) {
+		this.gossip.spread(record(member, status)).subscribe();
+	}
+
+	private static Message record(Member member, MemberStatus status) {
+		return Message.withData(GossipFrames.record(member, status, 0)).qualifier("sc/membership/gossip").build();
+	}
+
+	private final class EngineGossip implements GossipProtocol {
+
+		@Override
+		public void start() {
+			// Nothing to start
+		}
+
+		@Override
+		public void stop() {
+			// Nothing to stop
+		}
+
+		@Override
+		public Flux<Message> listen() {
+			return DeduplicatingGossipTests.this.heard.asFlux();
+		}
+
+		@Override
+		public Mono<String> spread(Message message) {
+			return Mono.fromCallable(() -> {
+				DeduplicatingGossipTests.this.spread.add(message);
+				return "id";
+			});
+		}
+
+	}
+
+}

@@ -1,0 +1,127 @@
+package io.rpcnet.internal.gossip;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.scalecube.cluster.Member;
+import io.scalecube.cluster.fdetector.FailureDetector;
+import io.scalecube.cluster.fdetector.FailureDetectorEvent;
+import io.scalecube.cluster.membership.MemberStatus;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LifeguardFailureDetector}.
+ */
+class LifeguardFailureDetectorTests {
+
+	private static final Member member = new Member("a", null, "10.0.0.1:7946", "rpcnet");
+
+	private final Sinks.Many<FailureDetectorEvent> found = Sinks.many().multicast().directBestEffort();
+
+	private final Rounds rounds = new Rounds(Schedulers.immediate());
+
+	private final LivenessTracker signs = new LivenessTracker(this.rounds);
+
+	private final Suspicions suspicions = new Suspicions();
+
+	private final List<MemberStatus> passed = new ArrayList<>();
+
+	@BeforeEach
+	void listen() {
+		this.signs.joined(member);
+		rounds(4);
+		new LifeguardFailureDetector(new EngineDetector(), this.rounds, this.signs, this.suspicions).listen()
+			.subscribe((event) -> this.passed.add(event.status()));
+	}
+
+	@Test
+	void silentMemberIsSuspectedAfterTwoRounds() {
+		find(MemberStatus.SUSPECT);
+		rounds(1);
+		assertThat(this.passed).isEmpty();
+		rounds(1);
+		assertThat(this.passed).containsExactly(MemberStatus.SUSPECT);
+		assertThat(this.suspicions.isSuspected(member.address())).isTrue();
+	}
+
+	@Test
+	void memberThatWasHeardIsNotSuspected() {
+		this.signs.heard(member.address());
+		find(MemberStatus.SUSPECT);
+		rounds(3);
+		assertThat(this.passed).isEmpty();
+		assertThat(this.suspicions.suspicions()).isZero();
+	}
+
+	@Test
+	void memberThatAnswersLateIsNotSuspected() {
+		find(MemberStatus.SUSPECT);
+		rounds(1);
+		this.signs.heard(member.address());
+		rounds(3);
+		assertThat(this.passed).isEmpty();
+	}
+
+	@Test
+	void memberThatAnotherOneReachesIsNotSuspected() {
+		find(MemberStatus.ALIVE);
+		find(MemberStatus.SUSPECT);
+		rounds(3);
+		assertThat(this.passed).containsExactly(MemberStatus.ALIVE);
+	}
+
+	@Test
+	void severalDoubtsAreOneSuspicion() {
+		find(MemberStatus.SUSPECT);
+		find(MemberStatus.SUSPECT);
+		rounds(3);
+		assertThat(this.passed).hasSize(1);
+		find(MemberStatus.SUSPECT);
+		rounds(2);
+		assertThat(this.passed).hasSize(2);
+	}
+
+	@Test
+	void whenAnotherProcessAnswersAtTheAddressThenTheMemberIsGoneAtOnce() {
+		this.signs.heard(member.address());
+		find(MemberStatus.DEAD);
+		assertThat(this.passed).containsExactly(MemberStatus.DEAD);
+		assertThat(this.signs.isHeard(member)).isFalse();
+	}
+
+	private void find(MemberStatus status) {
+		this.found
+			.tryEmitNext((FailureDetectorEvent) GossipFrames.make("fdetector.FailureDetectorEvent", member, status))
+			.orThrow();
+	}
+
+	private void rounds(int count) {
+		for (int round = 0; round < count; round++) {
+			this.rounds.next();
+		}
+	}
+
+	private final class EngineDetector implements FailureDetector {
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public Flux<FailureDetectorEvent> listen() {
+			return LifeguardFailureDetectorTests.this.found.asFlux();
+		}
+
+	}
+
+}
