@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -47,7 +48,7 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		if (trace != null) {
 			return trace;
 		}
-		CallLabels.forget();
+		InternalRpcContext.clearRetainedMdc();
 		RpcServerObservationContext context = new RpcServerObservationContext(method, requestId, CallLabels.peer(peer),
 				caller);
 		Observation observation = Observation.createNotStarted(this.serverConvention, serverDefault, () -> context,

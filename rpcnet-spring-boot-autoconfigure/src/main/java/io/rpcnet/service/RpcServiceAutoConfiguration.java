@@ -27,7 +27,7 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JacksonModule;
 
-import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
@@ -194,7 +194,7 @@ public final class RpcServiceAutoConfiguration {
 	@Bean
 	ConnectionAcceptor rpcConnectionAcceptor(ServerRuntime runtime, ServerProperties properties, OpenCalls open) {
 		MdcAccessor.register(ContextRegistry.getInstance());
-		Schedulers.onScheduleHook("rpcnet", CallLabels::carry);
+		Schedulers.onScheduleHook("rpcnet", InternalRpcContext::propagateMdc);
 		return new RpcConnectionAcceptor(runtime,
 				new RequestLimits(properties.maxRequestsPerConnection(), properties.maxConcurrentRequests(), open));
 	}

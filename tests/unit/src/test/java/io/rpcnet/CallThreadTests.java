@@ -21,19 +21,19 @@ class CallThreadTests {
 	@AfterEach
 	void clear() {
 		RpcContext.restore(null);
-		CallLabels.keep(false);
+		InternalRpcContext.retainMdc(false);
 		MDC.clear();
 	}
 
 	private static RpcContext call(String requestId, String method, String worker) {
-		return new CallLabels("Orders", method, "127.0.0.1:1", worker).received(requestId, Map.of(), PEER, null, false,
-				0);
+		return InternalRpcContext.incoming(new CallLabels("Orders", method, "127.0.0.1:1", worker), requestId, Map.of(),
+				PEER, null, false, 0);
 	}
 
 	@Test
 	void callIsCurrentWithItsKeysUntilItsScopeIsClosed() {
 		MDC.put("own", "kept");
-		RpcContext.Scope scope = CallLabels.handle(this.call);
+		RpcContext.Scope scope = InternalRpcContext.enter(this.call);
 		assertThat(RpcContext.current()).isSameAs(this.call);
 		assertThat(MDC.getCopyOfContextMap()).containsEntry("request_id", "one").hasSize(6);
 		scope.close();
@@ -43,36 +43,36 @@ class CallThreadTests {
 
 	@Test
 	void keysThatAreKeptAreThoseOfTheNextCall() {
-		CallLabels.keep(true);
-		CallLabels.handle(this.call).close();
+		InternalRpcContext.retainMdc(true);
+		InternalRpcContext.enter(this.call).close();
 		assertThat(RpcContext.current()).isNull();
-		try (RpcContext.Scope scope = CallLabels.handle(call("two", "cancel", null))) {
+		try (RpcContext.Scope scope = InternalRpcContext.enter(call("two", "cancel", null))) {
 			assertThat(scope).isNotNull();
 			assertThat(MDC.getCopyOfContextMap()).containsEntry("request_id", "two")
 				.containsEntry("method", "cancel")
 				.doesNotContainKey("worker_id");
 		}
-		CallLabels.keep(false);
+		InternalRpcContext.retainMdc(false);
 		assertThat(MDC.getCopyOfContextMap()).isEmpty();
 	}
 
 	@Test
 	void keysThatTheHandlerRemovesAreThereForTheNextCall() {
-		CallLabels.keep(true);
-		RpcContext.Scope scope = CallLabels.handle(this.call);
+		InternalRpcContext.retainMdc(true);
+		RpcContext.Scope scope = InternalRpcContext.enter(this.call);
 		MDC.clear();
 		scope.close();
-		CallLabels.handle(this.call);
+		InternalRpcContext.enter(this.call);
 		assertThat(MDC.getCopyOfContextMap()).hasSize(5);
 	}
 
 	@Test
 	void keysThatAreKeptAreForgottenBeforeAnythingElse() {
-		CallLabels.keep(true);
-		CallLabels.handle(this.call).close();
-		CallLabels.forget();
+		InternalRpcContext.retainMdc(true);
+		InternalRpcContext.enter(this.call).close();
+		InternalRpcContext.clearRetainedMdc();
 		assertThat(MDC.getCopyOfContextMap()).isEmpty();
-		CallLabels.handle(this.call).close();
+		InternalRpcContext.enter(this.call).close();
 		try (RpcContext.Scope scope = RpcContext.ofTags(Map.of()).makeCurrent()) {
 			assertThat(scope).isNotNull();
 			assertThat(MDC.getCopyOfContextMap()).isEmpty();
@@ -81,9 +81,9 @@ class CallThreadTests {
 
 	@Test
 	void keysOfACallAreNotForgottenWhileItIsHandled() {
-		CallLabels.keep(true);
-		CallLabels.handle(this.call);
-		CallLabels.forget();
+		InternalRpcContext.retainMdc(true);
+		InternalRpcContext.enter(this.call);
+		InternalRpcContext.clearRetainedMdc();
 		assertThat(MDC.getCopyOfContextMap()).hasSize(5);
 	}
 

@@ -3,7 +3,7 @@ package io.rpcnet.internal.call;
 import io.micrometer.context.ThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 
 /**
@@ -24,12 +24,12 @@ public final class RpcContextAccessor implements ThreadLocalAccessor<RpcContext>
 
 	@Override
 	public void setValue(RpcContext value) {
-		CallLabels.restore(value);
+		InternalRpcContext.setCurrent(value);
 	}
 
 	@Override
 	public void setValue() {
-		CallLabels.restore(null);
+		InternalRpcContext.setCurrent(null);
 	}
 
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -66,7 +66,7 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 	 */
 	CallDeadline with(RpcContext context) {
 		Duration remaining = context.remaining();
-		if (this.limited ? CallLabels.isLimited(context, this.nanos) : remaining == null) {
+		if (this.limited ? InternalRpcContext.hasDeadline(context, this.nanos) : remaining == null) {
 			return this;
 		}
 		CallDeadline chosen = in(remaining, false, this.limited ? this.firstItem : null);

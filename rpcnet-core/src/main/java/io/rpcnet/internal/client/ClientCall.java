@@ -18,6 +18,7 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -195,7 +196,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 			context.affinity(this.affinity);
 		}
 		if (this.deadline.limited()) {
-			CallLabels.limit(context, this.deadline.nanos());
+			InternalRpcContext.setDeadline(context, this.deadline.nanos());
 		}
 		return context.build();
 	}

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
 
-import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.PassingSubscriber;
 
@@ -45,7 +45,7 @@ final class LoggedSubscriber extends PassingSubscriber<Object, Object> implement
 
 	@SuppressWarnings("try")
 	private void logged(Runnable signal) {
-		try (RpcContext.Scope scope = CallLabels.log(this.handled)) {
+		try (RpcContext.Scope scope = InternalRpcContext.putMdc(this.handled)) {
 			signal.run();
 		}
 	}

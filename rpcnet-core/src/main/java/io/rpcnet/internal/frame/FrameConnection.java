@@ -36,7 +36,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.EventLoops;
@@ -176,7 +176,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	private void keepLabels(boolean keeps) {
 		if (this.keepsLabels != keeps) {
 			this.keepsLabels = keeps;
-			CallLabels.keep(keeps);
+			InternalRpcContext.retainMdc(keeps);
 		}
 	}
 

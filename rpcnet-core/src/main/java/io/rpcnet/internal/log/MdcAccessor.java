@@ -12,7 +12,7 @@ import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 
 /**
  * Propagates the MDC through the Reactor context, under the key of
@@ -51,7 +51,7 @@ public final class MdcAccessor implements ThreadLocalAccessor<Map<String, String
 	@Override
 	public @Nullable Map<String, String> getValue() {
 		Added current = this.added.get();
-		if (CallLabels.isInCall() || (current != null && current.captured())) {
+		if (InternalRpcContext.hasMdc() || (current != null && current.captured())) {
 			Map<String, String> whole = MDC.getCopyOfContextMap();
 			return new Captured((whole != null) ? whole : Map.of(), current);
 		}

@@ -18,6 +18,7 @@ import reactor.core.Disposable;
 import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 
 /**
@@ -51,7 +52,7 @@ final class LoopWatch {
 	 * Run an event loop on this thread and watch it until it ends.
 	 */
 	void run(Runnable loop) {
-		Loop watched = new Loop(Thread.currentThread(), CallLabels.handledHere());
+		Loop watched = new Loop(Thread.currentThread(), InternalRpcContext.observeThread());
 		add(watched);
 		try {
 			loop.run();
@@ -140,7 +141,7 @@ final class LoopWatch {
 				this.since = System.nanoTime();
 				return null;
 			}
-			return (System.nanoTime() - this.since >= LIMIT.toNanos()) ? CallLabels.of(now) : null;
+			return (System.nanoTime() - this.since >= LIMIT.toNanos()) ? InternalRpcContext.labels(now) : null;
 		}
 
 		/** Return whether the loop has handled one read for too long. */

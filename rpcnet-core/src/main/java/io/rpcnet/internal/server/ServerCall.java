@@ -16,6 +16,7 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -160,7 +161,7 @@ final class ServerCall implements RpcServerInterceptor.Call, MonitoredCall {
 	}
 
 	private RpcContext context(CallLabels named, CallMetadata read) {
-		return named.received(read.requestId(), read.entries(), this.peer.address(),
+		return InternalRpcContext.incoming(named, read.requestId(), read.entries(), this.peer.address(),
 				this.admission.identity(this.caller, read.token()), this.limited, this.deadline);
 	}
 
@@ -269,10 +270,10 @@ final class ServerCall implements RpcServerInterceptor.Call, MonitoredCall {
 	 * @return the scope, to be closed on the same thread
 	 */
 	RpcContext.Scope makeCurrent(RpcContext context, boolean ownsThread) {
-		RpcContext.Scope scope = CallLabels.handle(context);
+		RpcContext.Scope scope = InternalRpcContext.enter(context);
 		RpcContext.Scope security = null;
 		try {
-			security = setSecurity(ownsThread || CallLabels.isAlone(scope));
+			security = setSecurity(ownsThread || InternalRpcContext.isOutermost(scope));
 			RpcContext.Scope traced = (this.span != null) ? this.span.makeCurrent() : null;
 			return (security == null && traced == null) ? scope : join(scope, security, traced);
 		}
@@ -423,7 +424,7 @@ final class ServerCall implements RpcServerInterceptor.Call, MonitoredCall {
 			return;
 		}
 		if (this.limited && !this.abandoned && this.context != null) {
-			CallLabels.answered(this.context);
+			InternalRpcContext.liftDeadline(this.context);
 		}
 		try {
 			if (this.span != null) {
@@ -534,7 +535,7 @@ final class ServerCall implements RpcServerInterceptor.Call, MonitoredCall {
 	 * Return a failure with the status that the caller receives, as interceptors see it.
 	 */
 	RpcException mapFailure(Throwable failure) {
-		CallLabels.forget();
+		InternalRpcContext.clearRetainedMdc();
 		return this.runtime.failures().map(failure, this.method, this);
 	}
 

@@ -16,6 +16,7 @@ import org.slf4j.MDC;
 import reactor.util.context.Context;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.RpcContextAccessor;
 
@@ -34,8 +35,8 @@ class MdcAccessorTests {
 		.clearMissing(true)
 		.build();
 
-	private final RpcContext call = new CallLabels("shop.Orders", "create", null, null).received("id-1", Map.of(),
-			new InetSocketAddress(0), null, false, 0);
+	private final RpcContext call = InternalRpcContext.incoming(new CallLabels("shop.Orders", "create", null, null),
+			"id-1", Map.of(), new InetSocketAddress(0), null, false, 0);
 
 	@BeforeEach
 	void register() {

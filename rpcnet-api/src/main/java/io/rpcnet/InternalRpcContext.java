@@ -1,0 +1,188 @@
+package io.rpcnet;
+
+import java.net.SocketAddress;
+import java.util.Map;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the runtime access to the package-private parts of {@link RpcContext}: it creates
+ * the context of an incoming call, sets exact deadlines, and binds the context and its
+ * MDC keys to threads. Not for applications.
+ *
+ * @since 0.1.0
+ */
+@Internal
+public final class InternalRpcContext {
+
+	/** The call whose MDC keys this thread has because of {@link #propagateMdc}. */
+	private static final ThreadLocal<@Nullable RpcContext> propagated = new ThreadLocal<>();
+
+	private InternalRpcContext() {
+	}
+
+	/**
+	 * Create the context of an incoming call.
+	 * @param labels the keys that are in the MDC wherever the context is current
+	 * @param requestId the id that both sides log
+	 * @param metadata the application's own metadata entries
+	 * @param peer the address of the caller
+	 * @param identity the identity of the caller, or null when callers are not identified
+	 * @param limited whether the call has a deadline
+	 * @param deadlineNanos the deadline, in nanoseconds of {@code System.nanoTime()}
+	 * @return the context
+	 */
+	public static RpcContext incoming(CallLabels labels, String requestId, Map<String, String> metadata,
+			SocketAddress peer, @Nullable CallIdentity identity, boolean limited, long deadlineNanos) {
+		return new RpcContext(requestId, Map.of(), Map.copyOf(metadata), null, peer, labels, identity, limited,
+				deadlineNanos, null, null);
+	}
+
+	/**
+	 * Return the labels of the incoming call that a context belongs to.
+	 * @param context the context
+	 * @return the labels, or null when the context belongs to no incoming call
+	 */
+	public static @Nullable CallLabels labels(RpcContext context) {
+		RpcContext handled = RpcContext.handled(context);
+		return (handled != null) ? handled.labels() : null;
+	}
+
+	/**
+	 * Set an exact deadline.
+	 * @param context the builder of the context
+	 * @param nanos the deadline, in nanoseconds of {@code System.nanoTime()}
+	 */
+	public static void setDeadline(RpcContext.Builder context, long nanos) {
+		context.deadline(nanos);
+	}
+
+	/**
+	 * Return whether a context has a given deadline.
+	 * @param context the context
+	 * @param nanos the deadline, in nanoseconds of {@code System.nanoTime()}
+	 * @return whether it has exactly this deadline
+	 */
+	public static boolean hasDeadline(RpcContext context, long nanos) {
+		return context.isLimitedTo(nanos);
+	}
+
+	/**
+	 * Lift the deadline of an incoming call that got its response in time. Work that the
+	 * handler has passed to other threads may then take longer.
+	 * @param call the context of the call
+	 */
+	public static void liftDeadline(RpcContext call) {
+		call.answered();
+	}
+
+	/**
+	 * Make the context of an incoming call current on this thread.
+	 * @param call the context
+	 * @return the scope, to be closed on the same thread; it restores the previous
+	 * context
+	 */
+	public static RpcContext.Scope enter(RpcContext call) {
+		return CallThread.current().handle(call);
+	}
+
+	/**
+	 * Return whether a scope has no previous context to restore, because its thread
+	 * handles one call after the other, as an event loop does.
+	 * @param scope the scope of a call, from {@link #enter}
+	 * @return whether no context remains on the thread between calls
+	 */
+	public static boolean isOutermost(RpcContext.Scope scope) {
+		return scope instanceof CallThread;
+	}
+
+	/**
+	 * Make a context current on this thread until another context replaces it.
+	 * @param context the context, or null for none
+	 */
+	public static void setCurrent(@Nullable RpcContext context) {
+		RpcContext.restore(context);
+	}
+
+	/**
+	 * Let other threads see which call this thread handles.
+	 * @return supplies the context that is current on this thread, or null; the value may
+	 * be slightly out of date
+	 */
+	public static Supplier<@Nullable RpcContext> observeThread() {
+		CallThread thread = CallThread.current();
+		return thread::context;
+	}
+
+	/**
+	 * Put the keys of an incoming call into this thread's MDC, unless the thread already
+	 * handles a call.
+	 * @param call the context of the call
+	 * @return the scope, to be closed on the same thread, or null when nothing was
+	 * changed
+	 */
+	public static RpcContext.@Nullable Scope putMdc(RpcContext call) {
+		if (call.labels() == null || RpcContext.handled() != null) {
+			return null;
+		}
+		call.putKeys();
+		return CallLabels::remove;
+	}
+
+	/**
+	 * Return whether this thread's MDC has the keys of a call, because the thread handles
+	 * the call or runs one of its tasks.
+	 * @return whether the MDC has the keys of a call
+	 */
+	public static boolean hasMdc() {
+		return RpcContext.handled() != null || propagated.get() != null;
+	}
+
+	/**
+	 * Leave the keys of each call in this thread's MDC until the next call overwrites
+	 * them. This is cheaper on a thread that handles one call after the other.
+	 * @param retain whether to leave the keys; set to false before the thread does
+	 * anything else
+	 */
+	public static void retainMdc(boolean retain) {
+		CallThread.current().keepKeys(retain);
+	}
+
+	/**
+	 * Remove the keys that {@link #retainMdc} left in this thread's MDC, so that
+	 * unrelated log lines do not get them.
+	 */
+	public static void clearRetainedMdc() {
+		CallThread.current().removeKept();
+	}
+
+	/**
+	 * Let a task log with the MDC keys of the current call when another thread runs it.
+	 * The rest of the context is not propagated, because the task may outlive the call.
+	 * @param task the task
+	 * @return the task to run, which is the given task if this thread handles no call
+	 */
+	public static Runnable propagateMdc(Runnable task) {
+		RpcContext handled = RpcContext.handled();
+		RpcContext call = (handled != null) ? handled : propagated.get();
+		return (call != null && call.labels() != null) ? () -> runWithMdc(task, call) : task;
+	}
+
+	private static void runWithMdc(Runnable task, RpcContext call) {
+		if (hasMdc()) {
+			task.run();
+			return;
+		}
+		propagated.set(call);
+		call.putKeys();
+		try {
+			task.run();
+		}
+		finally {
+			CallLabels.remove();
+			propagated.remove();
+		}
+	}
+
+}
