@@ -46,7 +46,7 @@ public class MethodCodecBenchmark {
 		ContractMethod method = Contract.of(Echo.class)
 			.methods()
 			.stream()
-			.filter((candidate) -> candidate.method().getName().equals("record"))
+			.filter((candidate) -> candidate.javaMethod().getName().equals("record"))
 			.findFirst()
 			.orElseThrow();
 		return new MethodCodecs(method, PayloadCodecs.with(List.of())).preferred(PayloadCodecs.CBOR);

@@ -208,7 +208,7 @@ public final class RpcClientAutoConfiguration {
 		}, () -> shared, open, monitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), balancing);
 		if (directors == null && properties.discovery() == RpcClientProperties.Discovery.GOSSIP) {
 			// Nodes from other sources have other ids than members
-			reachability.ifAvailable(created::decide);
+			reachability.ifAvailable(created::reportTo);
 		}
 		return created;
 	}

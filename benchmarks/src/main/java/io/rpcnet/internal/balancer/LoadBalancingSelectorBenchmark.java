@@ -58,7 +58,7 @@ public class LoadBalancingSelectorBenchmark {
 	private final NodeConnections connections = new NodeConnections(null, (address, format) -> Mono.just(socket()),
 			() -> this.loops, new OpenConnections());
 
-	private final LoadBalancingSelector picker = new LoadBalancingSelector(new NodeContract("benchmarks.Nothing", 1),
+	private final LoadBalancingSelector selector = new LoadBalancingSelector(new NodeContract("benchmarks.Nothing", 1),
 			this.connections, Duration.ofSeconds(1), List.of());
 
 	private static RSocket socket() {
@@ -71,7 +71,7 @@ public class LoadBalancingSelectorBenchmark {
 	 */
 	@Setup
 	public void connect() {
-		this.picker.candidates(IntStream.range(0, this.nodes).mapToObj(this::connection).toList());
+		this.selector.candidates(IntStream.range(0, this.nodes).mapToObj(this::connection).toList());
 	}
 
 	private NodeConnection connection(int number) {
@@ -103,7 +103,7 @@ public class LoadBalancingSelectorBenchmark {
 	 */
 	@Benchmark
 	public @Nullable Object pick() {
-		return this.picker.pick(Map.of(), Set.of());
+		return this.selector.pick(Map.of(), Set.of());
 	}
 
 }

@@ -98,7 +98,7 @@ final class Candidates {
 	 * @param avoided the ids of the nodes that must not be chosen
 	 * @return its connection, or null when no such node is connected
 	 */
-	@Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided) {
+	@Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided) {
 		return replaceBy(this.all.stream().filter((candidate) -> !candidate.isDoubtful()).toList()).pick(tags, avoided,
 				null);
 	}

@@ -51,7 +51,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	private volatile boolean served;
 
 	/**
-	 * Create a picker that knows no node yet.
+	 * Create a selector that knows no node yet.
 	 * @param contract the contract that nodes must export; {@link #ANY_VERSION} stands
 	 * for all of its versions
 	 * @param waitForWorker how long a call waits for a node; null for the default, and
@@ -122,7 +122,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	void candidates(List<NodeConnection> candidates) {
 		this.candidates = this.candidates.replaceBy(candidates);
 		this.served = this.served || !candidates.isEmpty();
-		this.connections.learned();
+		this.connections.countChange();
 		wake();
 	}
 
@@ -197,8 +197,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	@Override
-	public @Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided) {
-		return this.candidates.pickSpeaking(ofNodes(tags), avoided);
+	public @Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided) {
+		return this.candidates.pickResponsive(ofNodes(tags), avoided);
 	}
 
 	/**
@@ -220,14 +220,14 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return await(Map.of(), () -> pick(id), () -> this.candidates.firstAnswers(id));
 	}
 
-	private Mono<NodeConnection> await(Map<String, String> tags, Supplier<@Nullable NodeConnection> picker,
+	private Mono<NodeConnection> await(Map<String, String> tags, Supplier<@Nullable NodeConnection> selector,
 			Supplier<List<Mono<Void>>> coming) {
 		if (this.connections.isClosed() || neverComes() != null) {
 			return Mono.error(() -> none(tags, Duration.ZERO));
 		}
 		// No event tells that membership has started
 		this.connections.refresh();
-		Mono<NodeConnection> picked = this.waiting.add(picker);
+		Mono<NodeConnection> picked = this.waiting.add(selector);
 		long began = System.nanoTime();
 		return picked.timeout(joined().then(Mono.delay(waitTime())).then(untilNoneIsExpected(coming)), Mono
 			.error(() -> none(tags,
@@ -259,7 +259,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 		if (isFixed()) {
 			return Mono.empty();
 		}
-		this.connections.hurry();
+		this.connections.joinEarly();
 		return this.connections.joined();
 	}
 

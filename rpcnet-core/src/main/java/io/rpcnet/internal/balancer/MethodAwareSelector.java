@@ -62,8 +62,8 @@ public final class MethodAwareSelector implements NodeSelector {
 	}
 
 	@Override
-	public @Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided) {
-		return this.nodes.pickSpeaking(tags, withUnfit(avoided));
+	public @Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided) {
+		return this.nodes.pickResponsive(tags, withUnfit(avoided));
 	}
 
 	private Set<String> withUnfit(Set<String> refusing) {

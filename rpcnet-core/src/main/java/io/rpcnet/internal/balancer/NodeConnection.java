@@ -161,7 +161,7 @@ public final class NodeConnection {
 	private void opened(RSocket opened) {
 		this.awaited = new AwaitedAnswers(opened, name(), (this.directors != null) ? this.directors.patience() : null,
 				this.listener::doubted);
-		this.methods = new KnownMethods(opened, this.listener::learned);
+		this.methods = new KnownMethods(opened, this.listener::methodsChanged);
 		this.socket = opened;
 		this.obstacle = null;
 		opened.onClose().onErrorComplete().doFinally((signal) -> lost(opened)).subscribe();
@@ -400,8 +400,8 @@ public final class NodeConnection {
 		/** The connection was opened. */
 		void opened();
 
-		/** More has become known of the node. */
-		default void learned() {
+		/** The known methods of the node have changed. */
+		default void methodsChanged() {
 		}
 
 		/** The connection was lost. It is opened again unless it is retired. */

@@ -58,7 +58,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 	/** All open sockets, including those of retired connections. */
 	private final Set<RSocket> sockets = ConcurrentHashMap.newKeySet();
 
-	private final List<LoadBalancingSelector> pickers = new CopyOnWriteArrayList<>();
+	private final List<LoadBalancingSelector> selectors = new CopyOnWriteArrayList<>();
 
 	private final NodeConnection.Listener listener = new Listener();
 
@@ -110,10 +110,10 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 	}
 
 	/**
-	 * Let these connections decide which members can be called.
-	 * @param reachability is told when a connection is opened or lost
+	 * Report which members can be called over these connections.
+	 * @param reachability is notified when a connection is opened or lost
 	 */
-	public void decide(Reachability reachability) {
+	public void reportTo(Reachability reachability) {
 		reachability.decideBy(this::obstacle);
 		onChange(reachability::changed);
 	}
@@ -137,21 +137,21 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 	// Other listeners may ask about a new member before refresh() has seen it
 	private boolean isNeeded(Node member) {
 		return member.isCallable()
-				&& this.pickers.stream().anyMatch((picker) -> !picker.isFixed() && picker.wants(member));
+				&& this.selectors.stream().anyMatch((selector) -> !selector.isFixed() && selector.wants(member));
 	}
 
-	public synchronized void add(LoadBalancingSelector picker) {
-		this.pickers.add(picker);
-		if (picker.isFixed() && !this.closed) {
-			connectFixed(picker);
+	public synchronized void add(LoadBalancingSelector selector) {
+		this.selectors.add(selector);
+		if (selector.isFixed() && !this.closed) {
+			connectFixed(selector);
 		}
-		// Forces refresh() to give the new picker its candidates
+		// Forces refresh() to give the new selector its candidates
 		this.seen = null;
 		refresh();
 	}
 
-	private void connectFixed(LoadBalancingSelector picker) {
-		picker.candidates(picker.addresses().stream().map(this::connection).toList());
+	private void connectFixed(LoadBalancingSelector selector) {
+		selector.candidates(selector.addresses().stream().map(this::connection).toList());
 	}
 
 	/**
@@ -177,13 +177,13 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 				shares.latency(index), shares.cost(index, inFlight * shares.perCall(index)));
 	}
 
-	/** Return how often the nodes have changed, or what is known of them. */
+	/** Return how often the nodes or their known methods have changed. */
 	int changes() {
 		return this.changes.get();
 	}
 
-	/** Record that the nodes have changed, or that more is known of them. */
-	void learned() {
+	/** Record that the nodes or their known methods have changed. */
+	void countChange() {
 		this.changes.incrementAndGet();
 	}
 
@@ -217,10 +217,10 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 	}
 
 	/** Join the cluster now, if the application is still starting. */
-	void hurry() {
+	void joinEarly() {
 		Joining joining = joining();
 		if (joining != null && !joining.decided().toCompletableFuture().isDone()) {
-			joining.hurry();
+			joining.joinEarly();
 		}
 	}
 
@@ -243,7 +243,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 				? complete.missing(contract.name(), contract.version()) : null;
 	}
 
-	/** Update connections and pickers if membership has changed. */
+	/** Update connections and selectors if membership has changed. */
 	public synchronized void refresh() {
 		List<Node> nodes = nodes();
 		if (this.closed || nodes.equals(this.seen)) {
@@ -254,9 +254,9 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 			.filter(Node::isCallable)
 			.collect(Collectors.toMap(Node::id, (node) -> node, (one, other) -> other));
 		this.connections.values().removeIf((connection) -> retireIfGone(connection, callable));
-		for (LoadBalancingSelector picker : this.pickers) {
-			if (!picker.isFixed()) {
-				picker.candidates(callable.values().stream().filter(picker::wants).map(this::connection).toList());
+		for (LoadBalancingSelector selector : this.selectors) {
+			if (!selector.isFixed()) {
+				selector.candidates(callable.values().stream().filter(selector::wants).map(this::connection).toList());
 			}
 		}
 	}
@@ -320,7 +320,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 		}
 		if (this.fixed.containsValue(ending)) {
 			this.fixed.replaceAll((address, known) -> (known == ending) ? successor.get() : known);
-			this.pickers.stream().filter(LoadBalancingSelector::isFixed).forEach(this::connectFixed);
+			this.selectors.stream().filter(LoadBalancingSelector::isFixed).forEach(this::connectFixed);
 			return true;
 		}
 		return false;
@@ -354,14 +354,14 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 
 		@Override
 		public void opened() {
-			NodeConnections.this.learned();
-			NodeConnections.this.pickers.forEach(LoadBalancingSelector::wake);
+			NodeConnections.this.countChange();
+			NodeConnections.this.selectors.forEach(LoadBalancingSelector::wake);
 			NodeConnections.this.changed.run();
 		}
 
 		@Override
-		public void learned() {
-			NodeConnections.this.learned();
+		public void methodsChanged() {
+			NodeConnections.this.countChange();
 		}
 
 		@Override

@@ -40,12 +40,12 @@ public interface NodeSelector {
 	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing, @Nullable String affinity);
 
 	/**
-	 * Choose a node that is certainly not silent.
+	 * Choose a node that is known to be responsive.
 	 * @param tags the tags that it must have
 	 * @param avoided the ids of the nodes that must not be chosen
 	 * @return its connection, or null when no such node is connected
 	 */
-	@Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided);
+	@Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided);
 
 	/**
 	 * Choose a node, and wait for one if there is none.

@@ -10,10 +10,10 @@ import reactor.core.publisher.Mono;
  * Chooses a certain node, as a broadcast does with one node after the other. Its calls go
  * nowhere else, whatever the node answers.
  *
- * @param picker the nodes of the contract
+ * @param selector the nodes of the contract
  * @param id the id of the node
  */
-public record SingleNodeSelector(LoadBalancingSelector picker, String id) implements NodeSelector {
+public record SingleNodeSelector(LoadBalancingSelector selector, String id) implements NodeSelector {
 
 	@Override
 	public boolean hasChoice() {
@@ -22,28 +22,28 @@ public record SingleNodeSelector(LoadBalancingSelector picker, String id) implem
 
 	@Override
 	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return this.picker.pick(this.id);
+		return this.selector.pick(this.id);
 	}
 
 	@Override
 	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
 			@Nullable String affinity) {
-		return this.picker.pick(this.id);
+		return this.selector.pick(this.id);
 	}
 
 	@Override
-	public @Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided) {
+	public @Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided) {
 		return null;
 	}
 
 	@Override
 	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return this.picker.pickOrWait(this.id);
+		return this.selector.pickOrWait(this.id);
 	}
 
 	@Override
 	public String missing(Map<String, String> tags) {
-		return this.picker.missing(tags);
+		return this.selector.missing(tags);
 	}
 
 }

@@ -21,11 +21,11 @@ public final class WaitingCalls {
 
 	/**
 	 * Wait for a node, without a time limit.
-	 * @param picker finds a node for the call; null when none is connected
+	 * @param selector finds a node for the call; null when none is connected
 	 */
-	public Mono<NodeConnection> add(Supplier<@Nullable NodeConnection> picker) {
+	public Mono<NodeConnection> add(Supplier<@Nullable NodeConnection> selector) {
 		return Mono.create((sink) -> {
-			Waiting call = new Waiting(picker, sink);
+			Waiting call = new Waiting(selector, sink);
 			synchronized (this.waiting) {
 				this.waiting.add(call);
 			}
@@ -55,7 +55,7 @@ public final class WaitingCalls {
 	}
 
 	private @Nullable NodeConnection pick(Waiting call) {
-		NodeConnection picked = call.picker.get();
+		NodeConnection picked = call.selector.get();
 		return (picked != null && remove(call)) ? picked : null;
 	}
 
@@ -68,12 +68,12 @@ public final class WaitingCalls {
 	/** A waiting call. Compared by identity, as a record would not be. */
 	private static final class Waiting {
 
-		private final Supplier<@Nullable NodeConnection> picker;
+		private final Supplier<@Nullable NodeConnection> selector;
 
 		private final MonoSink<NodeConnection> sink;
 
-		private Waiting(Supplier<@Nullable NodeConnection> picker, MonoSink<NodeConnection> sink) {
-			this.picker = picker;
+		private Waiting(Supplier<@Nullable NodeConnection> selector, MonoSink<NodeConnection> sink) {
+			this.selector = selector;
 			this.sink = sink;
 		}
 

@@ -91,7 +91,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	 * @param item the source's item
 	 * @return false by default
 	 */
-	protected boolean isSlow(I item) {
+	protected boolean needsOffloading(I item) {
 		return false;
 	}
 
@@ -117,11 +117,11 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	protected abstract long deadline();
 
 	/**
-	 * Called once if the call has a deadline and is still open after about
+	 * Called once if the call has a deadline and is still in flight after about
 	 * {@value DeadlineWatch#PERIOD_MILLIS} ms, on a thread that must not block. Short
 	 * calls cost nothing. Does nothing by default.
 	 */
-	protected void lasts() {
+	protected void onLongRunning() {
 	}
 
 	/**
@@ -299,7 +299,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 		if (!end(true)) {
 			discard(item);
 		}
-		else if (isSlow(item)) {
+		else if (needsOffloading(item)) {
 			Schedulers.parallel().schedule(() -> deliver(item));
 		}
 		else {

@@ -81,7 +81,7 @@ final class DeadlineWatch {
 
 	private static void remind(CallMono<?, ?> call) {
 		try {
-			call.lasts();
+			call.onLongRunning();
 		}
 		catch (Throwable ex) {
 			call.log(ex);

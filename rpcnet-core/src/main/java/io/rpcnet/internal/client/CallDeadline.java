@@ -32,7 +32,7 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 	 */
 	static CallDeadline of(ClientMethod method, @Nullable RpcContext chosen, @Nullable RpcContext handled) {
 		Duration explicit = (chosen != null) ? chosen.remaining() : null;
-		Interaction interaction = method.method().interaction();
+		Interaction interaction = method.contractMethod().interaction();
 		boolean single = interaction == Interaction.REQUEST_RESPONSE || interaction == Interaction.FIRE_AND_FORGET;
 		boolean whole = single || explicit != null || method.settings().wholeStream();
 		Duration timeout = (explicit != null) ? explicit : method.settings().timeout();

@@ -51,7 +51,7 @@ final class ChannelRequest {
 	 */
 	Flux<Payload> write(Attempt attempt) {
 		Items items = new Items(attempt, this.method.codec().item(), callerStream().attempt());
-		if (!this.method.method().values().isEmpty()) {
+		if (!this.method.contractMethod().values().isEmpty()) {
 			return Flux.concat(Mono.fromCallable(() -> this.call.request(attempt, System.nanoTime())),
 					items.map(OwnedPayload::of));
 		}

@@ -154,7 +154,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	}
 
 	private static @Nullable RpcContext given(ClientMethod method, @Nullable Object[] arguments) {
-		int position = method.method().contextPosition();
+		int position = method.contractMethod().contextPosition();
 		return (position >= 0) ? (RpcContext) arguments[position] : null;
 	}
 
@@ -174,7 +174,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 
 	@Override
 	public String route() {
-		return this.method.method().route();
+		return this.method.contractMethod().route();
 	}
 
 	@Override
@@ -184,7 +184,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 
 	@Override
 	public Method method() {
-		return this.method.method().method();
+		return this.method.contractMethod().javaMethod();
 	}
 
 	@Override
@@ -214,7 +214,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	@Override
 	public CallLabels labels() {
 		Node called = this.node;
-		return new CallLabels(this.method.method().service(), this.method.method().name(),
+		return new CallLabels(this.method.contractMethod().service(), this.method.contractMethod().name(),
 				(called != null) ? Printable.text(called.rpcAddress()) : null,
 				(called != null) ? Printable.text(called.label()) : null);
 	}
@@ -249,7 +249,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	void begin(ContextView reactor, long now) {
 		this.startedAt = now;
 		CallTracer tracer = this.method.tracer();
-		CallSpan own = (tracer != null) ? tracer.client(this.method.method(), this.requestId, reactor) : null;
+		CallSpan own = (tracer != null) ? tracer.client(this.method.contractMethod(), this.requestId, reactor) : null;
 		this.span = own;
 		if (PROGRESS.compareAndSet(this, NEW, BEGUN)) {
 			this.method.monitor().begun();
@@ -329,8 +329,9 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 			return null;
 		}
 		RetryCoordinator known = this.attempts;
-		return (known != null) ? this.method.picker().pick(this.tags, known.refusing(), known.failing(), this.affinity)
-				: this.method.picker().pick(this.tags, Set.of(), this.affinity);
+		return (known != null)
+				? this.method.selector().pick(this.tags, known.refusing(), known.failing(), this.affinity)
+				: this.method.selector().pick(this.tags, Set.of(), this.affinity);
 	}
 
 	/**
@@ -346,11 +347,11 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	/** Wait for the token, if it is missing, and then for a node. */
 	Mono<NodeConnection> waitForNode(Attempt attempt) {
 		if (this.tokens == null || attempt.token() != null) {
-			return this.method.picker().pickOrWait(this.tags, refusing(), this.affinity);
+			return this.method.selector().pickOrWait(this.tags, refusing(), this.affinity);
 		}
 		return this.tokens.get().flatMap((got) -> {
 			attempt.authenticate(got);
-			return this.method.picker().pickOrWait(this.tags, refusing(), this.affinity);
+			return this.method.selector().pickOrWait(this.tags, refusing(), this.affinity);
 		});
 	}
 
@@ -363,13 +364,13 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	 * Choose a node that is certainly not silent.
 	 * @param avoided the ids of the nodes that must not be chosen
 	 */
-	@Nullable NodeConnection pickSpeaking(Set<String> avoided) {
-		return this.method.picker().pickSpeaking(this.tags, avoided);
+	@Nullable NodeConnection pickResponsive(Set<String> avoided) {
+		return this.method.selector().pickResponsive(this.tags, avoided);
 	}
 
 	/** Return whether a node of this region can take the call now, or any for another. */
 	boolean canGoElsewhere(Set<String> avoided, boolean anyRegion) {
-		NodeConnection other = this.method.picker().pick(this.tags, avoided, Set.of(), this.affinity);
+		NodeConnection other = this.method.selector().pick(this.tags, avoided, Set.of(), this.affinity);
 		return other != null && (anyRegion || other.region() == null);
 	}
 
@@ -379,7 +380,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	 * @param told whether it has told that the call was not executed
 	 */
 	Mono<Boolean> checkUnexecuted(NodeConnection called, boolean told) {
-		return this.method.picker().checkUnexecuted(called, told);
+		return this.method.selector().checkUnexecuted(called, told);
 	}
 
 	/**
@@ -414,12 +415,12 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 
 	/** Return whether the call is for one node only, and so must not be sent again. */
 	boolean isBroadcast() {
-		return !this.method.picker().hasChoice();
+		return !this.method.selector().hasChoice();
 	}
 
 	/** Return whether the caller sends a stream. */
 	boolean isChannel() {
-		return this.method.method().stream() != null;
+		return this.method.contractMethod().stream() != null;
 	}
 
 	/** Return the record of attempts, or null if the first one is still the only one. */
@@ -510,7 +511,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	 * @return the responses
 	 */
 	CorePublisher<Payload> exchange(RSocket socket, Payload request) {
-		return switch (this.method.method().interaction()) {
+		return switch (this.method.contractMethod().interaction()) {
 			case REQUEST_RESPONSE -> socket.requestResponse(request);
 			case FIRE_AND_FORGET -> socket.fireAndForget(request).then(Mono.empty());
 			default -> socket.requestStream(request);
@@ -526,7 +527,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	}
 
 	private ChannelRequest channel() {
-		Stream stream = Objects.requireNonNull(this.method.method().stream(), "The caller sends no stream");
+		Stream stream = Objects.requireNonNull(this.method.contractMethod().stream(), "The caller sends no stream");
 		ChannelRequest known = this.channel;
 		ChannelRequest used = (known != null) ? known
 				: new ChannelRequest(this, this.method, stream, this.arguments[stream.position()]);
@@ -627,7 +628,8 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 
 	/** Return the failure of an attempt as the caller would get it. */
 	RpcException decode(Throwable failure) {
-		return WireErrors.decode(UserCodeErrors.described(failure), this.requestId, this.method.method().idempotent());
+		return WireErrors.decode(UserCodeErrors.described(failure), this.requestId,
+				this.method.contractMethod().idempotent());
 	}
 
 	/** Return the failure of an attempt that has reached its own time limit. */
@@ -638,7 +640,7 @@ public final class ClientCall implements RpcClientInterceptor.Call, MonitoredCal
 	}
 
 	RpcException tooLate(@Nullable Throwable cause) {
-		String missing = (this.node == null) ? " " + this.method.picker().missing(this.tags) : "";
+		String missing = (this.node == null) ? " " + this.method.selector().missing(this.tags) : "";
 		String text = this.hasItems ? "The stream of '%s' was not complete within %s.%s"
 				: "No answer from '%s' within %s.%s";
 		return failed(RpcStatus.DEADLINE_EXCEEDED,

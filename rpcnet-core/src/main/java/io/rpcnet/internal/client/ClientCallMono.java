@@ -37,7 +37,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 	}
 
 	@Override
-	protected void lasts() {
+	protected void onLongRunning() {
 		this.first.watch();
 	}
 
@@ -59,7 +59,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 	}
 
 	@Override
-	protected boolean isSlow(Payload response) {
+	protected boolean needsOffloading(Payload response) {
 		return isLarge(response);
 	}
 

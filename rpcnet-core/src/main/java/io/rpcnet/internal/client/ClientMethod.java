@@ -32,11 +32,11 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * One method of a client, with everything that does not depend on the call prepared.
  * Returns results in the style of the Java method.
  *
- * @param method the method
+ * @param contractMethod the method of the contract
  * @param version the contract's version
  * @param codec encodes arguments and decodes results
  * @param metadata writes the metadata of requests
- * @param picker chooses the node
+ * @param selector chooses the node
  * @param settings the settings of its calls
  * @param interceptors the interceptors, outermost first
  * @param monitor is told of each call that is sent
@@ -47,8 +47,8 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param budget limits how many calls of the contract are sent again
  * @param latency the mean latency of its calls, which all copies share
  */
-public record ClientMethod(ContractMethod method, int version, MethodCodec codec, RouteMetadata metadata,
-		NodeSelector picker, CallSettings settings, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
+public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, RouteMetadata metadata,
+		NodeSelector selector, CallSettings settings, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
 		@Nullable CallTracer tracer, @Nullable TokenSource tokens, @Nullable CachedToken ownToken, RetryBudget budget,
 		MethodLatency latency) {
 
@@ -57,12 +57,12 @@ public record ClientMethod(ContractMethod method, int version, MethodCodec codec
 	}
 
 	public ClientMethod with(CallSettings settings) {
-		return new ClientMethod(this.method, this.version, this.codec, this.metadata, this.picker, settings,
+		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, this.selector, settings,
 				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.budget, this.latency);
 	}
 
-	public ClientMethod with(NodeSelector picker) {
-		return new ClientMethod(this.method, this.version, this.codec, this.metadata, picker, this.settings,
+	public ClientMethod with(NodeSelector selector) {
+		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, selector, this.settings,
 				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.budget, this.latency);
 	}
 
@@ -71,28 +71,28 @@ public record ClientMethod(ContractMethod method, int version, MethodCodec codec
 	 * @return the return value of the Java method
 	 */
 	public @Nullable Object call(@Nullable Object[] arguments) {
-		ReactiveAdapter adapter = this.method.result().adapter();
+		ReactiveAdapter adapter = this.contractMethod.result().adapter();
 		if (adapter == null) {
-			return (this.method.result().style() == ResultStyle.SUSPENDING) ? suspend(arguments)
+			return (this.contractMethod.result().style() == ResultStyle.SUSPENDING) ? suspend(arguments)
 					: await(single(arguments));
 		}
-		return adapter.fromPublisher(this.method.result().many() ? many(arguments) : single(arguments));
+		return adapter.fromPublisher(this.contractMethod.result().many() ? many(arguments) : single(arguments));
 	}
 
 	private @Nullable Object suspend(@Nullable Object[] arguments) {
 		Object continuation = arguments[arguments.length - 1];
-		return (this.method.resultType() != null) ? Coroutines.await(single(arguments), continuation)
+		return (this.contractMethod.resultType() != null) ? Coroutines.await(single(arguments), continuation)
 				: Coroutines.awaitCompletion(single(arguments), continuation);
 	}
 
 	private Mono<Object> single(@Nullable Object[] arguments) {
 		Mono<Object> result = one(arguments);
-		return this.method.result().optional()
+		return this.contractMethod.result().optional()
 				? result.<Object>map(Optional::of).switchIfEmpty(Mono.fromSupplier(Optional::empty)) : result;
 	}
 
 	private Mono<Object> one(@Nullable Object[] arguments) {
-		if (this.method.interaction() == Interaction.REQUEST_CHANNEL) {
+		if (this.contractMethod.interaction() == Interaction.REQUEST_CHANNEL) {
 			return many(arguments).next();
 		}
 		return ClientMethodMono.of(this, arguments);
@@ -107,10 +107,10 @@ public record ClientMethod(ContractMethod method, int version, MethodCodec codec
 			throw new IllegalStateException(
 					("'%s' returns a plain value, so calling it blocks, and %s is a thread that must not block. "
 							+ "Return a Mono from the contract's method, or call it on another thread.")
-						.formatted(this.method.route(), Thread.currentThread().getName()));
+						.formatted(this.contractMethod.route(), Thread.currentThread().getName()));
 		}
 		Object value = block(result);
-		return (value != null) ? value : Defaults.of(this.method.method().getReturnType());
+		return (value != null) ? value : Defaults.of(this.contractMethod.javaMethod().getReturnType());
 	}
 
 	private @Nullable Object block(Mono<Object> result) {
@@ -125,7 +125,7 @@ public record ClientMethod(ContractMethod method, int version, MethodCodec codec
 			if (ex.getCause() instanceof InterruptedException) {
 				throw new RpcException(RpcStatus.CANCELLED,
 						"The thread that called '%s' was interrupted: the call was cancelled."
-							.formatted(this.method.route()),
+							.formatted(this.contractMethod.route()),
 						ex);
 			}
 			throw ex;

@@ -48,7 +48,7 @@ final class ClientMethodMono extends Mono<Object> {
 		List<RpcClientInterceptor> interceptors = this.method.interceptors();
 		CorePublisher<Object> result = interceptors.isEmpty() ? new ClientCallMono(call)
 				: new InterceptedCall(call, interceptors, (last) -> new ClientCallMono(last).flux()).result();
-		return (this.method.method().result().style() == ResultStyle.FUTURE)
+		return (this.method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? Mono.from(result).publishOn(FutureThreads.scheduler()) : result;
 	}
 

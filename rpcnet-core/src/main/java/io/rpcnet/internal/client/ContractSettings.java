@@ -45,10 +45,10 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 	 * configured ones
 	 */
 	public CallSettings of(ContractMethod method, Map<String, String> chosen) {
-		RpcClientProperties.Method own = this.methods.get(method.method().getName());
+		RpcClientProperties.Method own = this.methods.get(method.javaMethod().getName());
 		Map<String, String> set = (own != null && !own.tags().isEmpty()) ? own.tags() : this.tags;
 		Map<String, String> used = chosen.isEmpty() ? set : chosen;
-		String path = "%s.methods.%s".formatted(key(method), method.method().getName());
+		String path = "%s.methods.%s".formatted(key(method), method.javaMethod().getName());
 		RetryPolicy policy = ((own != null) ? RetryPolicyReader.read(this.retry, own, path) : this.retry).of(method);
 		if (own != null && own.timeout() != null) {
 			return new CallSettings(own.timeout(), path + ".timeout", true, used, policy);

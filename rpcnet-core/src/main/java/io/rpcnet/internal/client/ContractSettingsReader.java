@@ -58,7 +58,7 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 		Map<String, Map<String, ContractMethod>> methods = new TreeMap<>();
 		for (Contract contract : imported.get()) {
 			Map<String, ContractMethod> known = methods.computeIfAbsent(contract.name(), (name) -> new TreeMap<>());
-			contract.methods().forEach((method) -> known.put(method.method().getName(), method));
+			contract.methods().forEach((method) -> known.put(method.javaMethod().getName(), method));
 		}
 		ConfigurableNames names = new ConfigurableNames(CONTRACTS, "contracts that are imported", methods.keySet(),
 				"Import a contract with @ImportRpcClients. In YAML, write a name with dots as \"[text.WordCount]\", "

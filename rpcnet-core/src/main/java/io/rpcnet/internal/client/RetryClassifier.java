@@ -60,7 +60,7 @@ final class RetryClassifier {
 				|| call.attempts(failed).canGoElsewhere(failed.attempt(), failure))) {
 			return RetryReason.UNEXECUTED;
 		}
-		if (!call.retry().repeats()) {
+		if (!call.retry().allowsRetries()) {
 			return null;
 		}
 		if (WireErrors.isInterrupted(failure)) {
@@ -73,7 +73,7 @@ final class RetryClassifier {
 
 	/** Send a call also to another node, if that of an attempt has fallen silent. */
 	static void leave(ClientCall call, AttemptSender silent) {
-		if (call.retry().repeats() && !call.isBroadcast() && !call.isSettled()) {
+		if (call.retry().allowsRetries() && !call.isBroadcast() && !call.isSettled()) {
 			call.attempts(silent).leave(silent);
 		}
 	}
@@ -83,7 +83,7 @@ final class RetryClassifier {
 	 */
 	static void limit(ClientCall call, AttemptSender sending) {
 		Duration timeout = call.retry().attemptTimeout();
-		if (timeout != null && call.retry().repeats() && !call.isBroadcast()) {
+		if (timeout != null && call.retry().allowsRetries() && !call.isBroadcast()) {
 			// Most calls end long before, and must not be kept in memory until then
 			WeakReference<AttemptSender> sent = new WeakReference<>(sending);
 			Schedulers.parallel().schedule(() -> expire(call, sent), timeout.toNanos(), TimeUnit.NANOSECONDS);

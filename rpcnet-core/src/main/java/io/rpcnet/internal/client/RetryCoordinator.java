@@ -244,7 +244,7 @@ final class RetryCoordinator {
 			}
 			Set<String> avoided = new HashSet<>(this.refusing);
 			avoided.addAll(this.failing);
-			other = this.call.pickSpeaking(avoided);
+			other = this.call.pickResponsive(avoided);
 			if (other == null || !this.budget.tryTake(System.nanoTime())) {
 				this.failing.remove(chosen.node().id());
 				return;

@@ -42,7 +42,7 @@ public record RetryPolicy(int maxAttempts, Duration backoff, int budgetPercent, 
 	/**
 	 * Return whether any call is sent again.
 	 */
-	public boolean repeats() {
+	public boolean allowsRetries() {
 		return this.maxAttempts > 1;
 	}
 

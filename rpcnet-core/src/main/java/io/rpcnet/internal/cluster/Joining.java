@@ -14,7 +14,7 @@ public interface Joining {
 	 * Start membership now, for a call that is made while the application is still
 	 * starting. What this node offers is published at the end of the start.
 	 */
-	void hurry();
+	void joinEarly();
 
 	/**
 	 * Return a future for the outcome of joining.

@@ -165,7 +165,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	}
 
 	@Override
-	public void hurry() {
+	public void joinEarly() {
 		if (isToBegin() && this.hurried.compareAndSet(false, true)) {
 			Thread thread = new Thread(this::beginEarly, "rpcnet-join");
 			thread.setDaemon(true);

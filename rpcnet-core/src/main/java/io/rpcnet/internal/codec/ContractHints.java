@@ -38,7 +38,7 @@ public final class ContractHints {
 		hints.registerType(contract.type());
 		Set<Type> bound = new LinkedHashSet<>();
 		for (ContractMethod method : contract.methods()) {
-			hints.registerMethod(method.method(), ExecutableMode.INVOKE);
+			hints.registerMethod(method.javaMethod(), ExecutableMode.INVOKE);
 			for (Type payload : payloads(method)) {
 				if (PayloadCodecs.isMessage(payload)) {
 					registerMessage((Class<?>) payload, hints);

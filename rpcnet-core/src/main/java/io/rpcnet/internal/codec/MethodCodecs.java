@@ -92,7 +92,7 @@ public final class MethodCodecs {
 			.collect(Collectors.joining(System.lineSeparator()));
 		return new FailureAnalyzedException(
 				"The method %s cannot be called remotely as '%s': no payload format supports its types.%n%s"
-					.formatted(method.method().toGenericString(), method.route(), description),
+					.formatted(method.javaMethod().toGenericString(), method.route(), description),
 				"Use records, beans, enums, collections, sealed types and simple values, which are sent as CBOR or "
 						+ "JSON. Or use only generated protobuf messages, or declare a PayloadCodec bean for your "
 						+ "own format.");

@@ -12,7 +12,7 @@ import org.springframework.core.ReactiveAdapter;
  * A method of a contract, with everything that is needed to serve and call it.
  *
  * @param route the route that requests name, as {@code Contract.method}
- * @param method the Java method
+ * @param javaMethod the Java method
  * @param interaction the interaction model of RSocket
  * @param result what the method returns
  * @param values the parameters that are sent in the first payload, in order
@@ -23,7 +23,7 @@ import org.springframework.core.ReactiveAdapter;
  * @param idempotent whether repeating a call has no further effect
  * @param timeout the time limit of a call, or null for the default of the client
  */
-public record ContractMethod(String route, Method method, Interaction interaction, Result result,
+public record ContractMethod(String route, Method javaMethod, Interaction interaction, Result result,
 		List<Parameter> values, @Nullable Stream stream, int contextPosition, int callerPosition, boolean idempotent,
 		@Nullable Duration timeout) {
 

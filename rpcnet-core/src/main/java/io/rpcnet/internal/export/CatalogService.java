@@ -44,7 +44,7 @@ public final class CatalogService implements Catalog {
 			return describe(contracts.get(), (method) -> describe(method, made));
 		});
 		// Called on event loops, which must not wait for each other
-		this.names = () -> describe(contracts.get(), (method) -> new MethodEntry(method.method().getName(),
+		this.names = () -> describe(contracts.get(), (method) -> new MethodEntry(method.javaMethod().getName(),
 				method.interaction().toString(), null, null, null, null, null));
 		this.forwarded = forwarded;
 		this.other = other;
@@ -86,7 +86,7 @@ public final class CatalogService implements Catalog {
 	private static MethodEntry describe(ContractMethod method, JsonSchemas schemas) {
 		JsonNode values = values(method, schemas);
 		JsonNode result = (method.resultType() != null) ? schemas.payload(method.resultType()) : null;
-		String name = method.method().getName();
+		String name = method.javaMethod().getName();
 		String interaction = method.interaction().toString();
 		ContractMethod.Stream stream = method.stream();
 		List<String> names = method.values().stream().map(ContractMethod.Parameter::name).toList();

@@ -40,7 +40,7 @@ final class RpcServiceAotProcessor implements BeanRegistrationAotProcessor {
 		for (Contract contract : contracts) {
 			ContractHints.register(contract, hints);
 			contract.methods()
-				.forEach((method) -> hints.registerMethod(AopUtils.getMostSpecificMethod(method.method(), type),
+				.forEach((method) -> hints.registerMethod(AopUtils.getMostSpecificMethod(method.javaMethod(), type),
 						ExecutableMode.INVOKE));
 		}
 	}

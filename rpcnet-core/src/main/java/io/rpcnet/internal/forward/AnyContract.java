@@ -49,8 +49,9 @@ interface AnyContract {
 		Map<Interaction, ContractMethod> methods = new EnumMap<>(Interaction.class);
 		Contract.of(AnyContract.class)
 			.methods()
-			.forEach((method) -> methods.put(method.interaction(), new ContractMethod(contract + ".*", method.method(),
-					method.interaction(), method.result(), method.values(), method.stream(), -1, -1, false, null)));
+			.forEach((method) -> methods.put(method.interaction(),
+					new ContractMethod(contract + ".*", method.javaMethod(), method.interaction(), method.result(),
+							method.values(), method.stream(), -1, -1, false, null)));
 		return methods;
 	}
 

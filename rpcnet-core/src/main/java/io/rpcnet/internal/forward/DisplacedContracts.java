@@ -43,7 +43,7 @@ final class DisplacedContracts {
 	 * nothing else tells that one is back.
 	 */
 	int count() {
-		return (int) this.workers.values().stream().filter((picker) -> !picker.isServed()).count();
+		return (int) this.workers.values().stream().filter((selector) -> !selector.isServed()).count();
 	}
 
 }

@@ -33,9 +33,9 @@ final class ForwardedContract {
 
 	private final LoadBalancingSelector workers;
 
-	private final NodeSelector picker;
+	private final NodeSelector selector;
 
-	private final NodeSelector visitorPicker;
+	private final NodeSelector immediateSelector;
 
 	private final CallSettings settings;
 
@@ -53,16 +53,16 @@ final class ForwardedContract {
 	 * Create the contract.
 	 * @param name the name of the contract
 	 * @param workers finds its workers in this region
-	 * @param picker finds the node for each call of this region's clients
+	 * @param selector finds the node for each call of this region's clients
 	 * @param retry says when repeatable calls are sent again. Others are only if they
 	 * were not executed
 	 * @param tracer creates the spans of its calls
 	 */
-	ForwardedContract(String name, LoadBalancingSelector workers, NodeSelector picker, RetryPolicy retry,
+	ForwardedContract(String name, LoadBalancingSelector workers, NodeSelector selector, RetryPolicy retry,
 			CallMonitor monitor, CallTracer tracer) {
 		this.workers = workers;
-		this.picker = picker;
-		this.visitorPicker = new ImmediateSelector(workers);
+		this.selector = selector;
+		this.immediateSelector = new ImmediateSelector(workers);
 		this.settings = settings(retry.limitedTo(1));
 		// The caller repeats the call, too
 		this.repeatable = settings(retry.limitedTo(2));
@@ -85,7 +85,7 @@ final class ForwardedContract {
 			MethodCodec codec) {
 		return new ClientMethod(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
 				new RouteMetadata(request.route(), request.version(), dataMimeType, request.repeatable()),
-				new MethodAwareSelector(request.fromRegion() ? this.visitorPicker : this.picker, this.workers,
+				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, this.workers,
 						request.route(), request.version(), interaction == Interaction.FIRE_AND_FORGET),
 				request.repeatable() ? this.repeatable : this.settings, List.of(),
 				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, null, this.budget,

@@ -178,12 +178,12 @@ public final class ForwardingClient {
 
 	private ForwardedContract open(NodeContract contract) {
 		ContractSettings own = this.settings.contract(contract.name());
-		LoadBalancingSelector picker = new LoadBalancingSelector(contract, this.connections, own.waitForWorker(),
+		LoadBalancingSelector balancer = new LoadBalancingSelector(contract, this.connections, own.waitForWorker(),
 				own.fixedAddresses());
-		this.connections.add(picker);
+		this.connections.add(balancer);
 		NodeSelector selector = (this.regions != null && contract.name().equals(UNKNOWN))
-				? new OverflowSelector(picker, this.regions) : OverflowSelector.of(picker, this.regions);
-		return new ForwardedContract(contract.name(), picker, selector, own.retry(), this.monitor,
+				? new OverflowSelector(balancer, this.regions) : OverflowSelector.of(balancer, this.regions);
+		return new ForwardedContract(contract.name(), balancer, selector, own.retry(), this.monitor,
 				(this.tracer != null) ? this.tracer : PropagatedSpan.TRACER);
 	}
 
@@ -194,7 +194,7 @@ public final class ForwardingClient {
 	@Nullable CallSpan span(ClientMethod method, ForwardedRequest request) {
 		TraceParent trace = request.metadata().trace();
 		if (this.tracer != null) {
-			return this.tracer.server(method.method(), request.metadata().requestId(), request.peer(), trace);
+			return this.tracer.server(method.contractMethod(), request.metadata().requestId(), request.peer(), trace);
 		}
 		return (trace != null) ? new PropagatedSpan(trace) : null;
 	}

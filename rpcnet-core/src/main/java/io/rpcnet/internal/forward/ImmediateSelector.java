@@ -31,8 +31,8 @@ record ImmediateSelector(LoadBalancingSelector workers) implements NodeSelector 
 	}
 
 	@Override
-	public @Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided) {
-		return this.workers.pickSpeaking(tags, avoided);
+	public @Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided) {
+		return this.workers.pickResponsive(tags, avoided);
 	}
 
 	@Override

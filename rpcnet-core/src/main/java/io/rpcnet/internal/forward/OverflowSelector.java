@@ -25,7 +25,7 @@ public final class OverflowSelector implements NodeSelector {
 	private volatile boolean displaced;
 
 	/**
-	 * Create the picker.
+	 * Create the selector.
 	 * @param workers finds the workers of this region
 	 */
 	OverflowSelector(LoadBalancingSelector workers, Regions regions) {
@@ -34,8 +34,8 @@ public final class OverflowSelector implements NodeSelector {
 	}
 
 	/**
-	 * Return what finds the nodes for a contract: a picker of this type only if its calls
-	 * may leave the region.
+	 * Return what finds the nodes for a contract: a selector of this type only if its
+	 * calls may leave the region.
 	 * @param workers finds the workers of this region
 	 * @param regions the other regions, or null if there is none
 	 */
@@ -56,8 +56,8 @@ public final class OverflowSelector implements NodeSelector {
 	}
 
 	@Override
-	public @Nullable NodeConnection pickSpeaking(Map<String, String> tags, Set<String> avoided) {
-		return orElsewhere(this.workers.pickSpeaking(tags, avoided), avoided, Set.of());
+	public @Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided) {
+		return orElsewhere(this.workers.pickResponsive(tags, avoided), avoided, Set.of());
 	}
 
 	private @Nullable NodeConnection orElsewhere(@Nullable NodeConnection worker, Set<String> refusing,

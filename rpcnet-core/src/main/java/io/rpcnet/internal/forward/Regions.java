@@ -53,7 +53,7 @@ public final class Regions implements OtherRegions, AutoCloseable {
 				this.waiting.wake();
 				changed.run();
 			});
-			region.connections().add(region.picker());
+			region.connections().add(region.selector());
 		}
 		found.subscribe(null, null, () -> {
 			this.open = true;
@@ -145,9 +145,9 @@ public final class Regions implements OtherRegions, AutoCloseable {
 	 *
 	 * @param name its name
 	 * @param connections the connections to its directors
-	 * @param picker chooses one of them
+	 * @param selector chooses one of them
 	 */
-	private record Connected(String name, NodeConnections connections, LoadBalancingSelector picker) {
+	private record Connected(String name, NodeConnections connections, LoadBalancingSelector selector) {
 
 		private static final NodeContract ANY = new NodeContract("*", LoadBalancingSelector.ANY_VERSION);
 
@@ -156,14 +156,14 @@ public final class Regions implements OtherRegions, AutoCloseable {
 		}
 
 		private @Nullable NodeConnection pick(Set<String> refusing, Set<String> failing) {
-			NodeConnection picked = this.picker.pick(Map.of(), refusing, failing, null);
-			return (picked == null || !picked.isDoubtful()) ? picked : this.picker.pickSpeaking(Map.of(), refusing);
+			NodeConnection picked = this.selector.pick(Map.of(), refusing, failing, null);
+			return (picked == null || !picked.isDoubtful()) ? picked : this.selector.pickResponsive(Map.of(), refusing);
 		}
 
 		private Region describe() {
 			boolean connected = pick(Set.of(), Set.of()) != null;
 			int inFlight = this.connections.all().stream().mapToInt(ClientConnections.Connection::inFlight).sum();
-			return new Region(this.name, connected, inFlight, connected ? null : this.picker.obstacle());
+			return new Region(this.name, connected, inFlight, connected ? null : this.selector.obstacle());
 		}
 
 	}

@@ -123,7 +123,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 */
 	<T> T create(Class<T> contract, String node) {
 		Client client = client(contract);
-		SingleNodeSelector one = new SingleNodeSelector(client.picker(), node);
+		SingleNodeSelector one = new SingleNodeSelector(client.balancer(), node);
 		return proxy(contract, client.with((method) -> method.with(one)));
 	}
 
@@ -133,16 +133,16 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 * none, unless all of them drain
 	 */
 	Mono<List<Node>> nodes(Class<?> contract) {
-		LoadBalancingSelector picker = client(contract).picker();
-		if (picker.isOfDirectors()) {
+		LoadBalancingSelector balancer = client(contract).balancer();
+		if (balancer.isOfDirectors()) {
 			return Mono.error(new RpcException(RpcStatus.UNIMPLEMENTED,
 					"An application that calls directors ('rpcnet.client.directors') does not know the nodes to send a "
 							+ "broadcast to. Let it join the cluster, or send the broadcast from a director."));
 		}
-		return Mono.defer(() -> picker.pickOrWait(Map.of(), Set.of()))
-			.map((first) -> picker.nodes())
+		return Mono.defer(() -> balancer.pickOrWait(Map.of(), Set.of()))
+			.map((first) -> balancer.nodes())
 			.onErrorResume((failure) -> {
-				List<Node> known = picker.nodes();
+				List<Node> known = balancer.nodes();
 				boolean allDrain = !known.isEmpty()
 						&& known.stream().allMatch((node) -> node.state() == NodeState.DRAINING);
 				return allDrain ? Mono.just(known) : Mono.error(failure);
@@ -173,29 +173,30 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		Contract contract = Contract.of(type);
 		this.names.add(type);
 		ContractSettings own = this.settings.contract(contract.name());
-		LoadBalancingSelector picker = new LoadBalancingSelector(new NodeContract(contract.name(), contract.version()),
-				this.connections, own.waitForWorker(), own.fixedAddresses());
-		NodeSelector selector = OverflowSelector.of(picker, this.regions);
+		LoadBalancingSelector balancer = new LoadBalancingSelector(
+				new NodeContract(contract.name(), contract.version()), this.connections, own.waitForWorker(),
+				own.fixedAddresses());
+		NodeSelector selector = OverflowSelector.of(balancer, this.regions);
 		RetryBudget budget = new RetryBudget(own.retry().budgetPercent(), System.nanoTime());
 		Map<String, ClientMethod> methods = new HashMap<>();
 		for (ContractMethod method : contract.methods()) {
-			if (NonPublicResultCheck.isHidden(type, method.method())) {
+			if (NonPublicResultCheck.isHidden(type, method.javaMethod())) {
 				logger.warn("Calls to '{}' will fail. {}", method.route(),
-						NonPublicResultCheck.refusal(type, method.method()).getMessage());
+						NonPublicResultCheck.refusal(type, method.javaMethod()).getMessage());
 			}
 			else {
 				methods
-					.put(method.method().getName(),
-							method(method, contract.version(), new MethodAwareSelector(selector, picker, method.route(),
-									contract.version(), method.interaction() == Interaction.FIRE_AND_FORGET), own,
-									budget));
+					.put(method.javaMethod().getName(), method(
+							method, contract.version(), new MethodAwareSelector(selector, balancer, method.route(),
+									contract.version(), method.interaction() == Interaction.FIRE_AND_FORGET),
+							own, budget));
 			}
 		}
-		this.connections.add(picker);
+		this.connections.add(balancer);
 		if (this.ready) {
 			PayloadCodecs.prepareAside(this.formats);
 		}
-		return new Client(type, contract.name(), picker, methods);
+		return new Client(type, contract.name(), balancer, methods);
 	}
 
 	private ClientMethod method(ContractMethod method, int version, NodeSelector selector, ContractSettings own,
@@ -208,8 +209,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		String contract = method.service();
 		CallSettings settings = own.of(method, Map.of());
 		return new ClientMethod(method, version, codec,
-				new RouteMetadata(method.route(), version, mimeType, settings.retry().repeats()), selector, settings,
-				this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
+				new RouteMetadata(method.route(), version, mimeType, settings.retry().allowsRetries()), selector,
+				settings, this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
 				this.tokens.ofRequests(contract, fixed), this.tokens.ofApplication(contract, fixed), budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET));
 	}
@@ -223,7 +224,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 					"Remove the tags of @RpcClient, or the addresses of '%s' under 'rpcnet.client.contracts'."
 						.formatted(plain.name()));
 		}
-		return plain.with((method) -> method.with(own.of(method.method(), tags)));
+		return plain.with((method) -> method.with(own.of(method.contractMethod(), tags)));
 	}
 
 	/**
@@ -246,10 +247,10 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 *
 	 * @param type the contract's interface
 	 * @param name the contract's name
-	 * @param picker chooses its nodes
+	 * @param balancer chooses its nodes
 	 * @param methods the methods by name, without those that cannot be called
 	 */
-	private record Client(Class<?> type, String name, LoadBalancingSelector picker,
+	private record Client(Class<?> type, String name, LoadBalancingSelector balancer,
 			Map<String, ClientMethod> methods) implements InvocationHandler {
 
 		private static final Object[] NO_ARGUMENTS = {};
@@ -261,7 +262,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		private Client with(UnaryOperator<ClientMethod> change) {
 			Map<String, ClientMethod> changed = new HashMap<>(this.methods);
 			changed.replaceAll((name, method) -> change.apply(method));
-			return new Client(this.type, this.name, this.picker, changed);
+			return new Client(this.type, this.name, this.balancer, changed);
 		}
 
 		@Override

@@ -65,11 +65,11 @@ final class AnnotatedRules {
 	 * @return the nearest rule, or null when there is none
 	 */
 	@Nullable AccessRule ofMethod(ContractMethod method) {
-		Class<?> implementing = AopUtils.getMostSpecificMethod(method.method(), this.exported.service())
+		Class<?> implementing = AopUtils.getMostSpecificMethod(method.javaMethod(), this.exported.service())
 			.getDeclaringClass();
 		return Stream.concat(hierarchy(implementing), hierarchy(this.exported.service()))
 			.filter((type) -> !this.others.contains(type))
-			.map((type) -> declared(method.method(), type))
+			.map((type) -> declared(method.javaMethod(), type))
 			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);
@@ -79,7 +79,7 @@ final class AnnotatedRules {
 	 * Return whether another contract of the service has a rule for the same method.
 	 */
 	boolean isClosedElsewhere(ContractMethod method) {
-		return this.others.stream().anyMatch((type) -> declared(method.method(), type) != null);
+		return this.others.stream().anyMatch((type) -> declared(method.javaMethod(), type) != null);
 	}
 
 	private @Nullable AccessRule declared(Method method, Class<?> type) {

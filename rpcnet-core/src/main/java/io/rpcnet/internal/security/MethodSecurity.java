@@ -56,7 +56,7 @@ final class MethodSecurity {
 	 * Return whether a method or the class of its service has a security expression.
 	 */
 	static boolean isChecked(ContractMethod method, Class<?> service) {
-		Method implementing = AopUtils.getMostSpecificMethod(method.method(), service);
+		Method implementing = AopUtils.getMostSpecificMethod(method.javaMethod(), service);
 		return Stream.of(implementing, implementing.getDeclaringClass(), service)
 			.map((element) -> MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
 			.anyMatch((found) -> ANNOTATIONS.stream().anyMatch(found::isPresent));

@@ -35,8 +35,8 @@ final class CallArguments {
 	}
 
 	private static @Nullable Object[] read(ServerCall call, ByteBuf values) {
-		ContractMethod method = call.serviceMethod().method();
-		@Nullable Object[] arguments = new Object[method.method().getParameterCount()];
+		ContractMethod method = call.serviceMethod().contractMethod();
+		@Nullable Object[] arguments = new Object[method.javaMethod().getParameterCount()];
 		try {
 			call.codec().decodeArguments(values, arguments);
 		}
@@ -50,7 +50,8 @@ final class CallArguments {
 		int caller = method.callerPosition();
 		if (caller >= 0) {
 			Principal principal = call.context().principal();
-			arguments[caller] = method.method().getParameterTypes()[caller].isInstance(principal) ? principal : null;
+			arguments[caller] = method.javaMethod().getParameterTypes()[caller].isInstance(principal) ? principal
+					: null;
 		}
 		return arguments;
 	}
@@ -61,7 +62,7 @@ final class CallArguments {
 	 * @param payloads all payloads, the first included
 	 */
 	static @Nullable Object[] read(ServerCall call, Payload first, Flux<Payload> payloads) {
-		ContractMethod method = call.serviceMethod().method();
+		ContractMethod method = call.serviceMethod().contractMethod();
 		boolean valuesFirst = !method.values().isEmpty();
 		boolean itemFirst = !valuesFirst && first.sliceData().isReadable();
 		@Nullable Object[] arguments = read(call, valuesFirst ? first.sliceData() : Unpooled.EMPTY_BUFFER);

@@ -63,7 +63,7 @@ final class InvalidArguments {
 
 	private static boolean isCalled(Class<?> type, String method, ServiceMethod called) {
 		return AopUtils.getTargetClass(called.service()).isAssignableFrom(type)
-				&& method.equals(called.method().name());
+				&& method.equals(called.contractMethod().name());
 	}
 
 	private static Stream<String> describe(ParameterValidationResult result) {

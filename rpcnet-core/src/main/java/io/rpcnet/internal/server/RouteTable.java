@@ -133,7 +133,7 @@ public final class RouteTable {
 	}
 
 	private void add(Contract contract, ServiceMethod added) {
-		ContractMethod method = added.method();
+		ContractMethod method = added.contractMethod();
 		ServiceMethod owner = find(method.route(), contract.version());
 		if (owner != null) {
 			throw new FailureAnalyzedException(

@@ -135,7 +135,7 @@ final class ServerCall implements RpcServerInterceptor.Call, MonitoredCall {
 		this.context = context(named, read);
 		CallTracer tracer = this.runtime.tracer();
 		if (tracer != null) {
-			this.span = tracer.server(found.method(), read.requestId(), this.peer.address(), read.trace());
+			this.span = tracer.server(found.contractMethod(), read.requestId(), this.peer.address(), read.trace());
 		}
 		if (remaining != null && remaining.isZero()) {
 			throw deadlineExceeded();
@@ -211,7 +211,7 @@ final class ServerCall implements RpcServerInterceptor.Call, MonitoredCall {
 
 	@Override
 	public Method method() {
-		return serviceMethod().method().method();
+		return serviceMethod().contractMethod().javaMethod();
 	}
 
 	@Override

@@ -77,7 +77,7 @@ final class ServiceMethod {
 		this.method = method;
 		this.version = version;
 		this.service = service;
-		this.handle = handle(method.method(), service);
+		this.handle = handle(method.javaMethod(), service);
 		this.codecs = new MethodCodecs(method, formats);
 		this.codecs.check(method);
 		this.handlers = handlers;
@@ -103,7 +103,7 @@ final class ServiceMethod {
 		}
 	}
 
-	ContractMethod method() {
+	ContractMethod contractMethod() {
 		return this.method;
 	}
 
@@ -297,8 +297,9 @@ final class ServiceMethod {
 	private Publisher<Object> publisher(@Nullable Object result) {
 		ReactiveAdapter adapter = this.method.result().adapter();
 		if (result == null || adapter == null) {
-			throw new IllegalStateException("%s returned null instead of a %s".formatted(
-					this.method.method().toGenericString(), this.method.method().getReturnType().getSimpleName()));
+			throw new IllegalStateException(
+					"%s returned null instead of a %s".formatted(this.method.javaMethod().toGenericString(),
+							this.method.javaMethod().getReturnType().getSimpleName()));
 		}
 		return adapter.toPublisher(result);
 	}

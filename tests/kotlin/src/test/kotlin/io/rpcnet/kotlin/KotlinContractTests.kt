@@ -83,7 +83,7 @@ class KotlinContractTests {
 	}
 
 	private fun method(name: String): ContractMethod =
-		Contract.of(Signatures::class.java).methods().single { it.method().name == name }
+		Contract.of(Signatures::class.java).methods().single { it.javaMethod().name == name }
 
 	interface Signatures {
 

@@ -199,7 +199,7 @@ class LoadBalancingSelectorTests {
 		}
 
 		@Override
-		public void hurry() {
+		public void joinEarly() {
 		}
 
 		@Override

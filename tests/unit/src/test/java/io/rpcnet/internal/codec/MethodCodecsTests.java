@@ -189,7 +189,7 @@ class MethodCodecsTests {
 		return Contract.of(Sample.class)
 			.methods()
 			.stream()
-			.filter((method) -> method.method().getName().equals(name))
+			.filter((method) -> method.javaMethod().getName().equals(name))
 			.findFirst()
 			.orElseThrow();
 	}
