@@ -1,20 +1,32 @@
 package io.rpcnet.internal.client;
 
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.balancer.Attempt;
 import io.rpcnet.internal.balancer.AwaitedAnswer;
 import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.balancer.NodeSelector;
+import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.credentials.CallToken;
+import io.rpcnet.internal.wire.WireErrors;
 
 /**
- * Sends one attempt of a call, and receives its responses. {@link RetryCoordinator}
- * decides whether another one follows.
+ * Selects the node for one attempt of a call, sends the request, and receives the
+ * responses. If the attempt fails or its node is unresponsive, a {@link RetryCoordinator}
+ * decides whether another attempt follows.
  */
 abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 
@@ -22,21 +34,48 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 
 	private final Attempt attempt = new Attempt();
 
-	AttemptSender(ClientCall call) {
+	/** Shared by all attempts of the call. Most calls have one attempt and need none. */
+	private volatile @Nullable RetryCoordinator retries;
+
+	/**
+	 * Create a sender.
+	 * @param retries the coordinator of the call's attempts, or null for the first
+	 * attempt
+	 */
+	AttemptSender(ClientCall call, @Nullable RetryCoordinator retries) {
 		this.call = call;
+		// Spares the first attempt a volatile write
+		if (retries != null) {
+			this.retries = retries;
+		}
 	}
 
 	final Attempt attempt() {
 		return this.attempt;
 	}
 
-	/** Return the sending of another attempt of the same call. */
-	abstract AttemptSender another();
+	/** Return the coordinator of the call's attempts, or null if it needs none so far. */
+	final @Nullable RetryCoordinator retries() {
+		return this.retries;
+	}
+
+	private synchronized RetryCoordinator retriesOrCreate() {
+		RetryCoordinator coordinator = this.retries;
+		if (coordinator == null) {
+			coordinator = new RetryCoordinator(this.call, this);
+			this.call.recordOutcomeFor(coordinator::last);
+			this.retries = coordinator;
+		}
+		return coordinator;
+	}
+
+	/** Create the sender of another attempt of the same call. */
+	abstract AttemptSender another(RetryCoordinator retries);
 
 	/** Return whether the call has ended. */
 	abstract boolean isOver();
 
-	/** Stop waiting for the answer, without ending the call. */
+	/** Stop waiting for the response, without ending the call. */
 	abstract void abandon();
 
 	/** End the call with a failure. */
@@ -56,46 +95,109 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 	}
 
 	/**
-	 * Send the call. May throw.
-	 * @param given the connection to use, or null to choose one, or wait for one
+	 * Send this attempt. May throw.
+	 * @param given the connection to use, or null to select a node or wait for one
 	 * @param now the time in nanoseconds of {@code System.nanoTime()}
 	 */
 	void send(@Nullable NodeConnection given, long now) {
-		NodeConnection picked = (given != null && this.call.tryAuthenticate(this.attempt)) ? given
-				: this.call.pickNode(this.attempt);
+		NodeConnection picked = !tryAuthenticate() ? null : (given != null) ? given : pickNode();
 		CorePublisher<Payload> responses = (picked != null) ? sendTo(picked, now)
-				: this.call.waitForNode(this.attempt).flatMapMany(this::sendLate);
+				: awaitTokenAndNode().flatMapMany(this::sendAfterWaiting);
 		responses.subscribe(this);
 	}
 
-	private CorePublisher<Payload> sendLate(NodeConnection connection) {
+	/**
+	 * Set the attempt's token. Return false if it needs one that is not available yet.
+	 */
+	private boolean tryAuthenticate() {
+		CallToken tokens = this.call.tokens();
+		if (tokens != null) {
+			this.attempt.authenticate(tokens.now());
+		}
+		return tokens == null || this.attempt.token() != null;
+	}
+
+	private @Nullable NodeConnection pickNode() {
+		NodeSelector selector = this.call.clientMethod().selector();
+		RetryCoordinator coordinator = this.retries;
+		return (coordinator != null)
+				? selector.pick(this.call.tags(), coordinator.refusing(), coordinator.failing(), this.call.affinity())
+				: selector.pick(this.call.tags(), Set.of(), this.call.affinity());
+	}
+
+	private Mono<NodeConnection> awaitTokenAndNode() {
+		CallToken tokens = this.call.tokens();
+		if (tokens == null || this.attempt.token() != null) {
+			return awaitNode();
+		}
+		return tokens.get().flatMap((token) -> {
+			this.attempt.authenticate(token);
+			return awaitNode();
+		});
+	}
+
+	private Mono<NodeConnection> awaitNode() {
+		RetryCoordinator coordinator = this.retries;
+		return this.call.clientMethod()
+			.selector()
+			.pickOrWait(this.call.tags(), (coordinator != null) ? coordinator.refusing() : Set.of(),
+					this.call.affinity());
+	}
+
+	private CorePublisher<Payload> sendAfterWaiting(NodeConnection connection) {
 		CorePublisher<Payload> responses = sendTo(connection, System.nanoTime());
 		watch();
 		return responses;
 	}
 
 	private CorePublisher<Payload> sendTo(NodeConnection connection, long now) {
-		this.call.sendTo(this.attempt, connection, now);
-		// Before begin(): arguments that cannot be written are no fault of the node
-		Payload request = this.call.isChannel() ? null : this.call.request(this.attempt, now);
+		this.call.recordAttempt(this.attempt, connection, now);
+		// Encode before begin(), so that an encoding failure does not count against the
+		// node
+		Payload request = this.call.isChannel() ? null : ClientPayloads.request(this.call, this.attempt, now);
 		RSocket socket = connection.begin();
 		if (socket == null) {
 			if (request != null) {
 				request.release();
 			}
-			throw this.call.notSent();
+			throw ClientFailures.notSent(this.call);
 		}
 		this.attempt.hold(connection);
-		// After hold(): if the call ends meanwhile, this or its end releases the
-		// connection
+		// Check after hold(): if the call ends concurrently, at least one of the two
+		// threads releases the connection
 		if (isOver()) {
 			this.attempt.release();
 		}
-		RetryClassifier.limit(this.call, this);
-		return (request != null) ? this.call.exchange(socket, request) : this.call.sendStream(socket, this.attempt);
+		startAttemptTimeout();
+		return (request != null) ? exchange(socket, request)
+				: socket.requestChannel(ChannelRequest.payloads(this.call, this.attempt));
 	}
 
-	/** Find out from now on whether the node falls silent. */
+	private CorePublisher<Payload> exchange(RSocket socket, Payload request) {
+		return switch (this.call.clientMethod().contractMethod().interaction()) {
+			case REQUEST_RESPONSE -> socket.requestResponse(request);
+			case FIRE_AND_FORGET -> socket.fireAndForget(request).then(Mono.empty());
+			default -> socket.requestStream(request);
+		};
+	}
+
+	private void startAttemptTimeout() {
+		Duration timeout = this.call.retryPolicy().attemptTimeout();
+		if (timeout != null && RetryClassifier.allowsDuplicates(this.call)) {
+			// Most calls end long before the timeout, and must not stay in memory until
+			// then
+			WeakReference<AttemptSender> sender = new WeakReference<>(this);
+			Schedulers.parallel().schedule(() -> expire(sender.get()), timeout.toNanos(), TimeUnit.NANOSECONDS);
+		}
+	}
+
+	private static void expire(@Nullable AttemptSender sender) {
+		if (sender != null && sender.isWaiting()) {
+			sender.retriesOrCreate().expire(sender);
+		}
+	}
+
+	/** Start to watch whether the node becomes unresponsive. */
 	final void watch() {
 		this.attempt.await(this);
 	}
@@ -107,8 +209,8 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 
 	@Override
 	public final void nodeIsSilent() {
-		if (isWaiting()) {
-			RetryClassifier.leave(this.call, this);
+		if (isWaiting() && RetryClassifier.allowsDuplicates(this.call) && !this.call.isSettled()) {
+			retriesOrCreate().sendToAnotherNode(this);
 		}
 	}
 
@@ -134,20 +236,40 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 		}
 	}
 
-	/** Record that this attempt has got the answer, before the call ends. */
+	/** Record that this attempt has received the response. Call before the call ends. */
 	final void answered() {
 		this.attempt.release();
-		RetryCoordinator attempts = this.call.attempts();
-		if (attempts != null) {
-			attempts.answeredBy(this);
+		RetryCoordinator coordinator = this.retries;
+		if (coordinator != null) {
+			coordinator.answeredBy(this);
 		}
 	}
 
-	/** Send the call again if a failure allows it, or else end it. */
-	final void recoverOrFail(Throwable failure) {
-		if (isOver() || !RetryClassifier.recover(this.call, this, failure)) {
+	/** Retry the call if the failure of this attempt allows it, or else end the call. */
+	final void retryOrFail(Throwable failure) {
+		this.attempt.release();
+		boolean unexecuted = WireErrors.isRefusedUnexecuted(failure);
+		NodeConnection called = this.attempt.chosen();
+		if (isOver() || called == null || !RetryClassifier.mayLackMethod(this.call, failure)) {
+			retryOrFail(failure, unexecuted);
+			return;
+		}
+		this.call.clientMethod()
+			.selector()
+			.checkUnexecuted(called, unexecuted)
+			.subscribe((certain) -> retryOrFail(failure, certain), (ex) -> fail(failure));
+	}
+
+	private void retryOrFail(Throwable failure, boolean unexecuted) {
+		if (isOver() || !tryRetry(failure, unexecuted)) {
 			fail(failure);
 		}
+	}
+
+	private boolean tryRetry(Throwable failure, boolean unexecuted) {
+		RetryReason reason = RetryClassifier.classify(this.call, failure, unexecuted,
+				() -> retriesOrCreate().canGoElsewhere(this.attempt, failure));
+		return (reason != null || this.retries != null) && retriesOrCreate().recover(this, reason, failure);
 	}
 
 }

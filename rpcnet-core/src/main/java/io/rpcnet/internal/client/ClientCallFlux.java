@@ -34,7 +34,7 @@ public final class ClientCallFlux extends CallFlux<Payload, Object> {
 				call.begin(reactor, System.nanoTime());
 			}
 			catch (Throwable ex) {
-				return Flux.error(call.fail(ex));
+				return Flux.error(ClientFailures.fail(call, ex));
 			}
 			return new ClientCallFlux(call, responses(call));
 		});
@@ -49,7 +49,7 @@ public final class ClientCallFlux extends CallFlux<Payload, Object> {
 		if (remaining == null) {
 			return begun;
 		}
-		return remaining.isZero() ? Flux.error(call.tooLate(null))
+		return remaining.isZero() ? Flux.error(ClientFailures.deadlineExceeded(call, null))
 				: Deadlines.limit(begun, remaining, TimeoutException::new);
 	}
 
@@ -60,17 +60,18 @@ public final class ClientCallFlux extends CallFlux<Payload, Object> {
 
 	@Override
 	protected @Nullable Object item(Payload response) {
-		return this.call.item(response);
+		this.call.recordItem();
+		return ClientPayloads.decode(this.call, response);
 	}
 
 	@Override
 	protected Throwable failure(Throwable failure) {
-		return this.call.fail(failure);
+		return ClientFailures.fail(this.call, failure);
 	}
 
 	@Override
 	public Throwable thrown(Throwable thrown) {
-		return this.call.failThrown(thrown);
+		return ClientFailures.failLocally(this.call, thrown);
 	}
 
 	@Override

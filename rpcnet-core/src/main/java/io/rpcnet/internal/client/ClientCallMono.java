@@ -22,7 +22,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 	public ClientCallMono(ClientCall call) {
 		this.call = call;
-		this.first = new SingleSending();
+		this.first = new SingleSender(null);
 	}
 
 	@Override
@@ -43,7 +43,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 	@Override
 	protected @Nullable Object result(Payload response) {
-		Object result = this.call.result(response);
+		Object result = ClientPayloads.decode(this.call, response);
 		this.call.end(null, null);
 		return result;
 	}
@@ -65,12 +65,12 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 	@Override
 	protected Throwable failure(Throwable failure) {
-		return this.call.fail(failure);
+		return ClientFailures.fail(this.call, failure);
 	}
 
 	@Override
 	public Throwable thrown(Throwable thrown) {
-		return this.call.failThrown(thrown);
+		return ClientFailures.failLocally(this.call, thrown);
 	}
 
 	@Override
@@ -80,7 +80,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 	@Override
 	protected Throwable tooLate() {
-		RpcException failure = this.call.tooLate(null);
+		RpcException failure = ClientFailures.deadlineExceeded(this.call, null);
 		this.call.end(failure.status(), failure);
 		return failure;
 	}
@@ -102,9 +102,9 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 	@Override
 	protected void ended(boolean answered) {
-		RetryCoordinator attempts = this.call.attempts();
-		if (attempts != null) {
-			attempts.close();
+		RetryCoordinator retries = this.first.retries();
+		if (retries != null) {
+			retries.close();
 		}
 		else if (!answered) {
 			this.first.abandon();
@@ -112,19 +112,19 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 	}
 
 	/** Sends one attempt, whose response is the result unless another one was faster. */
-	private final class SingleSending extends AttemptSender {
+	private final class SingleSender extends AttemptSender {
 
 		private volatile boolean abandoned;
 
 		private volatile @Nullable Subscription upstream;
 
-		private SingleSending() {
-			super(ClientCallMono.this.call);
+		private SingleSender(@Nullable RetryCoordinator retries) {
+			super(ClientCallMono.this.call, retries);
 		}
 
 		@Override
-		AttemptSender another() {
-			return new SingleSending();
+		AttemptSender another(RetryCoordinator retries) {
+			return new SingleSender(retries);
 		}
 
 		@Override
@@ -153,7 +153,8 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 		@Override
 		public void onSubscribe(Subscription subscription) {
 			this.upstream = subscription;
-			// abandon() does it the other way round, so that one of the two cancels
+			// abandon() writes and reads in the opposite order, so at least one thread
+			// cancels
 			if (this.abandoned || isOver()) {
 				cancel(subscription);
 			}
@@ -170,7 +171,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 		@Override
 		public void onError(Throwable failure) {
-			recoverOrFail(failure);
+			retryOrFail(failure);
 		}
 
 		@Override

@@ -86,7 +86,8 @@ final class InterceptedCall {
 
 	private Throwable failure() {
 		RpcClientInterceptor late = this.holder;
-		return (late != null) ? this.call.fail(this.call.heldBy(late)) : this.call.tooLate(null);
+		return (late != null) ? ClientFailures.fail(this.call, ClientFailures.heldBy(this.call, late))
+				: ClientFailures.deadlineExceeded(this.call, null);
 	}
 
 }

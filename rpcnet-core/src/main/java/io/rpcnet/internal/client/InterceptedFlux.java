@@ -33,7 +33,7 @@ final class InterceptedFlux extends CallFlux<Object, Object> {
 
 	@Override
 	public Throwable thrown(Throwable thrown) {
-		return this.call.failThrown(thrown);
+		return ClientFailures.failLocally(this.call, thrown);
 	}
 
 	@Override

@@ -14,25 +14,28 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.balancer.Attempt;
+import io.rpcnet.internal.balancer.MethodLatency;
 import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
- * The attempts of one call, and the decision whether another one follows. Created when
- * the first attempt fails or its node falls silent, which happens to few calls.
+ * Tracks the attempts of one call, and decides whether and when another attempt follows.
+ * Created when the first attempt fails or its node is unresponsive, which is rare.
  * <p>
- * Several attempts may be open at a time, because a silent node may still answer. The
- * first answer ends the call, and {@link #close} cancels the others. Thread-safe.
+ * Several attempts may be in flight at a time, because an unresponsive node may still
+ * respond. The first response ends the call, and {@link #close} cancels the other
+ * attempts. Thread-safe.
  */
 final class RetryCoordinator {
 
-	/** How often a call is sent whose attempts are all refused without being executed. */
+	/** The number of attempts of a call that nodes reject without executing it. */
 	private static final int MAX_UNEXECUTED = 3;
 
-	/** A call under which so many connections were lost may be what kills the nodes. */
+	/** After this many lost connections, the call itself may be crashing the nodes. */
 	private static final int MAX_LOST = 2;
 
 	/** The longest wait until the only node of a large request may have memory for it. */
@@ -45,7 +48,7 @@ final class RetryCoordinator {
 	private final RetryBudget budget;
 
 	/**
-	 * The ids of nodes that refused the call without executing it, and the names of
+	 * The ids of nodes that rejected the call without executing it, and the names of
 	 * regions that have no worker for it.
 	 */
 	private final Set<String> refusing = new HashSet<>();
@@ -68,10 +71,10 @@ final class RetryCoordinator {
 
 	private boolean over;
 
-	RetryCoordinator(ClientCall call, RetryPolicy policy, RetryBudget budget, AttemptSender first) {
+	RetryCoordinator(ClientCall call, AttemptSender first) {
 		this.call = call;
-		this.policy = policy;
-		this.budget = budget;
+		this.policy = call.retryPolicy();
+		this.budget = call.clientMethod().budget();
 		this.last = first.attempt();
 		this.open.add(first);
 	}
@@ -91,8 +94,8 @@ final class RetryCoordinator {
 	}
 
 	/**
-	 * Send the call again after an attempt has failed, if that is allowed.
-	 * @param reason why the call may be sent again, or null if it must not be
+	 * Retry the call after an attempt has failed, if that is allowed.
+	 * @param reason the reason for a retry, or null if the call must not be retried
 	 * @return false if the call has failed
 	 */
 	boolean recover(AttemptSender failed, @Nullable RetryReason reason, Throwable failure) {
@@ -117,14 +120,14 @@ final class RetryCoordinator {
 			this.failure = failure;
 			next = open(failed);
 		}
-		RpcStatus status = this.call.decode(failure).status();
+		RpcStatus status = ClientFailures.decode(this.call, failure).status();
 		if (reason == RetryReason.UNEXECUTED) {
-			failed.attempt().answered(this.call.latency(), status, System.nanoTime());
+			failed.attempt().answered(latency(), status, System.nanoTime());
 		}
 		else {
-			failed.attempt().ended(this.call.latency(), status, System.nanoTime());
+			failed.attempt().ended(latency(), status, System.nanoTime());
 		}
-		this.call.repeated(reason);
+		this.call.recordRetry(reason);
 		if (delay == 0) {
 			send(next, null);
 		}
@@ -172,12 +175,12 @@ final class RetryCoordinator {
 	}
 
 	private @Nullable Duration retryAfter(Throwable failure) {
-		return this.call.decode(failure).retryAfter();
+		return ClientFailures.decode(this.call, failure).retryAfter();
 	}
 
 	/**
-	 * Return whether a call that a node has refused, without executing it, can be sent to
-	 * another one. If the node drains, this is always so, because another one may come.
+	 * Return whether a call that a node has rejected without executing it can go to
+	 * another node. Always true if the node drains, because a replacement may join.
 	 */
 	boolean canGoElsewhere(Attempt refused, Throwable failure) {
 		NodeConnection called = refused.chosen();
@@ -191,8 +194,9 @@ final class RetryCoordinator {
 			avoided.addAll(this.failing);
 		}
 		avoided.add(refusing(called, failure));
-		// Calls do not leave their region because its workers are busy
-		return this.call.canGoElsewhere(avoided, lacking);
+		NodeConnection other = selector().pick(this.call.tags(), avoided, Set.of(), this.call.affinity());
+		// Workers that are at capacity are no reason for failover to another region
+		return other != null && (lacking || other.region() == null);
 	}
 
 	private static boolean isFull(Throwable failure) {
@@ -212,7 +216,7 @@ final class RetryCoordinator {
 		}
 	}
 
-	/** Return the id of a node that has refused the call, or the name of its region. */
+	/** Return the id of a node that has rejected the call, or the name of its region. */
 	private static String refusing(NodeConnection chosen, Throwable failure) {
 		String region = chosen.region();
 		boolean all = WireErrors.isWithoutWorker(failure) || WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED);
@@ -220,7 +224,7 @@ final class RetryCoordinator {
 	}
 
 	private AttemptSender open(AttemptSender before) {
-		AttemptSender next = before.another();
+		AttemptSender next = before.another(this);
 		this.sent++;
 		this.open.add(next);
 		this.last = next.attempt();
@@ -228,48 +232,49 @@ final class RetryCoordinator {
 	}
 
 	/**
-	 * Send the call to another node, too, because the node of an attempt is silent. If
-	 * there is no other, or the budget is spent, the attempt waits on.
+	 * Also send the call to another node, because the node of an attempt is unresponsive.
+	 * If there is no other node, or the retry budget is spent, the attempt continues to
+	 * wait.
 	 */
-	void leave(AttemptSender silent) {
+	void sendToAnotherNode(AttemptSender unresponsive) {
 		// A caller's stream has one receiver at a time
 		boolean alone = this.call.isChannel();
 		AttemptSender next;
 		NodeConnection other;
 		synchronized (this) {
-			NodeConnection chosen = silent.attempt().chosen();
-			if (this.over || chosen == null || this.sent >= this.policy.maxAttempts() || !this.open.contains(silent)
-					|| !this.failing.add(chosen.node().id())) {
+			NodeConnection chosen = unresponsive.attempt().chosen();
+			if (this.over || chosen == null || this.sent >= this.policy.maxAttempts()
+					|| !this.open.contains(unresponsive) || !this.failing.add(chosen.node().id())) {
 				return;
 			}
 			Set<String> avoided = new HashSet<>(this.refusing);
 			avoided.addAll(this.failing);
-			other = this.call.pickResponsive(avoided);
+			other = selector().pickResponsive(this.call.tags(), avoided);
 			if (other == null || !this.budget.tryTake(System.nanoTime())) {
 				this.failing.remove(chosen.node().id());
 				return;
 			}
-			next = open(silent);
+			next = open(unresponsive);
 			if (alone) {
-				this.open.remove(silent);
+				this.open.remove(unresponsive);
 			}
 		}
 		if (alone) {
-			silent.abandon();
-			silent.attempt().answered(this.call.latency(), RpcStatus.CANCELLED, System.nanoTime());
+			unresponsive.abandon();
+			unresponsive.attempt().answered(latency(), RpcStatus.CANCELLED, System.nanoTime());
 		}
-		this.call.repeated(RetryReason.SILENT);
+		this.call.recordRetry(RetryReason.SILENT);
 		send(next, other);
 	}
 
-	/** End an attempt that has taken too long, and send the call again. */
+	/** End an attempt that has reached the attempt timeout, and retry the call. */
 	void expire(AttemptSender late) {
 		synchronized (this) {
 			if (this.over || !this.open.contains(late)) {
 				return;
 			}
 		}
-		RpcException failure = this.call.attemptTooLate();
+		RpcException failure = ClientFailures.attemptTimedOut(this.call);
 		late.abandon();
 		if (!recover(late, RetryReason.TIMEOUT, failure)) {
 			late.fail(failure);
@@ -310,16 +315,16 @@ final class RetryCoordinator {
 		next.fail(first);
 	}
 
-	/** Record that an attempt has got the answer, before the call ends. */
-	synchronized void answeredBy(AttemptSender sending) {
+	/** Record that an attempt has received the response. Call before the call ends. */
+	synchronized void answeredBy(AttemptSender sender) {
 		if (!this.decided) {
 			this.decided = true;
-			this.last = sending.attempt();
-			this.open.remove(sending);
+			this.last = sender.attempt();
+			this.open.remove(sender);
 		}
 	}
 
-	/** Send nothing more, and cancel all attempts that are still open. */
+	/** Send nothing more, and cancel all attempts that are still in flight. */
 	void close() {
 		List<AttemptSender> left;
 		Attempt decisive;
@@ -330,12 +335,20 @@ final class RetryCoordinator {
 			this.open.clear();
 		}
 		long now = System.nanoTime();
-		for (AttemptSender sending : left) {
-			sending.abandon();
-			if (sending.attempt() != decisive) {
-				sending.attempt().answered(this.call.latency(), RpcStatus.CANCELLED, now);
+		for (AttemptSender sender : left) {
+			sender.abandon();
+			if (sender.attempt() != decisive) {
+				sender.attempt().answered(latency(), RpcStatus.CANCELLED, now);
 			}
 		}
+	}
+
+	private NodeSelector selector() {
+		return this.call.clientMethod().selector();
+	}
+
+	private MethodLatency latency() {
+		return this.call.clientMethod().latency();
 	}
 
 }

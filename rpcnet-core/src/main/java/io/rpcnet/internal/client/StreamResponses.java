@@ -14,29 +14,32 @@ import reactor.util.context.Context;
 import io.rpcnet.internal.balancer.NodeConnection;
 
 /**
- * The responses to a call of a stream or channel. Until the first item the call may be
- * sent several times. The attempt that gets the first item is the only one from then on.
- * Can be subscribed to once.
+ * The responses to a call of a stream or channel. The call may be retried until the first
+ * item arrives. The attempt that gets the first item is the only one from then on. Can be
+ * subscribed to once.
  */
 final class StreamResponses extends Flux<Payload> implements Subscription {
 
 	private final ClientCall call;
+
+	private final StreamSender first;
 
 	private volatile boolean over;
 
 	private @Nullable CoreSubscriber<? super Payload> actual;
 
 	/** The attempts that may still get the first item. Guarded by this. */
-	private final List<StreamSending> open = new ArrayList<>(1);
+	private final List<StreamSender> open = new ArrayList<>(1);
 
 	/** The attempt that has got it. Written under the lock. */
-	private volatile @Nullable StreamSending chosen;
+	private volatile @Nullable StreamSender chosen;
 
 	/** All that was requested so far. Each attempt requests it until one has an item. */
 	private long demand;
 
 	StreamResponses(ClientCall call) {
 		this.call = call;
+		this.first = new StreamSender(call, null);
 	}
 
 	@Override
@@ -47,7 +50,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 		}
 		this.actual = actual;
 		actual.onSubscribe(this);
-		new StreamSending().begin(System.nanoTime());
+		this.first.begin(System.nanoTime());
 	}
 
 	private CoreSubscriber<? super Payload> actual() {
@@ -63,35 +66,36 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 		if (!Operators.validate(n)) {
 			return;
 		}
-		StreamSending only = this.chosen;
+		StreamSender only = this.chosen;
 		if (only != null) {
 			only.request(n);
 			return;
 		}
-		List<StreamSending> asked;
+		List<StreamSender> asked;
 		synchronized (this) {
 			this.demand = Operators.addCap(this.demand, n);
-			// Others request it when they get their subscription
-			asked = this.open.stream().filter((sending) -> sending.upstream != null).toList();
+			// An attempt without a subscription requests the total demand in
+			// onSubscribe()
+			asked = this.open.stream().filter((sender) -> sender.upstream != null).toList();
 		}
-		asked.forEach((sending) -> sending.request(n));
+		asked.forEach((sender) -> sender.request(n));
 	}
 
 	@Override
 	public void cancel() {
 		this.over = true;
-		List<StreamSending> left;
+		List<StreamSender> left;
 		synchronized (this) {
 			left = List.copyOf(this.open);
 		}
-		left.forEach(StreamSending::abandon);
+		left.forEach(StreamSender::abandon);
 		end();
 	}
 
 	private void end() {
-		RetryCoordinator attempts = this.call.attempts();
-		if (attempts != null) {
-			attempts.close();
+		RetryCoordinator retries = this.first.retries();
+		if (retries != null) {
+			retries.close();
 		}
 		this.call.settle();
 	}
@@ -100,37 +104,37 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 	 * Let an attempt be the only one, if none is yet.
 	 * @return whether this attempt is the only one
 	 */
-	private boolean choose(StreamSending sending) {
+	private boolean choose(StreamSender sender) {
 		synchronized (this) {
 			if (this.chosen != null) {
-				return this.chosen == sending;
+				return this.chosen == sender;
 			}
-			this.chosen = sending;
-			this.open.removeIf((other) -> other != sending);
+			this.chosen = sender;
+			this.open.removeIf((other) -> other != sender);
 		}
-		RetryCoordinator attempts = this.call.attempts();
-		if (attempts != null) {
-			attempts.answeredBy(sending);
+		RetryCoordinator retries = this.first.retries();
+		if (retries != null) {
+			retries.answeredBy(sender);
 		}
 		end();
 		return true;
 	}
 
 	/** Sends one attempt, and receives its responses. */
-	private final class StreamSending extends AttemptSender {
+	private final class StreamSender extends AttemptSender {
 
 		private boolean abandoned;
 
 		/** Written under the lock, together with reading the demand. */
 		private volatile @Nullable Subscription upstream;
 
-		private StreamSending() {
-			super(StreamResponses.this.call);
+		private StreamSender(ClientCall call, @Nullable RetryCoordinator retries) {
+			super(call, retries);
 		}
 
 		@Override
-		AttemptSender another() {
-			return new StreamSending();
+		AttemptSender another(RetryCoordinator retries) {
+			return new StreamSender(StreamResponses.this.call, retries);
 		}
 
 		@Override
@@ -221,7 +225,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 			synchronized (StreamResponses.this) {
 				StreamResponses.this.open.remove(this);
 			}
-			recoverOrFail(failure);
+			retryOrFail(failure);
 		}
 
 		@Override

@@ -1,5 +1,6 @@
 /**
- * Sends a call, and repeats it where that is safe. Open {@link ClientMethod} first.
+ * Sends a call, and retries it where that is safe. Open {@link ClientInvoker} first, then
+ * {@link AttemptSender}.
  */
 @NullMarked
 package io.rpcnet.internal.client;

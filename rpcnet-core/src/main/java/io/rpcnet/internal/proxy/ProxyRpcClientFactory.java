@@ -36,6 +36,7 @@ import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.client.CallSettings;
+import io.rpcnet.internal.client.ClientInvoker;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
@@ -286,7 +287,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			if (called == null) {
 				throw new UnsupportedOperationException("No remote method: " + method.toGenericString());
 			}
-			return called.call(given);
+			return ClientInvoker.invoke(called, given);
 		}
 
 		// InvocationHandler.invokeDefault does not support interfaces that are not public

@@ -1,40 +1,43 @@
 package io.rpcnet.internal.client;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
-import io.rsocket.util.DefaultPayload;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
 
-import io.rpcnet.RpcException;
-import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.RpcContract;
+import io.rpcnet.internal.balancer.NodeConnections;
+import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.willAnswer;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.withSettings;
 
 /**
  * Tests for {@link StreamResponses} and {@link SentStream}: a channel that is sent to one
@@ -46,86 +49,115 @@ class StreamResponsesTests {
 
 	private static final Throwable REFUSAL = WireErrors.encode(new NotExecutedException("refused", null), null);
 
-	private final NodeConnection connection = mock(NodeConnection.class, withSettings().stubOnly());
+	private final EventLoops eventLoops = new EventLoops("test", 1);
+
+	private final NodeConnections connections = new NodeConnections(null, (address, format) -> Mono.just(socket()),
+			() -> this.eventLoops, new OpenConnections());
 
 	private final List<ExecutorService> loops = Stream.generate(Executors::newSingleThreadExecutor).limit(3).toList();
 
 	private final Scheduler caller = Schedulers.fromExecutorService(Executors.newSingleThreadExecutor());
 
-	@BeforeEach
-	void connect() {
-		given(this.connection.begin()).willReturn(mock(RSocket.class, withSettings().stubOnly()));
-	}
+	private volatile Function<Publisher<Payload>, Flux<Payload>> nodes;
 
 	@AfterEach
 	void stop() {
 		this.loops.forEach(ExecutorService::shutdownNow);
 		this.caller.dispose();
+		this.connections.close();
+		this.eventLoops.close();
 	}
 
 	@Test
-	void whenNodesRefuseAChannelThenTheNextGetsAllOfIt() throws Exception {
+	void whenNodesRefuseAChannelThenTheNextGetsAllOfIt() {
+		Echo echo = client();
 		for (int seed = 0; seed < CALLS; seed++) {
 			Random random = new Random(seed);
-			int items = random.nextInt(5);
-			boolean greeted = items == 0 || random.nextBoolean();
-			Flux<Payload> answers = new StreamResponses(call(random, items, greeted));
+			int count = random.nextInt(5);
+			boolean greeted = count == 0 || random.nextBoolean();
+			AtomicInteger refusals = new AtomicInteger(random.nextInt(3));
+			this.nodes = (request) -> new Channel(Flux.from(request), this.loops.get(random.nextInt(this.loops.size())),
+					refusals.getAndDecrement() > 0);
+			Flux<byte[]> items = Flux.range(0, count).map((item) -> new byte[] { item.byteValue() });
+			Flux<byte[]> sent = random.nextBoolean() ? items : items.publishOn(this.caller, 1);
+			Flux<byte[]> answers = greeted ? echo.greeted(new byte[] { -1 }, sent) : echo.plain(sent);
 			List<Integer> answered = answers.publishOn(this.caller, 1 + random.nextInt(4))
-				.map((answer) -> Integer.valueOf(answer.getDataUtf8()))
+				// The greeting comes back in the CBOR array of the arguments
+				.map((answer) -> (int) answer[answer.length - 1])
 				.collectList()
-				.toFuture()
-				.get(10, TimeUnit.SECONDS);
+				.block(SOON);
 			assertThat(answered).as("seed %d", seed)
-				.containsExactlyElementsOf(IntStream.range(greeted ? -1 : 0, items).boxed().toList());
+				.containsExactlyElementsOf(IntStream.range(greeted ? -1 : 0, count).boxed().toList());
 		}
 	}
 
 	@Test
 	void whenValuesCannotBeWrittenThenTheirCallAloneFails() {
-		ClientCall call = mock(ClientCall.class, withSettings().stubOnly());
-		given(call.retry()).willReturn(RetryPolicy.DEFAULT);
-		given(call.pickNode(any())).willReturn(this.connection);
-		given(call.sendStream(any(), any())).willReturn(Flux.<Payload>never().doOnRequest((n) -> {
-			throw new NoClassDefFoundError("of the caller");
-		}));
-		StepVerifier.create(new StreamResponses(call)).expectErrorMessage("of the caller").verify();
-		given(call.sendStream(any(), any())).willThrow(new NoClassDefFoundError("of the caller"));
-		StepVerifier.create(new StreamResponses(call)).expectErrorMessage("of the caller").verify();
+		Echo echo = client();
+		Error error = new NoClassDefFoundError("of the caller");
+		this.nodes = (request) -> Flux.<Payload>never().doOnRequest((n) -> {
+			throw error;
+		});
+		StepVerifier.create(echo.plain(Flux.empty()))
+			.expectErrorSatisfies((failure) -> assertThat(failure).rootCause().isSameAs(error))
+			.verify(SOON);
+		this.nodes = (request) -> {
+			throw error;
+		};
+		StepVerifier.create(echo.plain(Flux.empty()))
+			.expectErrorSatisfies((failure) -> assertThat(failure).rootCause().isSameAs(error))
+			.verify(SOON);
 	}
 
-	private ClientCall call(Random random, int count, boolean greeted) {
-		Flux<Integer> items = Flux.range(0, count);
-		SentStream stream = new SentStream(random.nextBoolean() ? items : items.publishOn(this.caller, 1));
-		int[] refusals = { random.nextInt(3) };
-		ClientCall call = mock(ClientCall.class, withSettings().stubOnly());
-		given(call.retry()).willReturn(RetryPolicy.DEFAULT);
-		given(call.pickNode(any())).willReturn(this.connection);
-		given(call.isSettled()).willAnswer((invocation) -> stream.isSettled());
-		given(call.decode(any())).willReturn(new RpcException(RpcStatus.UNAVAILABLE, "refused"));
-		RetryCoordinator[] attempts = new RetryCoordinator[1];
-		given(call.attempts()).willAnswer((invocation) -> attempts[0]);
-		given(call.attempts(any())).willAnswer((invocation) -> {
-			attempts[0] = (attempts[0] != null) ? attempts[0] : new RetryCoordinator(call, RetryPolicy.DEFAULT,
-					new RetryBudget(20, 0), invocation.getArgument(0));
-			return attempts[0];
-		});
-		willAnswer((invocation) -> {
-			stream.settle();
-			return null;
-		}).given(call).settle();
-		given(call.sendStream(any(), any())).willAnswer((invocation) -> new Channel(
-				greeted ? Flux.concat(Mono.fromCallable(() -> -1), stream.attempt()) : stream.attempt(),
-				this.loops.get(random.nextInt(this.loops.size())), refusals[0]-- > 0));
-		return call;
+	/** Return a client that is connected to three nodes. */
+	private Echo client() {
+		ContractSettings contract = new ContractSettings(SOON, null, SOON, PayloadCodecs.CBOR, Map.of(),
+				List.of("127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"), Map.of(), null, null, 0, RetryPolicy.DEFAULT);
+		ClientSettings settings = new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, RetryPolicy.DEFAULT,
+				Map.of("test.Echo", contract));
+		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), settings, List.of(),
+				CallMonitor.of(List.of()), null, ClientTokens.NONE, null)
+			.create(Echo.class);
+	}
+
+	private RSocket socket() {
+		Sinks.Empty<Void> closed = Sinks.empty();
+		return new RSocket() {
+
+			@Override
+			public Flux<Payload> requestChannel(Publisher<Payload> request) {
+				return StreamResponsesTests.this.nodes.apply(request);
+			}
+
+			@Override
+			public void dispose() {
+				closed.tryEmitEmpty();
+			}
+
+			@Override
+			public Mono<Void> onClose() {
+				return closed.asMono();
+			}
+
+		};
+	}
+
+	@RpcContract(name = "test.Echo")
+	interface Echo {
+
+		Flux<byte[]> plain(Flux<byte[]> items);
+
+		Flux<byte[]> greeted(byte[] greeting, Flux<byte[]> items);
+
 	}
 
 	/**
 	 * A channel as RSocket makes it: the request is sent with the first item, and the
 	 * node requests more items when its responses are requested. It returns each item.
 	 */
-	private static final class Channel extends Flux<Payload> implements CoreSubscriber<Object>, Subscription {
+	private static final class Channel extends Flux<Payload> implements CoreSubscriber<Payload>, Subscription {
 
-		private final Flux<?> items;
+		private final Flux<Payload> items;
 
 		private final Executor loop;
 
@@ -139,7 +171,7 @@ class StreamResponsesTests {
 
 		private boolean sent;
 
-		private Channel(Flux<?> items, Executor loop, boolean refuses) {
+		private Channel(Flux<Payload> items, Executor loop, boolean refuses) {
 			this.items = items;
 			this.loop = loop;
 			this.refuses = refuses;
@@ -184,17 +216,17 @@ class StreamResponsesTests {
 		}
 
 		@Override
-		public void onNext(Object item) {
+		public void onNext(Payload item) {
 			this.loop.execute(() -> answer(item));
 		}
 
-		private void answer(Object item) {
+		private void answer(Payload item) {
 			if (this.refuses) {
 				this.upstream.cancel();
 				this.actual.onError(REFUSAL);
 				return;
 			}
-			this.actual.onNext(DefaultPayload.create(item.toString()));
+			this.actual.onNext(item);
 			synchronized (this) {
 				this.sent = true;
 			}

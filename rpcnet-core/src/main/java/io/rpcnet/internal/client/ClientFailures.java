@@ -1,0 +1,114 @@
+package io.rpcnet.internal.client;
+
+import java.util.concurrent.TimeoutException;
+
+import io.rsocket.RSocketErrorException;
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.credentials.CachedToken;
+import io.rpcnet.internal.wire.NotExecutedException;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * Translates the failures of an outgoing call to the exceptions that the caller gets.
+ */
+final class ClientFailures {
+
+	private ClientFailures() {
+	}
+
+	/**
+	 * End a call with a failure.
+	 * @param failure the failure of the called node or of this node
+	 * @return the exception that the caller gets
+	 */
+	static Throwable fail(ClientCall call, Throwable failure) {
+		Throwable translated = translate(call, failure);
+		call.end((translated instanceof RpcException ex) ? ex.status() : RpcStatus.CANCELLED, translated);
+		return translated;
+	}
+
+	/**
+	 * End a call because local code, such as the caller's, threw an exception.
+	 * @return the exception that the caller gets
+	 */
+	static Throwable failLocally(ClientCall call, Throwable thrown) {
+		if (thrown instanceof RpcException) {
+			return fail(call, thrown);
+		}
+		UserCodeErrors.log(call, thrown);
+		return fail(call, internal(call, "The call to '%s' failed in this application: see the cause.", thrown));
+	}
+
+	private static Throwable translate(ClientCall call, Throwable failure) {
+		Throwable ofStream = call.takeStreamFailure();
+		if (ofStream != null) {
+			return (ofStream instanceof Error)
+					? internal(call, "The stream passed to '%s' failed: see the cause.", ofStream) : ofStream;
+		}
+		if (failure instanceof TimeoutException) {
+			return deadlineExceeded(call, failure);
+		}
+		RpcException decoded = decode(call, failure);
+		CachedToken ownToken = call.clientMethod().ownToken();
+		// A client interceptor may also reject a call, but that does not invalidate the
+		// token
+		if (ownToken != null && decoded.status() == RpcStatus.UNAUTHENTICATED
+				&& failure instanceof RSocketErrorException) {
+			ownToken.replace();
+		}
+		return decoded;
+	}
+
+	/** Return the failure of an attempt as the caller would get it. */
+	static RpcException decode(ClientCall call, Throwable failure) {
+		return WireErrors.decode(UserCodeErrors.described(failure), call.requestId(),
+				call.clientMethod().contractMethod().idempotent());
+	}
+
+	static RpcException deadlineExceeded(ClientCall call, @Nullable Throwable cause) {
+		ClientMethod method = call.clientMethod();
+		String missing = (call.node() == null) ? " " + method.selector().missing(call.tags()) : "";
+		String text = call.hasItems() ? "The stream of '%s' was not complete within %s.%s"
+				: "No answer from '%s' within %s.%s";
+		return create(call, RpcStatus.DEADLINE_EXCEEDED,
+				text.formatted(call.route(), call.deadline().describe(method.settings()), missing), cause);
+	}
+
+	/** Return the failure of an attempt that has reached the attempt timeout. */
+	static RpcException attemptTimedOut(ClientCall call) {
+		RetryPolicy retry = call.retryPolicy();
+		return create(call, RpcStatus.DEADLINE_EXCEEDED, "No answer from '%s' within %s ('%s').".formatted(call.route(),
+				CallDeadline.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
+	}
+
+	/** Return the failure of a call that an interceptor has not passed on in time. */
+	static RpcException heldBy(ClientCall call, RpcClientInterceptor interceptor) {
+		return create(call, RpcStatus.DEADLINE_EXCEEDED,
+				"'%s' was not called within %s, because the interceptor %s has not passed the call on.".formatted(
+						call.route(), call.deadline().describe(call.clientMethod().settings()),
+						interceptor.getClass().getName()),
+				null);
+	}
+
+	static RpcException notSent(ClientCall call) {
+		return new NotExecutedException("The connection was lost before the call was sent.", call.requestId());
+	}
+
+	/**
+	 * Create a failure with the status INTERNAL.
+	 * @param format the message, with {@code %s} for the route
+	 */
+	static RpcException internal(ClientCall call, String format, Throwable cause) {
+		return create(call, RpcStatus.INTERNAL, format.formatted(call.route()), cause);
+	}
+
+	static RpcException create(ClientCall call, RpcStatus status, String message, @Nullable Throwable cause) {
+		return new RpcException(status, message, status.type(), status.isRetryable(), call.requestId(), cause);
+	}
+
+}

@@ -1,0 +1,114 @@
+package io.rpcnet.internal.client;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.rsocket.RSocketErrorException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ReactiveAdapter;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.Coroutines;
+import io.rpcnet.internal.cbor.Defaults;
+import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.ResultStyle;
+
+/**
+ * Invokes a {@link ClientMethod}, and returns the result in the style of its Java method:
+ * as a publisher, a future, a coroutine's result, or a plain value after blocking.
+ */
+public final class ClientInvoker {
+
+	private ClientInvoker() {
+	}
+
+	/**
+	 * Call a method.
+	 * @return the return value of the Java method
+	 */
+	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments) {
+		ReactiveAdapter adapter = method.contractMethod().result().adapter();
+		if (adapter == null) {
+			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(method, arguments)
+					: await(method, single(method, arguments));
+		}
+		return adapter.fromPublisher(
+				method.contractMethod().result().many() ? many(method, arguments) : single(method, arguments));
+	}
+
+	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments) {
+		Object continuation = arguments[arguments.length - 1];
+		return (method.contractMethod().resultType() != null)
+				? Coroutines.await(single(method, arguments), continuation)
+				: Coroutines.awaitCompletion(single(method, arguments), continuation);
+	}
+
+	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments) {
+		Mono<Object> result = one(method, arguments);
+		return method.contractMethod().result().optional()
+				? result.<Object>map(Optional::of).switchIfEmpty(Mono.fromSupplier(Optional::empty)) : result;
+	}
+
+	private static Mono<Object> one(ClientMethod method, @Nullable Object[] arguments) {
+		if (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL) {
+			return many(method, arguments).next();
+		}
+		return ClientMethodMono.of(method, arguments);
+	}
+
+	private static Flux<Object> many(ClientMethod method, @Nullable Object[] arguments) {
+		return ClientMethodFlux.of(method, arguments);
+	}
+
+	private static @Nullable Object await(ClientMethod method, Mono<Object> result) {
+		if (Schedulers.isInNonBlockingThread()) {
+			throw new IllegalStateException(
+					("'%s' returns a plain value, so calling it blocks, and %s is a thread that must not block. "
+							+ "Return a Mono from the contract's method, or call it on another thread.")
+						.formatted(method.contractMethod().route(), Thread.currentThread().getName()));
+		}
+		Object value = block(method, result);
+		return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
+	}
+
+	private static @Nullable Object block(ClientMethod method, Mono<Object> result) {
+		try {
+			return result.block();
+		}
+		catch (RpcException ex) {
+			showCaller(ex);
+			throw ex;
+		}
+		catch (RuntimeException ex) {
+			if (ex.getCause() instanceof InterruptedException) {
+				throw new RpcException(RpcStatus.CANCELLED,
+						"The thread that called '%s' was interrupted: the call was cancelled."
+							.formatted(method.contractMethod().route()),
+						ex);
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Replace the event loop's stack trace with the caller's, also in the cause, because
+	 * web servers log only the innermost exception.
+	 */
+	private static void showCaller(RpcException failure) {
+		StackTraceElement[] caller = Stream.of(new Throwable().getStackTrace())
+			.dropWhile((frame) -> !frame.getClassName().contains("$Proxy"))
+			.toArray(StackTraceElement[]::new);
+		if (caller.length == 0) {
+			return;
+		}
+		failure.setStackTrace(caller);
+		if (failure.getCause() instanceof RSocketErrorException sent) {
+			sent.setStackTrace(caller);
+		}
+	}
+
+}

@@ -1,0 +1,80 @@
+package io.rpcnet.internal.client;
+
+import java.util.Map;
+
+import io.netty.buffer.ByteBuf;
+import io.rsocket.Payload;
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.balancer.Attempt;
+import io.rpcnet.internal.balancer.DirectorNodes;
+import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.wire.OwnedPayload;
+
+/**
+ * Encodes the request of a call, and decodes its responses.
+ */
+final class ClientPayloads {
+
+	private ClientPayloads() {
+	}
+
+	/**
+	 * Create a request with the plain arguments.
+	 * @param now the time in nanoseconds of {@code System.nanoTime()}
+	 */
+	static Payload request(ClientCall call, Attempt attempt, long now) {
+		return request(call, attempt, encodeArguments(call), now);
+	}
+
+	/**
+	 * Create a request with the given data.
+	 * @param now the time in nanoseconds of {@code System.nanoTime()}
+	 */
+	static Payload request(ClientCall call, Attempt attempt, ByteBuf data, long now) {
+		NodeConnection chosen = attempt.chosen();
+		DirectorNodes directors = (chosen != null) ? chosen.directors() : null;
+		return OwnedPayload.of(data,
+				call.clientMethod()
+					.metadata()
+					.encode(call.requestId(), call.deadline().remainingMillis(now), call.traceHeader(),
+							(directors != null) ? call.tags() : Map.of(), call.metadata(), attempt.token(),
+							directors != null && directors.region() != null));
+	}
+
+	private static ByteBuf encodeArguments(ClientCall call) {
+		try {
+			return call.recordRequest(call.clientMethod().codec().encodeArguments(call.arguments()));
+		}
+		catch (Error ex) {
+			// Reactor would rethrow it
+			throw ClientFailures.internal(call, "Cannot write the arguments of '%s': see the cause.", ex);
+		}
+	}
+
+	/**
+	 * Decode a response or an item of a stream, and release the payload.
+	 * @return the value, or null when the method has no result
+	 */
+	static @Nullable Object decode(ClientCall call, Payload response) {
+		call.recordResponse(response.data().readableBytes());
+		ValueCodec codec = call.clientMethod().codec().result();
+		try {
+			return (codec != null) ? codec.decode(response.data()) : null;
+		}
+		catch (RpcException ex) {
+			throw ClientFailures.create(call, RpcStatus.INTERNAL,
+					"Cannot read the response of '%s'. %s".formatted(call.route(), ex.getMessage()), ex);
+		}
+		catch (Throwable ex) {
+			throw ClientFailures.internal(call, "Cannot read the response of '%s': see the cause.", ex);
+		}
+		finally {
+			response.release();
+		}
+	}
+
+}

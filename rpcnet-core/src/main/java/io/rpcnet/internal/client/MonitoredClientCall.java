@@ -1,0 +1,269 @@
+package io.rpcnet.internal.client;
+
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.function.Supplier;
+
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.CallLabels;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.balancer.Attempt;
+import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.call.MonitoredCall;
+import io.rpcnet.internal.call.RetryReason;
+import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.wire.TraceParent;
+
+/**
+ * The part of a {@link ClientCall} that reports its progress to metrics, the access log,
+ * its span and the load balancer. A superclass, so that a call stays one allocation.
+ */
+public abstract class MonitoredClientCall implements MonitoredCall {
+
+	private static final AtomicIntegerFieldUpdater<MonitoredClientCall> PROGRESS = AtomicIntegerFieldUpdater
+		.newUpdater(MonitoredClientCall.class, "progress");
+
+	private static final int NEW = 0;
+
+	private static final int BEGUN = 1;
+
+	private static final int ENDED = 2;
+
+	private final ClientMethod method;
+
+	private final String requestId;
+
+	/** The call whose context an interceptor replaced to create this call. */
+	private final @Nullable MonitoredClientCall original;
+
+	/** In nanoseconds of {@code System.nanoTime()}. */
+	private long startedAt;
+
+	private long requestBytes;
+
+	private long responseBytes;
+
+	private volatile boolean hasItems;
+
+	/** Also changed by cancellation, which may happen on any thread. */
+	private volatile int progress;
+
+	private volatile @Nullable CallSpan span;
+
+	/** The node that the call was last sent to. */
+	private volatile @Nullable Node node;
+
+	/** The attempt that was sent last. Written before the node. */
+	private @Nullable Attempt sent;
+
+	/** Null unless the call may have several attempts, which is rare. */
+	private volatile @Nullable Supplier<Attempt> decisiveAttempt;
+
+	MonitoredClientCall(ClientMethod method, String requestId, @Nullable MonitoredClientCall original) {
+		this.method = method;
+		this.requestId = requestId;
+		this.original = original;
+	}
+
+	final ClientMethod clientMethod() {
+		return this.method;
+	}
+
+	public final String route() {
+		return this.method.contractMethod().route();
+	}
+
+	public final @Nullable Node node() {
+		return this.node;
+	}
+
+	@Override
+	public final String requestId() {
+		return this.requestId;
+	}
+
+	@Override
+	public final CallLabels labels() {
+		ContractMethod called = this.method.contractMethod();
+		Node target = this.node;
+		return new CallLabels(called.service(), called.name(),
+				(target != null) ? Printable.text(target.rpcAddress()) : null,
+				(target != null) ? Printable.text(target.label()) : null);
+	}
+
+	@Override
+	public final long requestBytes() {
+		return this.requestBytes;
+	}
+
+	@Override
+	public final long responseBytes() {
+		return this.responseBytes;
+	}
+
+	final boolean hasItems() {
+		return this.hasItems;
+	}
+
+	/** Return the trace header of requests, or null if the call is not traced. */
+	final @Nullable TraceParent traceHeader() {
+		CallSpan current = this.span;
+		return (current != null) ? current.header() : null;
+	}
+
+	/**
+	 * Record the start of the call.
+	 * @param reactor the context of the subscriber
+	 * @param now the time in nanoseconds of {@code System.nanoTime()}
+	 */
+	final void begin(ContextView reactor, long now) {
+		this.startedAt = now;
+		CallTracer tracer = this.method.tracer();
+		CallSpan started = (tracer != null) ? tracer.client(this.method.contractMethod(), this.requestId, reactor)
+				: null;
+		this.span = started;
+		if (PROGRESS.compareAndSet(this, NEW, BEGUN)) {
+			this.method.monitor().begun();
+			this.method.budget().count(now);
+		}
+		else if (started != null) {
+			// Another thread cancelled the call before it could see the span
+			started.end(RpcStatus.CANCELLED, null);
+		}
+	}
+
+	/**
+	 * Record the node that an attempt is sent to.
+	 * @param now the time in nanoseconds of {@code System.nanoTime()}
+	 */
+	final void recordAttempt(Attempt attempt, NodeConnection connection, long now) {
+		attempt.choose(connection, now);
+		this.sent = attempt;
+		recordNode(connection.node());
+		String region = connection.region();
+		if (region != null) {
+			this.method.monitor().overflowed(region);
+		}
+	}
+
+	private void recordNode(Node target) {
+		this.node = target;
+		CallSpan current = this.span;
+		if (current != null) {
+			current.sentTo(target.label());
+		}
+		if (this.original != null) {
+			this.original.recordNode(target);
+		}
+	}
+
+	/**
+	 * Record that the call may have several attempts from now on.
+	 * @param decisive supplies the attempt whose node is charged with the outcome
+	 */
+	final void recordOutcomeFor(Supplier<Attempt> decisive) {
+		this.decisiveAttempt = decisive;
+	}
+
+	final void recordRetry(RetryReason reason) {
+		this.requestBytes = 0;
+		this.method.monitor().repeated(reason);
+		CallSpan current = this.span;
+		if (current != null) {
+			current.repeated(reason);
+		}
+	}
+
+	/** Add data to the size of the request, and return the data. */
+	final ByteBuf recordRequest(ByteBuf data) {
+		this.requestBytes += data.readableBytes();
+		return data;
+	}
+
+	final void recordResponse(int bytes) {
+		this.responseBytes += bytes;
+	}
+
+	/** Record that an item of the response stream has arrived. */
+	final void recordItem() {
+		MethodMonitor monitor = this.method.monitor();
+		if (!this.hasItems) {
+			this.hasItems = true;
+			long now = System.nanoTime();
+			monitor.firstItem(now - this.startedAt);
+			Attempt last = lastAttempt();
+			if (last != null) {
+				last.answered(this.method.latency(), null, now);
+			}
+		}
+		monitor.item();
+	}
+
+	/**
+	 * Record the end of the call. Only the first end counts.
+	 * @param failure the status of the failure, or null for success
+	 * @param cause the exception that the caller gets, or null for none
+	 */
+	final void end(@Nullable RpcStatus failure, @Nullable Throwable cause) {
+		int before = PROGRESS.getAndSet(this, ENDED);
+		if (before == BEGUN) {
+			endSpan(failure, cause);
+		}
+		try {
+			if (before == BEGUN) {
+				long now = EventLoops.arrival();
+				// An event loop's clock is the time of its last read, and a call that
+				// fails immediately may have begun after that read
+				this.method.monitor().ended(this, failure, Math.max(0, now - this.startedAt));
+				endAtNode(failure, now);
+			}
+			else if (before == NEW && failure != null) {
+				this.method.monitor().refused(this, failure);
+			}
+		}
+		catch (Throwable ex) {
+			UserCodeErrors.log(this, ex);
+		}
+	}
+
+	private void endSpan(@Nullable RpcStatus failure, @Nullable Throwable cause) {
+		CallSpan current = this.span;
+		try {
+			if (current != null) {
+				current.end(failure, cause);
+			}
+		}
+		catch (Throwable ex) {
+			UserCodeErrors.log(this, ex);
+		}
+	}
+
+	private void endAtNode(@Nullable RpcStatus failure, long now) {
+		Attempt last = lastAttempt();
+		NodeConnection called = (last != null) ? last.chosen() : null;
+		if (last != null && called != null) {
+			this.node = called.node();
+			last.ended(this.method.latency(), failure, now);
+		}
+	}
+
+	private @Nullable Attempt lastAttempt() {
+		Supplier<Attempt> decisive = this.decisiveAttempt;
+		return (decisive != null) ? decisive.get() : (this.node != null) ? this.sent : null;
+	}
+
+	@Override
+	public final String toString() {
+		return "Call to '%s', request id %s".formatted(route(), this.requestId);
+	}
+
+}

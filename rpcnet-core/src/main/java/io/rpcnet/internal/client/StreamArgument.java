@@ -1,0 +1,77 @@
+package io.rpcnet.internal.client;
+
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+
+import io.rpcnet.internal.contract.ContractMethod;
+
+/**
+ * The argument of a channel that is a stream. All attempts of the call share it.
+ */
+final class StreamArgument {
+
+	private final ContractMethod method;
+
+	private final @Nullable Object[] arguments;
+
+	private @Nullable SentStream stream;
+
+	private volatile @Nullable Throwable failure;
+
+	StreamArgument(ContractMethod method, @Nullable Object[] arguments) {
+		this.method = method;
+		this.arguments = arguments;
+	}
+
+	/**
+	 * Start another attempt, which replaces the previous attempt.
+	 * @return the stream from its first item on, to be subscribed to once
+	 */
+	Flux<Object> nextAttempt() {
+		SentStream existing = this.stream;
+		SentStream used = (existing != null) ? existing : new SentStream(publisher());
+		this.stream = used;
+		return used.attempt();
+	}
+
+	private Publisher<?> publisher() {
+		ContractMethod.Stream parameter = Objects.requireNonNull(this.method.stream(), "The caller sends no stream");
+		Object argument = this.arguments[parameter.position()];
+		if (argument == null) {
+			IllegalArgumentException missing = new IllegalArgumentException(
+					"The stream passed to '%s' must not be null: use Flux.empty()".formatted(this.method.route()));
+			this.failure = missing;
+			throw missing;
+		}
+		return parameter.adapter().toPublisher(argument);
+	}
+
+	boolean isSettled() {
+		return this.stream != null && this.stream.isSettled();
+	}
+
+	/** Rule out further attempts. */
+	void settle() {
+		if (this.stream != null) {
+			this.stream.settle();
+		}
+	}
+
+	/** Keep the failure of the stream, so that the call fails with it. */
+	void recordFailure(Throwable failure) {
+		this.failure = failure;
+	}
+
+	/** Return and clear the failure of the stream, or null if it has none. */
+	@Nullable Throwable takeFailure() {
+		Throwable taken = this.failure;
+		if (taken != null) {
+			this.failure = null;
+		}
+		return taken;
+	}
+
+}
