@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.call.MonitoredCall;
 
 /**
  * Gives the lines that are logged for a call outside its handler the same MDC keys and
@@ -15,9 +16,9 @@ record CallLogScope(RpcContext.Scope keys, RpcContext.@Nullable Scope traced) im
 	/**
 	 * Open a scope, to be closed on the same thread.
 	 */
-	static CallLogScope open(ServerCall call) {
+	static CallLogScope open(MonitoredCall call, @Nullable CallSpan span) {
 		RpcContext.Scope keys = call.labels().log(call.requestId());
-		return new CallLogScope(keys, makeCurrent(call.span()));
+		return new CallLogScope(keys, makeCurrent(span));
 	}
 
 	private static RpcContext.@Nullable Scope makeCurrent(@Nullable CallSpan span) {

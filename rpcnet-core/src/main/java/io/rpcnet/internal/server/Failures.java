@@ -36,7 +36,7 @@ public record Failures(List<RpcExceptionMapper> mappers) {
 	 * @param called the method, or null when the route is unknown
 	 */
 	@SuppressWarnings("try")
-	RpcException map(Throwable failure, @Nullable ServiceMethod called, ServerCall call) {
+	RpcException map(Throwable failure, @Nullable ServiceMethod called, MonitoredServerCall call) {
 		Throwable unwrapped = unwrap(failure);
 		Throwable described = UserCodeErrors.described(unwrapped);
 		if (described instanceof RpcException known) {
@@ -44,7 +44,7 @@ public record Failures(List<RpcExceptionMapper> mappers) {
 			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
 		}
 		// The handler's own scope is closed if it threw, and mappers may log, too
-		try (CallLogScope scope = CallLogScope.open(call)) {
+		try (CallLogScope scope = call.openLogScope()) {
 			return map(unwrapped, described, called, call);
 		}
 	}
@@ -59,7 +59,7 @@ public record Failures(List<RpcExceptionMapper> mappers) {
 	}
 
 	private RpcException map(Throwable unwrapped, Throwable described, @Nullable ServiceMethod called,
-			ServerCall call) {
+			MonitoredServerCall call) {
 		for (RpcExceptionMapper mapper : this.mappers) {
 			RpcException mapped = map(mapper, unwrapped);
 			if (mapped != null) {
@@ -94,13 +94,13 @@ public record Failures(List<RpcExceptionMapper> mappers) {
 	 * caller learns where it failed, but not what the application's classes threw.
 	 */
 	@SuppressWarnings("try")
-	RpcException log(RpcException failure, ServerCall call) {
+	RpcException log(RpcException failure, MonitoredServerCall call) {
 		Throwable thrown = PayloadCodecs.thrownByValue(failure);
 		Throwable cause = (thrown != null) ? UserCodeErrors.logged(thrown) : null;
 		Level level = (failure.status() == RpcStatus.INTERNAL) ? Level.ERROR
 				: (cause != null) ? Level.WARN : Level.DEBUG;
 		if (logger.isEnabledForLevel(level)) {
-			try (CallLogScope scope = CallLogScope.open(call)) {
+			try (CallLogScope scope = call.openLogScope()) {
 				logger.atLevel(level)
 					.setCause(cause)
 					.log("Call to '{}' failed with {}, request id {}: {}", Printable.text(call.route()),

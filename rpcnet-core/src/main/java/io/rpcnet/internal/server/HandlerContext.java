@@ -9,7 +9,7 @@ import io.rpcnet.internal.call.DerivedContext;
 
 /**
  * The Reactor context of a handler. To the subscriber's context it adds the values of
- * {@link ServerCall#quiet}, {@link RpcContext}, {@link CallSpan} and
+ * {@link ServerFailures#logDroppedErrors}, {@link RpcContext}, {@link CallSpan} and
  * {@code CallerContexts}, most of them only when first read.
  */
 final class HandlerContext extends DerivedContext {
@@ -32,7 +32,8 @@ final class HandlerContext extends DerivedContext {
 	protected Context whole() {
 		Context known = this.whole;
 		if (known == null) {
-			known = this.call.putSecurityInto(this.call.context().putInto(ServerCall.quiet(this.caller)));
+			known = this.call
+				.putSecurityInto(this.call.context().putInto(ServerFailures.logDroppedErrors(this.caller)));
 			if (this.span != null) {
 				known = this.span.putInto(known);
 			}

@@ -64,7 +64,11 @@ final class RpcResponder implements RSocket {
 	 * @param payload the request's payload, not released here, or null when it is unknown
 	 */
 	Throwable refuse(@Nullable Payload payload, RpcException failure) {
-		return newCall().refuse(payload, failure);
+		ServerCall call = newCall();
+		if (payload != null) {
+			call.identify(payload);
+		}
+		return ServerFailures.fail(call, failure);
 	}
 
 	@Override
@@ -76,8 +80,9 @@ final class RpcResponder implements RSocket {
 				return other.fireAndForget(payload).onErrorComplete();
 			}
 			Mono<Void> pending = open(call, payload, Interaction.FIRE_AND_FORGET);
-			return (pending != null) ? pending.then(Mono.defer(() -> call.answerNothing(payload))).onErrorComplete()
-					: call.answerNothing(payload);
+			return (pending != null)
+					? pending.then(Mono.defer(() -> ServerCallMono.fireAndForget(call, payload))).onErrorComplete()
+					: ServerCallMono.fireAndForget(call, payload);
 		}
 		catch (Throwable ex) {
 			refuse(call, payload, Interaction.FIRE_AND_FORGET, ex);
@@ -94,8 +99,8 @@ final class RpcResponder implements RSocket {
 				return other.requestResponse(payload);
 			}
 			Mono<Void> pending = open(call, payload, Interaction.REQUEST_RESPONSE);
-			return (pending != null) ? pending.then(Mono.defer(() -> call.answerOnce(payload)))
-					: call.answerOnce(payload);
+			return (pending != null) ? pending.then(Mono.defer(() -> ServerCallMono.requestResponse(call, payload)))
+					: ServerCallMono.requestResponse(call, payload);
 		}
 		catch (Throwable ex) {
 			return Mono.error(refuse(call, payload, Interaction.REQUEST_RESPONSE, ex));
@@ -111,8 +116,8 @@ final class RpcResponder implements RSocket {
 				return other.requestStream(payload);
 			}
 			Mono<Void> pending = open(call, payload, Interaction.REQUEST_STREAM);
-			return (pending != null) ? pending.thenMany(Flux.defer(() -> call.answerStream(payload)))
-					: call.answerStream(payload);
+			return (pending != null) ? pending.thenMany(Flux.defer(() -> ServerCallFlux.requestStream(call, payload)))
+					: ServerCallFlux.requestStream(call, payload);
 		}
 		catch (Throwable ex) {
 			return Flux.error(refuse(call, payload, Interaction.REQUEST_STREAM, ex));
@@ -121,7 +126,7 @@ final class RpcResponder implements RSocket {
 
 	@Override
 	public Flux<Payload> requestChannel(Publisher<Payload> payloads) {
-		return Flux.from(payloads).switchOnFirst(this::answerChannel).contextWrite(ServerCall::quiet);
+		return Flux.from(payloads).switchOnFirst(this::answerChannel).contextWrite(ServerFailures::logDroppedErrors);
 	}
 
 	private Publisher<Payload> answerChannel(Signal<? extends Payload> signal, Flux<Payload> payloads) {
@@ -136,8 +141,9 @@ final class RpcResponder implements RSocket {
 				return other.requestChannel(payloads);
 			}
 			Mono<Void> pending = open(call, first, Interaction.REQUEST_CHANNEL);
-			return (pending != null) ? pending.thenMany(Flux.defer(() -> call.answerChannel(first, payloads)))
-					: call.answerChannel(first, payloads);
+			return (pending != null)
+					? pending.thenMany(Flux.defer(() -> ServerCallFlux.requestChannel(call, first, payloads)))
+					: ServerCallFlux.requestChannel(call, first, payloads);
 		}
 		catch (Throwable ex) {
 			return Flux.error(refuse(call, first, Interaction.REQUEST_CHANNEL, ex));
@@ -178,7 +184,8 @@ final class RpcResponder implements RSocket {
 
 	private static Throwable refuse(ServerCall call, Payload payload, Interaction interaction, Throwable failure) {
 		payload.release();
-		return (interaction == Interaction.FIRE_AND_FORGET) ? call.failSilently(failure) : call.fail(failure);
+		return (interaction == Interaction.FIRE_AND_FORGET) ? ServerFailures.failOneWay(call, failure)
+				: ServerFailures.fail(call, failure);
 	}
 
 	@Override

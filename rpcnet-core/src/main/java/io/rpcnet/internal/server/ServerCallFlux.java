@@ -1,11 +1,15 @@
 package io.rpcnet.internal.server;
 
+import java.time.Duration;
+import java.util.function.Supplier;
+
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.util.context.Context;
 
 import io.rpcnet.internal.call.CallFlux;
+import io.rpcnet.internal.call.Deadlines;
 
 /**
  * The response to a call with many results.
@@ -14,9 +18,39 @@ final class ServerCallFlux extends CallFlux<Object, Payload> {
 
 	private final ServerCall call;
 
-	ServerCallFlux(ServerCall call, Flux<Object> results) {
+	private ServerCallFlux(ServerCall call, Flux<Object> results) {
 		super(results);
 		this.call = call;
+	}
+
+	static Flux<Payload> requestStream(ServerCall call, Payload payload) {
+		return of(call, () -> CallArguments.read(call, payload));
+	}
+
+	/**
+	 * Create the response of a channel.
+	 * @param payloads all payloads of the request, including the first
+	 */
+	static Flux<Payload> requestChannel(ServerCall call, Payload first, Flux<Payload> payloads) {
+		return of(call, () -> CallArguments.read(call, first, payloads));
+	}
+
+	private static Flux<Payload> of(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		if (!call.isIntercepted()) {
+			return new ServerCallFlux(call, handlerResults(call, arguments));
+		}
+		Flux<Object> intercepted = ServerInterceptors.apply(call, () -> handlerResults(call, arguments));
+		return new ServerCallFlux(call, withDeadline(call, intercepted, ServerInterceptors.GRACE));
+	}
+
+	private static Flux<Object> handlerResults(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		Flux<Object> results = HandlerInvoker.results(call, arguments).doOnCancel(call::abandon);
+		return withDeadline(call, results, Duration.ZERO).onErrorMap(call::mapFailure);
+	}
+
+	private static Flux<Object> withDeadline(ServerCall call, Flux<Object> results, Duration grace) {
+		Duration remaining = call.context().remaining();
+		return (remaining != null) ? Deadlines.limit(results, remaining.plus(grace), call::deadlineExceeded) : results;
 	}
 
 	@Override
@@ -31,7 +65,7 @@ final class ServerCallFlux extends CallFlux<Object, Payload> {
 
 	@Override
 	protected @Nullable Throwable failure(Throwable failure) {
-		return this.call.failStream(failure);
+		return ServerFailures.failStream(this.call, failure);
 	}
 
 	@Override
@@ -41,12 +75,12 @@ final class ServerCallFlux extends CallFlux<Object, Payload> {
 
 	@Override
 	protected void completed() {
-		this.call.succeed();
+		this.call.recordSuccess();
 	}
 
 	@Override
 	protected void cancelled() {
-		this.call.cancel();
+		this.call.recordCancellation();
 	}
 
 }

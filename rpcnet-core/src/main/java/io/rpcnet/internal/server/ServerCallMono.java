@@ -1,9 +1,8 @@
 package io.rpcnet.internal.server;
 
-import java.time.Duration;
-
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
@@ -16,12 +15,6 @@ import io.rpcnet.internal.call.CallMono;
  * @param <O> the type that the result is converted to
  */
 abstract class ServerCallMono<O> extends CallMono<Object, O> {
-
-	/**
-	 * How much longer than the handler an intercepted call may take, so that interceptors
-	 * see its timeout.
-	 */
-	static final Duration GRACE = Duration.ofSeconds(1);
 
 	private final ServerCall call;
 
@@ -41,21 +34,11 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	}
 
 	/**
-	 * Create a call whose caller expects no response. The result is dropped, and a
-	 * failure logged.
+	 * Create a one-way call. Its result is dropped, and its failure is logged.
 	 * @param payload the request's payload, released when it is read
 	 */
-	static ServerCallMono<Payload> fireAndForget(ServerCall call, Payload payload) {
-		return new FireAndForget(call, payload);
-	}
-
-	/**
-	 * Create a call whose result, or {@link io.rpcnet.RpcException}, goes to the
-	 * interceptors.
-	 * @param payload the request's payload, released when it is read
-	 */
-	static ServerCallMono<Object> handler(ServerCall call, Payload payload) {
-		return new InterceptedHandler(call, payload);
+	static Mono<Void> fireAndForget(ServerCall call, Payload payload) {
+		return new FireAndForget(call, payload).onErrorComplete().then();
 	}
 
 	final ServerCall call() {
@@ -72,7 +55,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 			Schedulers.parallel().schedule(this::handle);
 		}
 		else {
-			this.call.handle(this.payload, this);
+			HandlerInvoker.invokeOnce(this.call, this.payload, this);
 		}
 	}
 
@@ -82,7 +65,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 				this.payload.release();
 			}
 			else {
-				this.call.handle(this.payload, this);
+				HandlerInvoker.invokeOnce(this.call, this.payload, this);
 			}
 		}
 		catch (Throwable ex) {
@@ -136,7 +119,9 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 		@Override
 		protected void begin(long now) {
 			if (call().isIntercepted()) {
-				call().intercept(payload()).subscribe(this);
+				ServerInterceptors.apply(call(), () -> new InterceptedHandler(call(), payload()).flux())
+					.singleOrEmpty()
+					.subscribe(this);
 			}
 			else {
 				super.begin(now);
@@ -145,7 +130,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected long deadline() {
-			return call().isIntercepted() ? super.deadline() + GRACE.toNanos() : super.deadline();
+			return call().isIntercepted() ? super.deadline() + ServerInterceptors.GRACE.toNanos() : super.deadline();
 		}
 
 		@Override
@@ -156,18 +141,18 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 		@Override
 		protected @Nullable Payload result(Object item) {
 			Payload answer = call().encodeResult(item);
-			call().succeed();
+			call().recordSuccess();
 			return answer;
 		}
 
 		@Override
 		protected void completed() {
-			call().succeed();
+			call().recordSuccess();
 		}
 
 		@Override
 		protected void cancelled() {
-			call().cancel();
+			call().recordCancellation();
 		}
 
 		@Override
@@ -177,7 +162,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected Throwable failure(Throwable failure) {
-			return call().fail(failure);
+			return ServerFailures.fail(call(), failure);
 		}
 
 	}
@@ -190,17 +175,18 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected @Nullable Payload result(Object item) {
-			call().succeed();
+			call().recordSuccess();
 			return null;
 		}
 
 		@Override
 		protected Throwable failure(Throwable failure) {
-			return call().failSilently(failure);
+			return ServerFailures.failOneWay(call(), failure);
 		}
 
 	}
 
+	/** Passes the handler's result, or its mapped failure, to the interceptors. */
 	private static final class InterceptedHandler extends ServerCallMono<Object> {
 
 		private InterceptedHandler(ServerCall call, Payload payload) {

@@ -1,6 +1,6 @@
 /**
- * Answers calls with the methods of services. Open {@link RouteTable} first, then
- * {@link ServerCall}.
+ * Handles incoming calls with the methods of services. Open {@link RpcResponder} first,
+ * then {@link HandlerInvoker}.
  */
 @NullMarked
 package io.rpcnet.internal.server;

@@ -1,0 +1,172 @@
+package io.rpcnet.internal.server;
+
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+
+import io.micrometer.context.ContextSnapshot;
+import io.micrometer.context.ContextSnapshotFactory;
+import io.rsocket.Payload;
+import org.jspecify.annotations.Nullable;
+import reactor.core.CoreSubscriber;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.RpcContext;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.wire.BorrowedPayload;
+
+/**
+ * Invokes the handler of a call on the right thread, with the context of the call.
+ * <p>
+ * Reactive and suspending methods run on the event loop, or on one of Reactor's parallel
+ * threads if the payload is large. All other methods run on the handler scheduler, where
+ * cancelling the call interrupts the thread. Both kinds see the thread-locals that belong
+ * to the Reactor context.
+ */
+final class HandlerInvoker {
+
+	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().build();
+
+	private HandlerInvoker() {
+	}
+
+	/**
+	 * Invoke a handler that has at most one result.
+	 * @param payload the request's payload, released when it is read
+	 * @param subscriber receives the result
+	 */
+	static void invokeOnce(ServerCall call, Payload payload, CoreSubscriber<Object> subscriber) {
+		ContractMethod.Result result = call.serviceMethod().contractMethod().result();
+		if (result.style() == ResultStyle.REACTIVE && !result.optional()) {
+			invokeReactive(call, CallArguments.read(call, payload), subscriber);
+			return;
+		}
+		if (result.style() == ResultStyle.FUTURE || result.style() == ResultStyle.PLAIN) {
+			// Another thread reads the arguments, when the buffer may hold another frame
+			BorrowedPayload.keep(payload);
+		}
+		result(call, () -> CallArguments.read(call, payload)).subscribe(subscriber);
+	}
+
+	/**
+	 * Return the results of a handler. Subscribing invokes the handler, and is allowed
+	 * once.
+	 * @param arguments reads the arguments, on the thread that invokes the handler
+	 */
+	static Flux<Object> results(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		ServiceMethod method = call.serviceMethod();
+		ContractMethod.Result result = method.contractMethod().result();
+		if (!result.many()) {
+			return result(call, arguments).flux();
+		}
+		if (result.style() == ResultStyle.SUSPENDING) {
+			return method.invokeSuspending(arguments).flatMapMany(method::publisher);
+		}
+		return reactiveResults(call, arguments);
+	}
+
+	// Also subscribe within the scope, because subscribing may run more of the handler's
+	// code
+	@SuppressWarnings("try")
+	private static void invokeReactive(ServerCall call, @Nullable Object[] arguments,
+			CoreSubscriber<Object> subscriber) {
+		ServiceMethod method = call.serviceMethod();
+		if (call.isIntercepted()) {
+			try (RpcContext.Scope security = call.setSecurity(false);
+					ContextSnapshot.Scope snapshot = snapshots.setThreadLocalsFrom(subscriber.currentContext());
+					RpcContext.Scope keys = call.labels().log(call.requestId())) {
+				method.publisher(method.invoke(arguments)).subscribe(subscriber);
+			}
+		}
+		else {
+			try (RpcContext.Scope scope = call.makeCurrent(call.context(), false)) {
+				method.publisher(method.invoke(arguments)).subscribe(subscriber);
+			}
+		}
+	}
+
+	private static Mono<Object> result(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		ServiceMethod method = call.serviceMethod();
+		ContractMethod.Result declared = method.contractMethod().result();
+		Mono<Object> result = switch (declared.style()) {
+			case REACTIVE -> Mono.fromDirect(reactiveResults(call, arguments));
+			// Kotlin's Unit is not a result
+			case SUSPENDING -> (declared.type() != null) ? method.invokeSuspending(arguments)
+					: method.invokeSuspending(arguments).ignoreElement();
+			case FUTURE ->
+				blockingResult(call, arguments).flatMap((future) -> Mono.fromDirect(method.publisher(future)));
+			case PLAIN -> blockingResult(call, arguments);
+		};
+		return declared.optional() ? result.mapNotNull(HandlerInvoker::unwrap) : result;
+	}
+
+	private static Flux<Object> reactiveResults(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		ServiceMethod method = call.serviceMethod();
+		return new HandlerResultFlux(call, (context) -> method.publisher(call.isIntercepted()
+				? invokeWithThreadLocals(call, arguments.get(), context) : method.invoke(arguments.get())));
+	}
+
+	private static Mono<Object> blockingResult(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		return Mono.deferContextual((context) -> Mono
+			.create((sink) -> sink.onCancel(schedule(call, () -> runBlocking(call, arguments, context, sink)))));
+	}
+
+	// Only a rejection by this scheduler proves that the handler has not run. The handler
+	// itself may get the same exception from other pools
+	private static Disposable schedule(ServerCall call, Runnable handler) {
+		try {
+			return call.serviceMethod().scheduler().schedule(handler);
+		}
+		catch (RejectedExecutionException ex) {
+			call.recordHandlerRejected();
+			throw ex;
+		}
+	}
+
+	private static void runBlocking(ServerCall call, Supplier<@Nullable Object[]> arguments, ContextView context,
+			MonoSink<Object> sink) {
+		call.recordHandlerStarted();
+		try {
+			sink.success(invokeBlocking(call, arguments.get(), context));
+		}
+		catch (Throwable ex) {
+			// The handler of an abandoned call fails because its thread was interrupted
+			if (!call.isAbandoned()) {
+				sink.error(ex);
+			}
+		}
+	}
+
+	// Without interceptors, the Reactor context holds no other values with thread-locals
+	@SuppressWarnings("try")
+	private static @Nullable Object invokeBlocking(ServerCall call, @Nullable Object[] arguments, ContextView context) {
+		if (call.isIntercepted()) {
+			try (RpcContext.Scope security = call.setSecurity(true)) {
+				return invokeWithThreadLocals(call, arguments, context);
+			}
+		}
+		try (RpcContext.Scope scope = call.makeCurrent(call.context(), true)) {
+			return call.serviceMethod().invoke(arguments);
+		}
+	}
+
+	// Set the MDC keys last, because an accessor of the application may remove them
+	@SuppressWarnings("try")
+	private static @Nullable Object invokeWithThreadLocals(ServerCall call, @Nullable Object[] arguments,
+			ContextView context) {
+		try (ContextSnapshot.Scope snapshot = snapshots.setThreadLocalsFrom(context);
+				RpcContext.Scope keys = call.labels().log(call.requestId())) {
+			return call.serviceMethod().invoke(arguments);
+		}
+	}
+
+	private static @Nullable Object unwrap(Object optional) {
+		return ((Optional<?>) optional).orElse(null);
+	}
+
+}

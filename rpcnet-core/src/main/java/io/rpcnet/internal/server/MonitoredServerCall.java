@@ -1,0 +1,186 @@
+package io.rpcnet.internal.server;
+
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.call.MonitoredCall;
+import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.net.EventLoops;
+
+/**
+ * The part of a {@link ServerCall} that tracks its progress, and reports it to metrics,
+ * the access log and its span. A superclass, so that a call stays one allocation.
+ */
+abstract class MonitoredServerCall implements MonitoredCall {
+
+	private static final AtomicReferenceFieldUpdater<MonitoredServerCall, @Nullable Progress> PROGRESS = AtomicReferenceFieldUpdater
+		.newUpdater(MonitoredServerCall.class, Progress.class, "progress");
+
+	private static final AtomicIntegerFieldUpdater<MonitoredServerCall> ENDED = AtomicIntegerFieldUpdater
+		.newUpdater(MonitoredServerCall.class, "ended");
+
+	private final long started = EventLoops.arrival();
+
+	private @Nullable CallSpan span;
+
+	private long requestBytes;
+
+	private long responseBytes;
+
+	private boolean hasItems;
+
+	/** Null until the call is accepted. */
+	private volatile @Nullable Progress progress;
+
+	private volatile int ended;
+
+	/** Return the route, or an empty string if the request's metadata is unknown. */
+	abstract String route();
+
+	/** Return the monitor of the called method, or the monitor of unknown routes. */
+	abstract MethodMonitor monitor();
+
+	/** Called once when the call ends, before its end is reported. */
+	abstract void onEnd();
+
+	/** Return when the request arrived, in nanoseconds of {@code System.nanoTime()}. */
+	final long started() {
+		return this.started;
+	}
+
+	final @Nullable CallSpan span() {
+		return this.span;
+	}
+
+	@Override
+	public final long requestBytes() {
+		return this.requestBytes;
+	}
+
+	@Override
+	public final long responseBytes() {
+		return this.responseBytes;
+	}
+
+	/** Return whether the call was accepted, so that application code may have run. */
+	final boolean hasBegun() {
+		return this.progress != null;
+	}
+
+	/** Return whether the handler scheduler rejected the handler, and it never ran. */
+	final boolean isHandlerRejected() {
+		return this.progress == Progress.HANDLER_REJECTED;
+	}
+
+	final void recordSpan(@Nullable CallSpan span) {
+		this.span = span;
+	}
+
+	/** Record that the call is accepted. */
+	final void begin() {
+		PROGRESS.lazySet(this, Progress.ACCEPTED);
+		monitor().begun();
+	}
+
+	final void recordHandlerRejected() {
+		// An interceptor may invoke the handler again after it has already run
+		PROGRESS.compareAndSet(this, Progress.ACCEPTED, Progress.HANDLER_REJECTED);
+	}
+
+	final void recordHandlerStarted() {
+		this.progress = Progress.HANDLER_STARTED;
+	}
+
+	final void recordRequest(int bytes) {
+		this.requestBytes += bytes;
+	}
+
+	final void recordResponse(int bytes) {
+		this.responseBytes += bytes;
+	}
+
+	/** Record that an item of the response stream is sent. */
+	final void recordItem() {
+		MethodMonitor monitor = monitor();
+		if (!this.hasItems) {
+			this.hasItems = true;
+			monitor.firstItem(System.nanoTime() - this.started);
+		}
+		monitor.item();
+	}
+
+	final void recordSuccess() {
+		end(null, null);
+	}
+
+	final void recordCancellation() {
+		end(RpcStatus.CANCELLED, null);
+	}
+
+	/**
+	 * Record the end of the call. Only the first end counts.
+	 * @param failure the status of the failure, or null for success
+	 * @return whether this is the first end
+	 */
+	final boolean end(@Nullable RpcStatus failure, @Nullable Throwable cause) {
+		if (this.ended != 0 || !ENDED.compareAndSet(this, 0, 1)) {
+			return false;
+		}
+		onEnd();
+		try {
+			if (this.span != null) {
+				this.span.end(failure, cause);
+			}
+		}
+		catch (Throwable ex) {
+			logThrown(ex);
+		}
+		try {
+			if (hasBegun()) {
+				monitor().ended(this, failure, System.nanoTime() - this.started);
+			}
+			else if (failure != null) {
+				monitor().refused(this, failure);
+			}
+		}
+		catch (Throwable ex) {
+			logThrown(ex);
+		}
+		return true;
+	}
+
+	/** Open a scope in which log lines have the MDC keys and trace ids of this call. */
+	final CallLogScope openLogScope() {
+		return CallLogScope.open(this, this.span);
+	}
+
+	/**
+	 * Log an exception of application code that no subscriber can receive. Never throws.
+	 */
+	@SuppressWarnings("try")
+	final void logThrown(Throwable thrown) {
+		try (CallLogScope scope = openLogScope()) {
+			UserCodeErrors.log(this, thrown);
+		}
+	}
+
+	@Override
+	public final String toString() {
+		return "Call to '%s', request id %s".formatted(route(), requestId());
+	}
+
+	/**
+	 * How far an accepted call has come. Only blocking handlers leave the first state.
+	 */
+	private enum Progress {
+
+		ACCEPTED, HANDLER_REJECTED, HANDLER_STARTED
+
+	}
+
+}

@@ -1,0 +1,85 @@
+package io.rpcnet.internal.server;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.util.context.Context;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.DroppedErrors;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.security.RefusedCall;
+import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.wire.NotExecutedException;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * Ends an incoming call with a failure, and creates the error to send.
+ */
+final class ServerFailures {
+
+	private static final Logger logger = LoggerFactory.getLogger(ServerCall.class);
+
+	private ServerFailures() {
+	}
+
+	/** End a call with a failure, and return the error to send. */
+	static Throwable fail(ServerCall call, Throwable failure) {
+		RpcException mapped = end(call, failure);
+		// A nested failure shows that an interceptor has already called other nodes
+		boolean unexecuted = call.isHandlerRejected() && !(mapped instanceof NestedCallException);
+		return WireErrors.encode(unexecuted ? NotExecutedException.of(mapped) : mapped, call.requestId());
+	}
+
+	/**
+	 * End a stream with a failure, and return the error to send. Return null if the
+	 * caller's own stream failed, because that has ended the call on both sides.
+	 */
+	static @Nullable Throwable failStream(ServerCall call, Throwable failure) {
+		if (call.hasCallerFailed()) {
+			call.end(RpcStatus.CANCELLED, failure);
+			return null;
+		}
+		return fail(call, failure);
+	}
+
+	/** End a one-way call with a failure, which is logged instead of sent. */
+	static RpcException failOneWay(ServerCall call, Throwable failure) {
+		RpcException mapped = end(call, failure);
+		logger.debug("One-way call to '{}' failed with {}, request id {}: {}", Printable.text(call.route()),
+				mapped.status(), call.requestId(), Printable.text(mapped.getMessage()));
+		return mapped;
+	}
+
+	private static RpcException end(ServerCall call, Throwable failure) {
+		RpcException mapped = call.mapFailure(failure);
+		// The gate reports the callers that it does not admit
+		if (call.end(mapped.status(), mapped) && call.isAdmitted() && AccessFailures.isRefusal(mapped)) {
+			reportAccessDenied(call, mapped.status());
+		}
+		return mapped;
+	}
+
+	private static void reportAccessDenied(ServerCall call, RpcStatus status) {
+		RefusedCall refused = new RefusedCall(call.route(), call.context().principal(), call.peer().certificate(),
+				call.peer().address(), status, AccessFailures.reason(status, call.route()), true);
+		for (RefusedCallListener listener : call.runtime().refusals()) {
+			try {
+				listener.refused(refused);
+			}
+			catch (Throwable ex) {
+				call.logThrown(ex);
+			}
+		}
+	}
+
+	/**
+	 * Add a hook to a Reactor context that logs failures after the end of a call at
+	 * DEBUG. Reactor would log them as errors, although they need no action.
+	 */
+	static Context logDroppedErrors(Context reactor) {
+		return DroppedErrors.quiet(reactor, logger, "A call failed after it had ended");
+	}
+
+}

@@ -1,0 +1,52 @@
+package io.rpcnet.internal.server;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+import reactor.core.publisher.Flux;
+
+import io.rpcnet.RpcContext;
+import io.rpcnet.service.RpcServerInterceptor;
+
+/**
+ * Passes a call through the {@link RpcServerInterceptor interceptors} to its handler.
+ */
+final class ServerInterceptors {
+
+	/**
+	 * How much longer than the handler an intercepted call may take, so that interceptors
+	 * see the handler's timeout.
+	 */
+	static final Duration GRACE = Duration.ofSeconds(1);
+
+	private ServerInterceptors() {
+	}
+
+	/**
+	 * Return the results of the outermost interceptor.
+	 * @param handler supplies the results of the handler
+	 */
+	static Flux<Object> apply(ServerCall call, Supplier<Flux<Object>> handler) {
+		return apply(call, 0, handler);
+	}
+
+	private static Flux<Object> apply(ServerCall call, int index, Supplier<Flux<Object>> handler) {
+		List<RpcServerInterceptor> interceptors = call.runtime().interceptors();
+		if (index == interceptors.size()) {
+			return handler.get();
+		}
+		RpcServerInterceptor interceptor = interceptors.get(index);
+		return Flux.defer(() -> intercept(call, interceptor, () -> apply(call, index + 1, handler)))
+			.onErrorMap(call::mapFailure);
+	}
+
+	@SuppressWarnings("try")
+	private static Flux<Object> intercept(ServerCall call, RpcServerInterceptor interceptor,
+			RpcServerInterceptor.Chain chain) {
+		try (RpcContext.Scope security = call.setSecurity(false)) {
+			return interceptor.intercept(call, chain);
+		}
+	}
+
+}
