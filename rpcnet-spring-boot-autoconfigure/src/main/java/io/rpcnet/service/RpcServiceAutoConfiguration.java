@@ -56,7 +56,7 @@ import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.RefusedCallListener;
 import io.rpcnet.internal.server.Callers;
-import io.rpcnet.internal.server.Failures;
+import io.rpcnet.internal.server.FailureMapper;
 import io.rpcnet.internal.server.HandlerSchedulers;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.internal.server.RequestLimits;
@@ -148,7 +148,7 @@ public final class RpcServiceAutoConfiguration {
 			ObjectProvider<RouteForwarder> forwarder, Environment environment, BeanFactory beans, Callers callers) {
 		rules.ifAvailable(routes::protect);
 		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
-				new Failures(mappers.orderedStream().toList()),
+				new FailureMapper(mappers.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),
 				gate(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
 				refusals.orderedStream().toList(), forwarder.getIfAvailable(),

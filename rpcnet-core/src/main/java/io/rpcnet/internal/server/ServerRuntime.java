@@ -26,7 +26,7 @@ import io.rpcnet.service.RpcServerInterceptor;
  * @param label returns the label of this node, or null when it has none
  * @param callers counts the calls of those who connect
  */
-public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interceptors, Failures failures,
+public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interceptors, FailureMapper failures,
 		@Nullable CallTracer tracer, @Nullable CallGate gate, @Nullable CallerContexts contexts,
 		List<RefusedCallListener> refusals, @Nullable RouteForwarder forwarder, Supplier<@Nullable String> label,
 		Callers callers) {

@@ -121,7 +121,7 @@ class CallLogTests {
 	@ValueSource(classes = { ServerApplication.class, InterceptedApplication.class })
 	void lineOfAFailureHasTheKeysOfItsCall(Class<?> application) {
 		start(application);
-		Logger failures = (Logger) LoggerFactory.getLogger("io.rpcnet.internal.server.Failures");
+		Logger failures = (Logger) LoggerFactory.getLogger("io.rpcnet.internal.server.FailureMapper");
 		failures.addAppender(this.lines);
 		for (String how : List.of("throws", "emits", "later")) {
 			this.remote.breaks(how, RpcContext.builder().requestId(how).build()).onErrorComplete().block(SOON);

@@ -23,11 +23,11 @@ import io.rpcnet.service.RpcExceptionMapper;
  * Maps the failure of a call to what the caller receives, and logs the details that it
  * does not receive.
  */
-public record Failures(List<RpcExceptionMapper> mappers) {
+public record FailureMapper(List<RpcExceptionMapper> mappers) {
 
-	private static final Logger logger = LoggerFactory.getLogger(Failures.class);
+	private static final Logger logger = LoggerFactory.getLogger(FailureMapper.class);
 
-	public Failures {
+	public FailureMapper {
 		mappers = List.copyOf(mappers);
 	}
 
