@@ -29,7 +29,12 @@ import io.rpcnet.internal.contract.ContractNames;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.injection.RpcClientFactoryBean;
 
-/** Registers a client bean for each contract that {@link ImportRpcClients} imports. */
+/**
+ * Registers a client bean for each contract that {@link ImportRpcClients} imports.
+ *
+ * @param environment evaluates conditions while packages are scanned
+ * @param resourceLoader loads the scanned classes
+ */
 record RpcClientRegistrar(Environment environment,
 		ResourceLoader resourceLoader) implements ImportBeanDefinitionRegistrar {
 

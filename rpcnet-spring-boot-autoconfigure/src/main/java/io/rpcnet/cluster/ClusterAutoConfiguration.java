@@ -1,7 +1,5 @@
 package io.rpcnet.cluster;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -9,7 +7,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
@@ -20,7 +17,6 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-import io.rpcnet.internal.cluster.ActuatorEntries;
 import io.rpcnet.internal.cluster.EarlierMembers;
 import io.rpcnet.internal.cluster.MembershipSettings;
 import io.rpcnet.internal.cluster.MembershipSettingsReader;
@@ -30,10 +26,8 @@ import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.condition.OnClusterCondition;
 import io.rpcnet.internal.dev.DevNodes;
 import io.rpcnet.internal.gossip.GossipRuntimeHints;
-import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.readiness.Majority;
-import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.LocalPorts;
 import io.rpcnet.internal.settings.OneMachine;
 import io.rpcnet.internal.settings.TestRun;
@@ -96,24 +90,7 @@ public final class ClusterAutoConfiguration {
 	// The web server is already running when membership starts
 	@Bean
 	NodeMetadataContributor rpcWebMetadata(Environment environment, ClusterProperties cluster) {
-		return (metadata) -> {
-			Integer port = environment.getProperty("local.server.port", Integer.class);
-			if (port != null) {
-				InetSocketAddress bound = new InetSocketAddress(
-						Binder.get(environment).bind("server.address", InetAddress.class).orElse(null), port);
-				boolean encrypted = BoundProperties.areSet("server.ssl", environment)
-						&& environment.getProperty("server.ssl.enabled", Boolean.class, true);
-				metadata.webAddress((encrypted ? "https://" : "http://")
-						+ AdvertisedAddress.of(bound, webHost(bound, cluster, environment), null));
-				new ActuatorEntries(environment, metadata).add();
-			}
-		};
-	}
-
-	private static @Nullable String webHost(InetSocketAddress bound, ClusterProperties cluster,
-			Environment environment) {
-		return (cluster.advertisedAddress() != null || !bound.getAddress().isAnyLocalAddress())
-				? cluster.advertisedAddress() : OneMachine.host("rpcnet.cluster", environment);
+		return new WebMetadataContributor(environment, cluster);
 	}
 
 	@Bean

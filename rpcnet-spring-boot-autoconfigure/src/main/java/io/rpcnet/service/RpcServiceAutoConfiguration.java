@@ -4,9 +4,6 @@ import java.time.Duration;
 
 import io.micrometer.context.ContextRegistry;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -16,7 +13,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -44,7 +40,6 @@ import io.rpcnet.internal.export.HealthService;
 import io.rpcnet.internal.export.JsonSchemas;
 import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.log.MdcAccessor;
-import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
@@ -64,7 +59,6 @@ import io.rpcnet.internal.server.RouteTable;
 import io.rpcnet.internal.server.RoutedServices;
 import io.rpcnet.internal.server.RpcConnectionAcceptor;
 import io.rpcnet.internal.server.ServerRuntime;
-import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
@@ -80,8 +74,6 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @EnableConfigurationProperties({ HandlerProperties.class, ServerProperties.class, NodeProperties.class })
 @ImportRuntimeHints({ BuiltInRuntimeHints.class, NodeRuntimeHints.class })
 public final class RpcServiceAutoConfiguration {
-
-	private static final Logger logger = LoggerFactory.getLogger(RpcServiceAutoConfiguration.class);
 
 	@Bean(destroyMethod = "dispose", defaultCandidate = false)
 	@ConditionalOnMissingBean(name = "rpcHandlerScheduler")
@@ -150,36 +142,9 @@ public final class RpcServiceAutoConfiguration {
 		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
 				new FailureMapper(mappers.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),
-				gate(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
+				CallGateResolver.resolve(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
 				refusals.orderedStream().toList(), forwarder.getIfAvailable(),
 				() -> label(membership.getIfAvailable(), node), callers);
-	}
-
-	private static @Nullable CallGate gate(@Nullable AccessRules rules, ObjectProvider<CallGate> gates,
-			Environment environment) {
-		boolean set = rules != null && rules.areSet();
-		CallGate gate = (set || BoundProperties.areSet("rpcnet.security", environment)
-				|| BoundProperties.areSet("spring.security.oauth2.resourceserver.jwt", environment))
-						? gates.getIfAvailable() : optionalGate(gates);
-		if (gate == null && set) {
-			throw new FailureAnalyzedException(
-					"The application has access rules, but nothing that can identify callers.",
-					"Add the dependency org.springframework.security:spring-security-oauth2-jose.");
-		}
-		return gate;
-	}
-
-	// An application may have several token decoders, each for some of its web pages, so
-	// that no gate can be chosen. It still starts if no rule needs to know the caller
-	private static @Nullable CallGate optionalGate(ObjectProvider<CallGate> gates) {
-		try {
-			return gates.getIfAvailable();
-		}
-		catch (BeansException ex) {
-			logger.warn("Handlers and method security do not know who makes an RPC call, because no token can be "
-					+ "verified: {}", Printable.text(ex.getMostSpecificCause().getMessage()));
-			return null;
-		}
 	}
 
 	private static @Nullable String label(@Nullable ClusterMembership membership, NodeProperties node) {

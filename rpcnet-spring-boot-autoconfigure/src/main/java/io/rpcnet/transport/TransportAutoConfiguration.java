@@ -1,13 +1,8 @@
 package io.rpcnet.transport;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.time.Duration;
 import java.util.List;
 
 import io.netty.util.NettyRuntime;
-import io.rsocket.frame.FrameLengthCodec;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,7 +14,6 @@ import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
@@ -30,13 +24,10 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
-import org.springframework.util.unit.DataSize;
 
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.cluster.NodeDescriber;
-import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.condition.UnsetSettingsPostProcessor;
@@ -44,21 +35,14 @@ import io.rpcnet.internal.connection.AttachedRpcServer;
 import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.connection.DrainNotices;
-import io.rpcnet.internal.connection.ListenerLimits;
-import io.rpcnet.internal.connection.ListenerSettings;
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.connection.TransportRuntimeHints;
-import io.rpcnet.internal.frame.FrameLimits;
-import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.RequiredNetty;
 import io.rpcnet.internal.operations.EndpointJsonPostProcessor;
 import io.rpcnet.internal.settings.BoundProperties;
-import io.rpcnet.internal.settings.LocalPorts;
-import io.rpcnet.internal.settings.OneMachine;
 import io.rpcnet.internal.tls.CertificateFollower;
 import io.rpcnet.internal.tls.RefusedPeerListener;
-import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.tls.RpcCertificates;
 
@@ -78,8 +62,8 @@ public final class TransportAutoConfiguration {
 			ObjectProvider<CertificateFollower> followers, ObjectProvider<RefusedPeerListener> refused) {
 		String bundle = environment.getProperty("rpcnet.server.ssl.bundle");
 		TlsContexts contexts = new TlsContexts(bundles, StringUtils.hasText(bundle) ? bundle : null,
-				isDevelopment(environment), environment, ApplicationResourceLoader.get(),
-				(name) -> read(ssl.getIfAvailable(), name))
+				environment.getProperty("rpcnet.dev.enabled", Boolean.class, false), environment,
+				ApplicationResourceLoader.get(), (name) -> read(ssl.getIfAvailable(), name))
 			.refuse(() -> revoked(environment), ApplicationResourceLoader.get())
 			.tell(() -> refused.orderedStream().toList());
 		contexts.onUse((name) -> followers.forEach((follower) -> follower.follow(contexts)));
@@ -117,10 +101,6 @@ public final class TransportAutoConfiguration {
 		return new EventLoops("rpcnet-io", NettyRuntime.availableProcessors());
 	}
 
-	private static boolean isDevelopment(Environment environment) {
-		return environment.getProperty("rpcnet.dev.enabled", Boolean.class, false);
-	}
-
 	/**
 	 * Post-processors that delay beans. Separate, because Spring loads the class that
 	 * declares a post-processor early.
@@ -146,124 +126,25 @@ public final class TransportAutoConfiguration {
 	@EnableConfigurationProperties(NodeProperties.class)
 	static class ListenerConfiguration {
 
-		private static final int DEFAULT_PORT = 7945;
-
-		/** About 100 years, which still fits into a long as nanoseconds. */
-		private static final Duration ENDLESS = Duration.ofDays(36_500);
-
-		private static final DataSize SMALLEST_PAYLOAD = DataSize.ofBytes(1024);
-
-		private static final DataSize LARGEST_PAYLOAD = DataSize.ofBytes(Integer.MAX_VALUE);
-
-		private static final DataSize SMALLEST_FRAME = DataSize.ofBytes(1024);
-
-		private static final DataSize LONGEST_FRAME = DataSize.ofBytes(FrameLengthCodec.FRAME_LENGTH_MASK);
-
 		@Bean
 		@ConditionalOnMissingBean(RpcServer.class)
 		RpcServer rpcServer(EventLoops loops, ServerProperties properties, TlsContexts tlsContexts,
 				ConnectionAcceptor acceptor, ConfigurableEnvironment environment, DrainNotices notices,
 				NodeProperties node, ObjectProvider<NodeMetadataContributor> contributors,
 				ObjectProvider<Attachments> attachments) {
-			if (!node.attachTo().isEmpty()) {
-				AttachedSettingsReader.check(environment);
-				return new AttachedRpcServer(
-						new AttachedRpcServer.Settings(loops, AttachedSettingsReader.directors(node),
-								loops.areInMemory() ? null : AttachedSettingsReader.tls(environment, tlsContexts),
-								limits(properties), PayloadCodecs.CBOR),
-						acceptor, notices,
-						() -> NodeDescriber.write(NodeDescriber.complete(NodeDescriber.describe(node, environment),
-								contributors.orderedStream().toList())));
+			if (node.attachTo().isEmpty()) {
+				return new RSocketRpcServer(loops, ListenerSettingsReader.read(properties, environment, loops,
+						tlsContexts, attachments.getIfAvailable()), acceptor, notices);
 			}
-			int port = (properties.port() != null) ? port(properties.port(), "port", 0) : DEFAULT_PORT;
-			Integer advertised = (properties.advertisedPort() != null)
-					? Integer.valueOf(port(properties.advertisedPort(), "advertised-port", 1)) : null;
-			boolean anyPort = properties.port() == null && isDevelopment(environment);
-			ListenerSettings settings = new ListenerSettings(new InetSocketAddress(address(properties.address()), port),
-					anyPort, host(properties.advertisedAddress(), environment), advertised,
-					tls(properties, loops, tlsContexts), limits(properties),
-					(bound) -> LocalPorts.publish(environment, "local.rpcnet.server.port", bound),
-					attachments.getIfAvailable());
-			return new RSocketRpcServer(loops, settings, acceptor, notices);
+			return new AttachedRpcServer(
+					ListenerSettingsReader.readAttached(properties, node, environment, loops, tlsContexts), acceptor,
+					notices, () -> NodeDescriber.write(NodeDescriber.complete(NodeDescriber.describe(node, environment),
+							contributors.orderedStream().toList())));
 		}
 
 		@Bean
 		DrainNotices rpcDrainNotices() {
 			return new DrainNotices();
-		}
-
-		private static @Nullable TlsContext tls(ServerProperties properties, EventLoops loops,
-				TlsContexts tlsContexts) {
-			return (properties.ssl().enabled() && !loops.areInMemory()) ? tlsContexts.get("The RPC listener",
-					"rpcnet.server.ssl", properties.ssl().bundle(), toNetty(properties.ssl().clientAuth())) : null;
-		}
-
-		private static io.netty.handler.ssl.ClientAuth toNetty(ClientAuth clientAuth) {
-			return switch (clientAuth) {
-				case NONE -> io.netty.handler.ssl.ClientAuth.NONE;
-				case WANT -> io.netty.handler.ssl.ClientAuth.OPTIONAL;
-				case NEED -> io.netty.handler.ssl.ClientAuth.REQUIRE;
-			};
-		}
-
-		private static @Nullable InetAddress address(@Nullable String address) {
-			try {
-				return (address != null) ? InetAddress.getByName(address) : null;
-			}
-			catch (UnknownHostException ex) {
-				throw new InvalidConfigurationPropertyValueException("rpcnet.server.address", address,
-						"It must be an IP address of this machine, or a name that resolves to one.");
-			}
-		}
-
-		private static @Nullable String host(@Nullable String host, Environment environment) {
-			require(host == null || AdvertisedAddress.isHost(host), "advertised-address", host,
-					"Expected a host name or an IP address, without a port.");
-			return (host != null) ? host : OneMachine.host("rpcnet.server", environment);
-		}
-
-		private static int port(int port, String key, int lowest) {
-			require(port >= lowest && port <= 65535, key, port, "It must be from %d to 65535.".formatted(lowest));
-			return port;
-		}
-
-		private static ListenerLimits limits(ServerProperties properties) {
-			if (properties.maxConcurrentRequests() != null) {
-				atLeastOne(properties.maxConcurrentRequests(), "max-concurrent-requests");
-			}
-			FrameLimits frames = new FrameLimits(
-					size(properties.maxFrameSize(), "max-frame-size", SMALLEST_FRAME, LONGEST_FRAME),
-					size(properties.maxPayloadSize(), "max-payload-size", SMALLEST_PAYLOAD, LARGEST_PAYLOAD),
-					size(properties.maxMetadataSize(), "max-metadata-size", SMALLEST_PAYLOAD, LONGEST_FRAME),
-					atLeastOne(properties.maxRequestsPerConnection(), "max-requests-per-connection"),
-					FrameLimits.SERVER);
-			return new ListenerLimits(frames, atLeastOne(properties.maxConnections(), "max-connections"),
-					positive(properties.handshakeTimeout(), "handshake-timeout"),
-					positive(properties.setupTimeout(), "setup-timeout"),
-					positive(properties.idleTimeout(), "idle-timeout"), (properties.maxConnectionAge() != null)
-							? positive(properties.maxConnectionAge(), "max-connection-age") : null);
-		}
-
-		private static int size(DataSize size, String key, DataSize smallest, DataSize largest) {
-			require(size.compareTo(smallest) >= 0 && size.compareTo(largest) <= 0, key, size,
-					"It must be from %s to %s.".formatted(smallest, largest));
-			return (int) size.toBytes();
-		}
-
-		private static int atLeastOne(int number, String key) {
-			require(number >= 1, key, number, "It must be at least 1.");
-			return number;
-		}
-
-		private static Duration positive(Duration duration, String key) {
-			require(duration.compareTo(Duration.ZERO) > 0, key, duration, "It must be longer than zero.");
-			return (duration.compareTo(ENDLESS) < 0) ? duration : ENDLESS;
-		}
-
-		private static void require(boolean valid, String key, @Nullable Object value, String reason) {
-			if (!valid) {
-				throw new InvalidConfigurationPropertyValueException("rpcnet.server." + key, value, reason);
-			}
 		}
 
 	}

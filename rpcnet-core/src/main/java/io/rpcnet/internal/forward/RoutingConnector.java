@@ -1,0 +1,39 @@
+package io.rpcnet.internal.forward;
+
+import io.rsocket.RSocket;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.internal.balancer.DirectorNodes;
+import io.rpcnet.internal.balancer.MemberConnector;
+
+/**
+ * Opens the right kind of connection to an address: to an attached worker, a fixed
+ * address, a director or a member.
+ *
+ * @param members opens connections that carry the application's token
+ * @param verifyHostNames whether certificates must match the configured host names
+ * @param directors the directors that calls go to, or null if they go to members
+ * @param attached the workers that are attached to this director, or null
+ */
+public record RoutingConnector(MemberConnector members, boolean verifyHostNames, @Nullable DirectorNodes directors,
+		@Nullable AttachedWorkers attached) {
+
+	/**
+	 * Connect to a node.
+	 * @param fixedMimeType the payload format of a fixed address, or null for other nodes
+	 */
+	public Mono<RSocket> connect(String address, @Nullable String fixedMimeType) {
+		Mono<RSocket> worker = (this.attached != null) ? this.attached.connect(address) : null;
+		if (worker != null) {
+			return worker;
+		}
+		if (fixedMimeType != null) {
+			return this.members.factory().connect(address, fixedMimeType, this.verifyHostNames);
+		}
+		// Members may move to other hosts, so their host names are not verified
+		String host = (this.directors != null && this.verifyHostNames) ? this.directors.host(address) : null;
+		return this.members.connect(address, host);
+	}
+
+}

@@ -1,0 +1,107 @@
+package io.rpcnet.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.util.unit.DataSize;
+
+import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.internal.balancer.Balancing;
+import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.cluster.AttachedSettingsReader;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.tls.TlsContext;
+import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.transport.ServerProperties;
+
+/**
+ * Reads the properties that apply to all connections of typed clients, and rejects
+ * invalid values.
+ *
+ * @param properties the properties under {@code rpcnet.client}
+ */
+record ClientPropertiesReader(RpcClientProperties properties) {
+
+	private static final Logger logger = LoggerFactory.getLogger(RpcClientAutoConfiguration.class);
+
+	private static final String DIRECTORS = "rpcnet.client.directors";
+
+	private static final Duration LONGEST_SLOW_START = Duration.ofDays(1);
+
+	private static final DataSize SMALLEST_PAYLOAD = DataSize.ofBytes(1024);
+
+	boolean isEncrypted(ServerProperties server) {
+		Boolean enabled = this.properties.ssl().enabled();
+		return (enabled != null) ? enabled : server.ssl().enabled();
+	}
+
+	/**
+	 * Return the TLS context of the client's SSL bundle.
+	 * @param side the subject of error messages
+	 */
+	TlsContext tls(String side, TlsContexts contexts) {
+		return contexts.getForClient(side, "rpcnet.client.ssl", this.properties.ssl().bundle(),
+				this.properties.ssl().peerIdentities());
+	}
+
+	/**
+	 * Create a connection factory with the configured keepalive and limits.
+	 * @param tls the TLS context, or null for plain text
+	 * @param countsItself whether other members can query this node for the calls it
+	 * makes
+	 */
+	RpcConnectionFactory connectionFactory(ClientSettings settings, Supplier<EventLoops> loops,
+			@Nullable TlsContext tls, BooleanSupplier countsItself) {
+		return new RpcConnectionFactory(loops, () -> tls, settings.dataMimeType(),
+				ContractSettingsReader.positive(this.properties.keepaliveInterval(),
+						"rpcnet.client.keepalive-interval"),
+				ContractSettingsReader.positive(this.properties.keepaliveMaxLifetime(),
+						"rpcnet.client.keepalive-max-lifetime"),
+				RpcConnectionFactory.clientLimits(maxPayload()), countsItself);
+	}
+
+	private int maxPayload() {
+		DataSize size = this.properties.maxPayloadSize();
+		if (size.compareTo(SMALLEST_PAYLOAD) < 0 || size.toBytes() > Integer.MAX_VALUE) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.client.max-payload-size", size,
+					"It must be from %s to 2147483647B.".formatted(SMALLEST_PAYLOAD));
+		}
+		return (int) size.toBytes();
+	}
+
+	Balancing balancing(NodeProperties node) {
+		RpcClientProperties.LoadBalancing balancing = this.properties.loadBalancing();
+		if (balancing.slowStart().isNegative() || balancing.slowStart().compareTo(LONGEST_SLOW_START) > 0) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.client.load-balancing.slow-start",
+					balancing.slowStart(), "It must be from 0, which switches slow start off, to 24h.");
+		}
+		if (balancing.preferZone() && node.zone() == null) {
+			logger.warn("'rpcnet.client.load-balancing.prefer-zone' has no effect: set 'rpcnet.node.zone', too.");
+		}
+		return Balancing.of(balancing.strategy(), balancing.slowStart(), balancing.preferZone() ? node.zone() : null);
+	}
+
+	/**
+	 * Return the directors that all calls go to, or none if calls go directly to nodes.
+	 */
+	List<HostAndPort> directors(NodeProperties node) {
+		// An attached worker can reach only its directors
+		List<HostAndPort> addresses = this.properties.directors().isEmpty() ? AttachedSettingsReader.directors(node)
+				: ContractSettingsReader.addresses(this.properties.directors(), DIRECTORS);
+		if (!addresses.isEmpty() && this.properties.discovery() != RpcClientProperties.Discovery.GOSSIP) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.client.discovery", this.properties.discovery(),
+					"It has no effect if '%s' is set: remove one of the two.".formatted(DIRECTORS));
+		}
+		return addresses;
+	}
+
+}

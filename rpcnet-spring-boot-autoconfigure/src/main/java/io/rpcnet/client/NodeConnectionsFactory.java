@@ -1,0 +1,103 @@
+package io.rpcnet.client;
+
+import java.util.List;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.balancer.Balancing;
+import io.rpcnet.internal.balancer.DirectorNodes;
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
+import io.rpcnet.internal.balancer.MemberConnector;
+import io.rpcnet.internal.balancer.NodeConnections;
+import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.call.NodeMonitor;
+import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.cluster.Reachability;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.forward.AttachedWorkers;
+import io.rpcnet.internal.forward.OverflowSettings;
+import io.rpcnet.internal.forward.RoutingConnector;
+import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.tls.TlsContext;
+import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.transport.ServerProperties;
+
+/**
+ * Creates the connections to the nodes of this cluster, and to other regions.
+ *
+ * @param properties the properties under {@code rpcnet.client}
+ * @param settings the settings of the contracts
+ * @param tokens the tokens of this application
+ * @param loops provides the event loops
+ * @param open counts open connections
+ * @param monitors provides the monitors of the calls to each node
+ * @param balancing how calls are spread over nodes
+ */
+record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings settings, ClientTokens tokens,
+		ObjectProvider<EventLoops> loops, OpenConnections open, ObjectProvider<NodeMonitor.Source> monitors,
+		Balancing balancing) {
+
+	/**
+	 * Create the connections of typed clients.
+	 * @param attached provides the workers that are attached to this director
+	 * @param reachability provides the bean that tracks which members can be called
+	 */
+	NodeConnections forClients(NodeSource source, ObjectProvider<RpcConnectionFactory> factory,
+			ObjectProvider<AttachedWorkers> attached, ObjectProvider<Reachability> reachability) {
+		ClusterMembership nodes = source.open();
+		if (nodes == null && !this.settings.hasAddresses()) {
+			// There is nothing to connect to, so TLS need not be configured
+			return new NodeConnections(null,
+					(address, mimeType) -> Mono.error(new IllegalStateException("Not a member of a cluster")),
+					this.loops::getObject, this.open);
+		}
+		// Spring destroys beans in reverse order, and the event loops must outlive the
+		// connections
+		EventLoops shared = this.loops.getObject();
+		NodeConnections connections = create(nodes, shared, factory.getObject(), attached.getIfAvailable());
+		if (source.isGossip()) {
+			// Nodes from other sources do not have the ids of members
+			reachability.ifAvailable(connections::reportTo);
+		}
+		return connections;
+	}
+
+	/** Return a function that creates the connections to the directors of a region. */
+	Function<OverflowSettings.Region, NodeConnections> forRegions(ServerProperties server, TlsContexts tlsContexts) {
+		// As above, the event loops are created first
+		EventLoops shared = this.loops.getObject();
+		ClientPropertiesReader reader = new ClientPropertiesReader(this.properties);
+		boolean encrypted = reader.isEncrypted(server) && !shared.areInMemory();
+		return (region) -> {
+			RpcConnectionFactory factory = reader.connectionFactory(this.settings, () -> shared,
+					encrypted ? tls(region, reader, tlsContexts) : null, () -> false);
+			DirectorNodes directors = new DirectorNodes(
+					ContractSettingsReader.addresses(region.directors(), region.key() + ".directors"), region.name(),
+					LoadBalancingSelector.waitTime(this.settings.waitForWorker()));
+			return create(directors, shared, factory, null);
+		};
+	}
+
+	private static TlsContext tls(OverflowSettings.Region region, ClientPropertiesReader reader, TlsContexts contexts) {
+		String side = "The client of the region '%s'".formatted(region.name());
+		String bundle = region.bundle();
+		return (bundle != null) ? contexts.getForClient(side, region.key() + ".ssl", bundle, List.of())
+				: reader.tls(side, contexts);
+	}
+
+	private NodeConnections create(@Nullable ClusterMembership nodes, EventLoops shared, RpcConnectionFactory factory,
+			@Nullable AttachedWorkers attached) {
+		RoutingConnector connector = new RoutingConnector(new MemberConnector(factory, this.tokens.ofConnections()),
+				this.properties.ssl().verifyHostNames(), (nodes instanceof DirectorNodes directors) ? directors : null,
+				attached);
+		return new NodeConnections(nodes, connector::connect, () -> shared, this.open,
+				this.monitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), this.balancing);
+	}
+
+}

@@ -1,0 +1,79 @@
+package io.rpcnet.client;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.balancer.DirectorNodes;
+import io.rpcnet.internal.balancer.NodeDiscovery;
+import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.ContractSettings;
+import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.injection.ImportedContract;
+import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.settings.ConfigurableNames;
+
+/**
+ * The configured source of the nodes that typed clients call: directors, gossip, Spring
+ * Cloud, or none.
+ *
+ * @param properties the properties under {@code rpcnet.client}
+ * @param directors the directors that all calls go to, or none
+ * @param settings the settings of the contracts
+ * @param membership provides the members of the cluster
+ * @param discovery provides the nodes of Spring Cloud's registry
+ * @param imported provides the contracts that are called
+ */
+record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, ClientSettings settings,
+		ObjectProvider<ClusterMembership> membership, ObjectProvider<NodeDiscovery> discovery,
+		ObjectProvider<ImportedContract> imported) {
+
+	/** Return whether the nodes are the members of this node's cluster. */
+	boolean isGossip() {
+		return this.directors.isEmpty() && this.properties.discovery() == RpcClientProperties.Discovery.GOSSIP;
+	}
+
+	/** Start service discovery. Return null if only fixed addresses can be called. */
+	@Nullable ClusterMembership open() {
+		if (!this.directors.isEmpty()) {
+			return new DirectorNodes(this.directors);
+		}
+		return switch (this.properties.discovery()) {
+			case GOSSIP -> this.membership.getIfAvailable();
+			case STATIC -> null;
+			case SPRING_CLOUD -> this.discovery.getIfAvailable(NodeSource::withoutDiscovery).follow(discovered());
+		};
+	}
+
+	private List<NodeDiscovery.ServedContract> discovered() {
+		return this.imported.stream()
+			.map(ImportedContract::read)
+			.filter((contract) -> this.settings.contract(contract.name()).addresses().isEmpty())
+			.map(this::served)
+			.toList();
+	}
+
+	private static NodeDiscovery withoutDiscovery() {
+		throw new FailureAnalyzedException(
+				"'rpcnet.client.discovery' is 'spring-cloud', but Spring Cloud is not on the class path.",
+				"Add org.springframework.cloud:spring-cloud-commons, in a version that fits Spring Boot, and the discovery "
+						+ "client of your registry.");
+	}
+
+	private NodeDiscovery.ServedContract served(Contract contract) {
+		ContractSettings own = this.settings.contract(contract.name());
+		if (own.serviceId() == null) {
+			throw new FailureAnalyzedException(
+					"No service is configured for '%s', but 'rpcnet.client.discovery' is 'spring-cloud'."
+						.formatted(contract.name()),
+					"Set '%s.service-id', or 'addresses' there."
+						.formatted(ConfigurableNames.key(ContractSettingsReader.CONTRACTS, contract.name())));
+		}
+		return new NodeDiscovery.ServedContract(contract.name(), contract.version(), own.serviceId(), own.port());
+	}
+
+}
