@@ -54,6 +54,7 @@ import io.rpcnet.internal.operations.CurrentRequest;
 import io.rpcnet.internal.operations.FailedWorkers;
 import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeReport;
+import io.rpcnet.internal.operations.NodeViews;
 import io.rpcnet.internal.operations.OtherNodes;
 import io.rpcnet.internal.operations.PageGuard;
 import io.rpcnet.internal.operations.Requester;
@@ -101,8 +102,8 @@ public final class RpcEndpointAutoConfiguration {
 	// annotations that it shows
 	@Bean
 	@Lazy
-	@RegisterReflectionForBinding({ NodeReport.Services.class, NodeReport.Cluster.class, NodeReport.Workers.class,
-			NodeReport.Certificates.class, ClusterSnapshot.class, CountedCalls.Calls.class,
+	@RegisterReflectionForBinding({ NodeViews.Services.class, NodeViews.Cluster.class, NodeViews.Workers.class,
+			NodeViews.Certificates.class, ClusterSnapshot.class, CountedCalls.Calls.class,
 			NodeControl.DrainChange.class, NodeControl.Reload.class, NodeControl.Written.class })
 	NodeReport rpcNodeReport(ApplicationContext application, NodeProperties properties, ClusterProperties cluster,
 			ObjectProvider<ClusterMembership> membership, ObjectProvider<Reachability> reachability,

@@ -77,7 +77,7 @@ final class ConnectionEnd extends ChannelInboundHandlerAdapter {
 		this.replacement = replacement;
 		if (maxAge != null) {
 			long age = (long) (maxAge.toNanos() * (1 - ThreadLocalRandom.current().nextDouble(JITTER)));
-			this.connection.schedule(() -> expire(replacement, Duration.ofNanos(age)), age);
+			this.connection.timer().schedule(() -> expire(replacement, Duration.ofNanos(age)), age);
 		}
 	}
 
@@ -117,7 +117,7 @@ final class ConnectionEnd extends ChannelInboundHandlerAdapter {
 		}
 		if (this.looks == null) {
 			long period = Math.max(1, Math.min(patience.toNanos() / 2, LOOK_PERIOD.toNanos()));
-			this.looks = this.connection.repeat(this::look, 0, period);
+			this.looks = this.connection.timer().repeat(this::look, 0, period);
 		}
 	}
 

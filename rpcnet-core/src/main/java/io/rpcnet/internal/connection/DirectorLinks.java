@@ -197,7 +197,7 @@ final class DirectorLinks implements Closeable {
 				SetupFrameCodec.encode(connection.alloc(), false, KEEPALIVE_MILLIS, LIFETIME_MILLIS,
 						CallMetadata.COMPOSITE_MIME_TYPE, this.settings.dataMimeType(),
 						OwnedPayload.of(Unpooled.EMPTY_BUFFER, request.encode())));
-		connection.schedule(() -> {
+		connection.timer().schedule(() -> {
 			if (!this.links.containsValue(connection)) {
 				tell(connection, "it has not answered. Directors of earlier versions take no attached workers");
 				connection.dispose();

@@ -39,7 +39,7 @@ final class IdleTimeout implements Runnable {
 
 	static void start(Channel channel, FrameConnection connection, Duration timeout) {
 		long period = Math.max(1, timeout.toNanos() / CHECKS);
-		connection.repeat(new IdleTimeout(channel, connection), period, period);
+		connection.timer().repeat(new IdleTimeout(channel, connection), period, period);
 	}
 
 	@Override

@@ -63,7 +63,7 @@ final class ResponderRSocket extends RSocketProxy {
 		int size = request.data().readableBytes();
 		return Flux.defer(() -> {
 			Runnable end = this.connection.memory().use(size);
-			this.connection.schedule(end, LONGEST_REQUEST);
+			this.connection.timer().schedule(end, LONGEST_REQUEST);
 			return items.doOnNext((item) -> end.run()).doFinally((signal) -> end.run());
 		});
 	}

@@ -168,7 +168,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		channel.sendFrame(0, KeepAliveFrameCodec.encode(channel.alloc(), true, 0, Unpooled.EMPTY_BUFFER));
 		// Checked periodically, so that calls need not check
 		long period = this.keepaliveInterval.toNanos();
-		channel.repeat(() -> expireInTime(channel, notices), period, period);
+		channel.timer().repeat(() -> expireInTime(channel, notices), period, period);
 		return channel.confirmed()
 			.timeout(CONFIRM_TIMEOUT)
 			.thenReturn(new RequesterRSocket(rsocket, channel, requester, notices));

@@ -50,7 +50,7 @@ final class SilenceWatch implements Runnable {
 		// Forget what was received before
 		this.connection.getAndClearReceived();
 		this.connection.sender().isUploading();
-		this.repeated = this.connection.repeat(this, PERIOD.toNanos(), PERIOD.toNanos());
+		this.repeated = this.connection.timer().repeat(this, PERIOD.toNanos(), PERIOD.toNanos());
 	}
 
 	@Override

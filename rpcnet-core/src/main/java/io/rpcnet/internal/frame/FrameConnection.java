@@ -5,7 +5,6 @@ import java.net.ConnectException;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import javax.net.ssl.SSLException;
@@ -13,13 +12,9 @@ import javax.net.ssl.SSLException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.DecoderException;
-import io.netty.handler.ssl.NotSslRecordException;
-import io.netty.util.concurrent.Future;
 import io.rsocket.DuplexConnection;
 import io.rsocket.RSocketErrorException;
 import io.rsocket.exceptions.ConnectionErrorException;
@@ -86,8 +81,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private @Nullable StreamHandler handler;
 
-	/** Whether this thread leaves the log keys of a call to the next one. */
-	private boolean keepsLabels;
+	/** Whether this thread leaves the MDC keys of a call in place for the next call. */
+	private boolean retainsMdc;
 
 	private boolean firstReceived;
 
@@ -145,7 +140,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		try {
 			while (in.isReadable() && !this.broken && this.channel.isOpen()) {
 				if (!tryHandleWhole(in)) {
-					keepLabels(false);
+					retainMdc(false);
 					read(in);
 				}
 			}
@@ -153,7 +148,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		finally {
 			in.release();
 			EventLoops.endRead();
-			keepLabels(false);
+			retainMdc(false);
 		}
 	}
 
@@ -162,7 +157,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		if (handler == null || !this.firstReceived || !this.received.areAllWanted()) {
 			return false;
 		}
-		keepLabels(!this.ofClient);
+		retainMdc(!this.ofClient);
 		try {
 			return this.reader.tryHandle(in, handler);
 		}
@@ -173,10 +168,10 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		}
 	}
 
-	private void keepLabels(boolean keeps) {
-		if (this.keepsLabels != keeps) {
-			this.keepsLabels = keeps;
-			InternalRpcContext.retainMdc(keeps);
+	private void retainMdc(boolean retain) {
+		if (this.retainsMdc != retain) {
+			this.retainsMdc = retain;
+			InternalRpcContext.retainMdc(retain);
 		}
 	}
 
@@ -406,28 +401,15 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		logger.debug("Closing the connection with {}", remoteAddress(), UserCodeErrors.logged(cause));
 		// On a client the caller receives the failure
 		if (!this.broken && !this.ofClient && !isMereLoss(cause)) {
-			this.warnings.warn("Closing the connection with {}: {}", remoteAddress(), reason(cause));
+			this.warnings.warn("Closing the connection with {}: {}", remoteAddress(), TlsFailures.describe(cause));
 		}
 		this.broken = true;
-		this.confirmed.tryEmitError(new ConnectException(reason(cause)).initCause(cause));
+		this.confirmed.tryEmitError(new ConnectException(TlsFailures.describe(cause)).initCause(cause));
 		context.close();
 	}
 
 	private static boolean isMereLoss(Throwable cause) {
 		return cause instanceof IOException && !(cause instanceof SSLException);
-	}
-
-	private static String reason(Throwable cause) {
-		Throwable root = (cause instanceof DecoderException && cause.getCause() != null) ? cause.getCause() : cause;
-		if (root instanceof NotSslRecordException) {
-			// The exception's message contains all bytes received
-			return "it does not speak TLS";
-		}
-		String certificate = TlsFailures.clause(root);
-		if (certificate != null) {
-			return certificate;
-		}
-		return (root instanceof SSLException) ? "TLS failed: " + root.getMessage() : root.toString();
 	}
 
 	@Override
@@ -448,32 +430,11 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	}
 
 	/**
-	 * Run a task on the event loop repeatedly until the connection is closed. After a
-	 * pause of the whole process it runs once, not once for each missed time.
-	 * @param task the task
-	 * @param delay the time before the first run, in nanoseconds
-	 * @param period the time from the end of one run to the next, in nanoseconds
-	 * @return cancels the task
+	 * Return a timer whose tasks are cancelled when this connection closes.
+	 * @return the timer
 	 */
-	public Future<?> repeat(Runnable task, long delay, long period) {
-		return untilClosed(this.channel.eventLoop().scheduleWithFixedDelay(task, delay, period, TimeUnit.NANOSECONDS));
-	}
-
-	/**
-	 * Run a task on the event loop once, unless the connection is closed before.
-	 * @param task the task
-	 * @param delay the time to wait, in nanoseconds
-	 */
-	public void schedule(Runnable task, long delay) {
-		untilClosed(this.channel.eventLoop().schedule(task, delay, TimeUnit.NANOSECONDS));
-	}
-
-	private Future<?> untilClosed(Future<?> scheduled) {
-		ChannelFutureListener cancellation = (closed) -> scheduled.cancel(false);
-		this.channel.closeFuture().addListener(cancellation);
-		// Connections last longer than most tasks
-		scheduled.addListener((over) -> this.channel.closeFuture().removeListener(cancellation));
-		return scheduled;
+	public ConnectionTimer timer() {
+		return new ConnectionTimer(this.channel);
 	}
 
 	/**

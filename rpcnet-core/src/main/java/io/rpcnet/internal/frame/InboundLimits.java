@@ -242,7 +242,7 @@ final class InboundLimits {
 	private void watchPartial() {
 		if (!this.watching) {
 			this.watching = true;
-			this.connection.schedule(this::refuseStalled, STALLED);
+			this.connection.timer().schedule(this::refuseStalled, STALLED);
 		}
 	}
 

@@ -51,7 +51,7 @@ final class InboundPacer {
 		}
 		this.held = frame;
 		this.memory.whenFree(this.wakeUp);
-		this.connection.schedule(() -> giveUp(frame), LONGEST_WAIT);
+		this.connection.timer().schedule(() -> giveUp(frame), LONGEST_WAIT);
 		return true;
 	}
 

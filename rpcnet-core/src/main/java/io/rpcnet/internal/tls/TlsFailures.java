@@ -9,6 +9,8 @@ import java.util.Locale;
 
 import javax.net.ssl.SSLException;
 
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.NotSslRecordException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -58,6 +60,24 @@ public final class TlsFailures {
 	public static @Nullable String clause(Throwable failure) {
 		String found = of(failure);
 		return (found != null) ? "it " + StringUtils.trimTrailingCharacter(found, '.') : null;
+	}
+
+	/**
+	 * Describe any failure of a channel for a log line that names the peer.
+	 * @param cause the exception that reached the end of the pipeline
+	 * @return a clause that explains a TLS failure, or else the exception's text
+	 */
+	public static String describe(Throwable cause) {
+		Throwable root = (cause instanceof DecoderException && cause.getCause() != null) ? cause.getCause() : cause;
+		if (root instanceof NotSslRecordException) {
+			// The exception's message contains all bytes received
+			return "it does not speak TLS";
+		}
+		String certificate = clause(root);
+		if (certificate != null) {
+			return certificate;
+		}
+		return (root instanceof SSLException) ? "TLS failed: " + root.getMessage() : root.toString();
 	}
 
 	/**

@@ -5,14 +5,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
@@ -24,13 +22,22 @@ import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.balancer.ClientConnections;
-import io.rpcnet.internal.cluster.AttachedMembers;
-import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.Suspects;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.observability.CountedCalls;
+import io.rpcnet.internal.operations.NodeViews.Certificates;
+import io.rpcnet.internal.operations.NodeViews.Cluster;
+import io.rpcnet.internal.operations.NodeViews.Connections;
+import io.rpcnet.internal.operations.NodeViews.Failed;
+import io.rpcnet.internal.operations.NodeViews.InFlight;
+import io.rpcnet.internal.operations.NodeViews.Overview;
+import io.rpcnet.internal.operations.NodeViews.Services;
+import io.rpcnet.internal.operations.NodeViews.Suspected;
+import io.rpcnet.internal.operations.NodeViews.Unreachable;
+import io.rpcnet.internal.operations.NodeViews.Worker;
+import io.rpcnet.internal.operations.NodeViews.Workers;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.internal.tls.ChainCertificate;
@@ -40,9 +47,8 @@ import io.rpcnet.tls.RpcCertificates;
 import io.rpcnet.transport.RpcServer;
 
 /**
- * Describes this node to operators, from its parts as far as they exist. The records in
- * here are serialized as JSON: no component may hold a secret, and a renamed component
- * breaks its readers.
+ * Describes this node to operators: creates the {@link NodeViews views} from the
+ * components that this node has.
  *
  * @param environment has the name and the version of the application
  * @param started when the application started
@@ -152,7 +158,7 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 		}
 		String name = this.environment.getProperty("spring.application.name", "application");
 		String label = this.properties.label();
-		return new Member(null, (label != null) ? label : name, name(this.properties.role()), null,
+		return new Member(null, (label != null) ? label : name, NodeViews.name(this.properties.role()), null,
 				this.properties.zone(), this.properties.region(),
 				this.environment.getProperty("spring.application.version"), rpcAddress(), null,
 				this.properties.weight(), new TreeMap<>(this.properties.tags()), null);
@@ -234,120 +240,6 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 
 	ClusterSnapshot snapshot() {
 		return ClusterSnapshot.of(this.membership, this.namespace, Map.of());
-	}
-
-	private static String name(Enum<?> value) {
-		return value.name().toLowerCase(Locale.ROOT);
-	}
-
-	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Overview(Member node, NodeState state, RpcDrain.@Nullable State drain, @Nullable Instant drainSince,
-			Instant started, Duration uptime, Connections connections, InFlight inFlight) {
-
-	}
-
-	record Connections(int server, int client) {
-
-	}
-
-	/**
-	 * Calls in flight.
-	 *
-	 * @param requests received requests with at most one response
-	 * @param streams received streams and channels
-	 * @param client calls of any kind sent to other nodes
-	 */
-	record InFlight(int requests, int streams, int client) {
-
-	}
-
-	public record Services(List<RpcServices.Service> contracts) {
-
-	}
-
-	/**
-	 * The cluster as this node sees it.
-	 *
-	 * @param workersAvailable the number of workers that can be called
-	 * @param members all members, including this node
-	 * @param unreachable nodes that this node needs but has no connection to
-	 * @param suspected members that did not answer in time, and are removed unless they
-	 * do so soon
-	 * @param failed workers that failed in the last ten minutes and have not come back
-	 */
-	public record Cluster(int workersAvailable, List<Member> members,
-			@JsonInclude(JsonInclude.Include.NON_EMPTY) List<Unreachable> unreachable,
-			@JsonInclude(JsonInclude.Include.NON_EMPTY) List<Suspected> suspected,
-			@JsonInclude(JsonInclude.Include.NON_EMPTY) List<Failed> failed) {
-
-	}
-
-	record Suspected(String id, String label) {
-
-	}
-
-	record Unreachable(String id, String label, String reason) {
-
-	}
-
-	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Failed(String id, String label, String role, @Nullable String rpcAddress, Instant time) {
-
-		static Failed of(FailedWorkers.Change failure) {
-			Node node = failure.node();
-			return new Failed(node.id(), node.label(), name(node.role()), node.rpcAddress(),
-					failure.time().truncatedTo(ChronoUnit.SECONDS));
-		}
-
-	}
-
-	public record Certificates(List<ChainCertificate> certificates, List<RpcCertificates.Update> updates) {
-
-	}
-
-	/**
-	 * The nodes that this one calls.
-	 *
-	 * @param workers the nodes of this cluster
-	 * @param regions the other regions that take calls while no worker here does
-	 */
-	public record Workers(List<Worker> workers,
-			@JsonInclude(JsonInclude.Include.NON_EMPTY) List<OtherRegions.Region> regions) {
-
-	}
-
-	/**
-	 * A node that this one calls.
-	 *
-	 * @param id the id of its process
-	 * @param label its label
-	 * @param zone its zone, or null
-	 * @param rpcAddress its address for calls, or null
-	 * @param connected whether calls may be sent to it
-	 * @param inFlight the calls to it that have not ended
-	 * @param draining whether it takes no new calls
-	 * @param weight the share of calls that it asks for
-	 * @param latency its latency, relative to the mean of all nodes
-	 * @param cost how busy, slow or unreliable it is: the lower, the sooner it gets a
-	 * call
-	 * @param attached true if it has opened the connection, or null
-	 */
-	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Worker(String id, String label, @Nullable String zone, @Nullable String rpcAddress, boolean connected,
-			int inFlight, boolean draining, int weight, double latency, double cost, @Nullable Boolean attached) {
-
-		static Worker of(ClientConnections.Connection connection) {
-			Node node = connection.node();
-			return new Worker(node.id(), node.label(), node.zone(), node.rpcAddress(), connection.connected(),
-					connection.inFlight(), connection.retired() || node.state() == NodeState.DRAINING, node.weight(),
-					rounded(connection.latency()), rounded(connection.cost()),
-					AttachedMembers.isAttached(node) ? true : null);
-		}
-
-		private static double rounded(double value) {
-			return Math.round(value * 100) / 100.0;
-		}
-
 	}
 
 }

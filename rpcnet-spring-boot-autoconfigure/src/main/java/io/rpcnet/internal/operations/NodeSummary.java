@@ -36,7 +36,7 @@ import io.rpcnet.tls.RpcCertificates;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullable Instant drainSince, Received received,
 		List<Sent> sent, List<Callers.Caller> callers, List<Expiring> expiring, List<Refused> refused,
-		List<OtherRegions.Region> regions, List<NodeReport.Unreachable> unreachable, List<Failed> failed) {
+		List<OtherRegions.Region> regions, List<NodeViews.Unreachable> unreachable, List<Failed> failed) {
 
 	static NodeSummary of(NodeReport report) {
 		CountedCalls.Calls calls = report.calls();

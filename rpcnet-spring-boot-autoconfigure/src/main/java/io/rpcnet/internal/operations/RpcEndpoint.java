@@ -15,7 +15,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 public record RpcEndpoint(NodeReport report, NodeControl control) {
 
 	@ReadOperation
-	NodeReport.Overview node() {
+	NodeViews.Overview node() {
 		return this.report.overview();
 	}
 
