@@ -65,7 +65,7 @@ final class SeedJoiner {
 
 	private final Message question;
 
-	private final SeedAnswers answers;
+	private final SeedStates answers;
 
 	private final Set<Object> pending = ConcurrentHashMap.newKeySet();
 
@@ -96,7 +96,7 @@ final class SeedJoiner {
 		this.view = view;
 		this.knownMembers = knownMembers;
 		this.question = question;
-		this.answers = new SeedAnswers(seeds);
+		this.answers = new SeedStates(seeds);
 		view.firstOther().thenRun(this.answers::decide);
 		if (!isLooking()) {
 			this.answers.decide();

@@ -14,7 +14,7 @@ import io.rpcnet.internal.net.HostAndPort;
 /**
  * The state of the seeds and of the addresses that each resolves to. Thread-safe.
  */
-final class SeedAnswers {
+final class SeedStates {
 
 	private static final int MOST_SHOWN = 3;
 
@@ -23,7 +23,7 @@ final class SeedAnswers {
 
 	private final CompletableFuture<Void> decided = new CompletableFuture<>();
 
-	SeedAnswers(List<HostAndPort> seeds) {
+	SeedStates(List<HostAndPort> seeds) {
 		seeds.forEach((seed) -> this.answers.put(seed, Map.of(seed.toString(), new Answer())));
 	}
 
