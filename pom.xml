@@ -86,9 +86,8 @@
 		<!-- Netty 4.2 loads native code, which JDK 24 and later warn about unless allowed. JDK 17 knows the option, too.
 		BlockHound adds methods to loaded classes, which JDK 13 and later forbid unless allowed. -->
 		<test.jvm.options>--enable-native-access=ALL-UNNAMED -XX:+AllowRedefinitionToAddDeleteMethods</test.jvm.options>
-		<!-- The second compiler takes two fifths of the time that tests have, and pays for it in long runs only; so does
-		a collector that works beside them, proofs that javac wrote valid code, and keys that are derived slowly from
-		passwords that everybody knows. -->
+		<!-- Tests are short: disable C2 (two fifths of their CPU time), G1, bytecode verification and slow key
+		derivation. -->
 		<test.jvm.economy>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.jvm.economy>
 		<spring-boot.aot.jvmArguments>${test.jvm.economy}</spring-boot.aot.jvmArguments>
 		<!-- One for two cores, as modules run side by side, too: many processes need a third more CPU time for the same

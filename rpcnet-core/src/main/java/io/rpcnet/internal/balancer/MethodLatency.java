@@ -59,7 +59,7 @@ public final class MethodLatency {
 	 * @param now the time in nanoseconds
 	 */
 	void ended(@Nullable NodeConnection node, @Nullable RpcStatus failure, long nanos, long now) {
-		// Who lacks the method answers at once, and would make all others look slow
+		// A node without the method responds at once, and would make all others look slow
 		if (node == null || failure == RpcStatus.UNIMPLEMENTED) {
 			return;
 		}

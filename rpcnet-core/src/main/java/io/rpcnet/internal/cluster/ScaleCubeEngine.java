@@ -93,7 +93,7 @@ final class ScaleCubeEngine {
 			List<HostAndPort> neighbours = this.settings.neighbours().apply(this.bound);
 			List<HostAndPort> seeds = this.settings.seeds().isEmpty() ? neighbours : this.settings.seeds();
 			this.joiner = new SeedJoiner(seeds, this.settings.earlier(), lost, this.transport, this.bound, view,
-					this.knownMembers, protocol.question());
+					this.knownMembers, protocol.syncMessage());
 		}
 		catch (IOException | RuntimeException ex) {
 			close();
@@ -123,8 +123,8 @@ final class ScaleCubeEngine {
 	/**
 	 * Return the problem of each seed, in sentences; null without seeds.
 	 */
-	@Nullable String answers() {
-		return (this.joiner != null) ? this.joiner.answers() : null;
+	@Nullable String describeSeeds() {
+		return (this.joiner != null) ? this.joiner.describeSeeds() : null;
 	}
 
 	private ClusterConfig config(byte[] self) {

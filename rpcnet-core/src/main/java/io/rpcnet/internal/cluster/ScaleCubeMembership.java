@@ -198,7 +198,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	@Override
 	public @Nullable String obstacle() {
 		ScaleCubeEngine engine = this.engine;
-		return (engine != null && this.view.isAlone()) ? engine.answers() : null;
+		return (engine != null && this.view.isAlone()) ? engine.describeSeeds() : null;
 	}
 
 	private List<ClusterEvent> change(MembershipEvent event) {

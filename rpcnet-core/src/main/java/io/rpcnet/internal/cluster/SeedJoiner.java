@@ -31,10 +31,10 @@ import io.rpcnet.internal.net.ConnectFailures;
 import io.rpcnet.internal.net.HostAndPort;
 
 /**
- * Asks the seeds for members. While this node is alone, it asks all of them twice a
- * second. Later it asks those that are not members every two seconds, so that a split
- * cluster merges again. Names are looked up each time, and all of their addresses are
- * asked.
+ * Sends SYNC to the seeds. While this node is alone, all seeds get one twice a second.
+ * Later, seeds that are not members get one every two seconds, so that a partitioned
+ * cluster merges again. Names are resolved each time, and each of their addresses gets
+ * the SYNC.
  */
 final class SeedJoiner {
 
@@ -46,7 +46,7 @@ final class SeedJoiner {
 
 	private static final int ROUNDS_BEFORE_WARNING = 10;
 
-	/** How many earlier members are asked in one round. */
+	/** How many earlier members get a SYNC in one round. */
 	private static final int MOST_EARLIER = 10;
 
 	private final List<HostAndPort> seeds;
@@ -63,31 +63,31 @@ final class SeedJoiner {
 
 	private final KnownMembers knownMembers;
 
-	private final Message question;
+	private final Message sync;
 
-	private final SeedStates answers;
+	private final SeedStates states;
 
 	private final Set<Object> pending = ConcurrentHashMap.newKeySet();
 
 	private int round;
 
-	private volatile boolean asking;
+	private volatile boolean sending;
 
 	private volatile boolean metOthers;
 
 	private volatile boolean closed;
 
 	/**
-	 * Start to ask.
-	 * @param earlier earlier addresses of members, some of which are asked in each round
-	 * @param lost addresses of members that have disappeared since, which are asked in
+	 * Start to send SYNC.
+	 * @param earlier earlier addresses of members, some of which get a SYNC in each round
+	 * @param lost addresses of members that have disappeared since, which are treated in
 	 * the same way
-	 * @param bound the address of this node's listener, which is never asked
+	 * @param bound the address of this node's listener, which never gets a SYNC
 	 * @param view the nodes that are already known
-	 * @param question the message to send
+	 * @param sync the SYNC message
 	 */
 	SeedJoiner(List<HostAndPort> seeds, EarlierMembers earlier, EarlierMembers lost, GossipTransport transport,
-			InetSocketAddress bound, ClusterView view, KnownMembers knownMembers, Message question) {
+			InetSocketAddress bound, ClusterView view, KnownMembers knownMembers, Message sync) {
 		this.seeds = seeds;
 		this.earlier = earlier;
 		this.lost = lost;
@@ -95,14 +95,14 @@ final class SeedJoiner {
 		this.bound = bound;
 		this.view = view;
 		this.knownMembers = knownMembers;
-		this.question = question;
-		this.answers = new SeedStates(seeds);
-		view.firstOther().thenRun(this.answers::decide);
+		this.sync = sync;
+		this.states = new SeedStates(seeds);
+		view.firstOther().thenRun(this.states::stopWaiting);
 		if (!isLooking()) {
-			this.answers.decide();
+			this.states.stopWaiting();
 		}
-		transport.onLoss((address, cause) -> this.answers.failed(address, obstacle(cause)));
-		transport.eventLoop().scheduleWithFixedDelay(this::ask, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+		transport.onLoss((address, cause) -> this.states.failed(address, obstacle(cause)));
+		transport.eventLoop().scheduleWithFixedDelay(this::sendSync, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -124,7 +124,7 @@ final class SeedJoiner {
 	 * expected.
 	 */
 	CompletionStage<Void> decided() {
-		return this.answers.decided();
+		return this.states.decided();
 	}
 
 	private boolean isLooking() {
@@ -135,69 +135,69 @@ final class SeedJoiner {
 	 * Return the problem of each seed, in sentences; null if this node has nobody to
 	 * join.
 	 */
-	@Nullable String answers() {
+	@Nullable String describeSeeds() {
 		if (!isLooking()) {
 			return null;
 		}
 		String namespace = this.knownMembers.foreignNamespace();
-		return this.answers.describe((namespace != null)
+		return this.states.describe((namespace != null)
 				? "belongs to the namespace '%s', but this node to another one: check 'rpcnet.cluster.namespace'."
 					.formatted(namespace)
 				: "does not answer.");
 	}
 
-	private void ask() {
+	private void sendSync() {
 		if (this.closed) {
 			return;
 		}
 		boolean alone = this.view.isAlone();
-		if (this.round == ROUNDS_BEFORE_WARNING && alone && this.asking && !this.seeds.isEmpty()) {
+		if (this.round == ROUNDS_BEFORE_WARNING && alone && this.sending && !this.seeds.isEmpty()) {
 			logger.warn(
 					"No seed in 'rpcnet.cluster.seeds' {} has answered yet. This node is alone and keeps trying. {}",
-					this.seeds, answers());
+					this.seeds, describeSeeds());
 		}
 		if (this.round == ROUNDS_BEFORE_WARNING || this.knownMembers.foreignNamespace() != null) {
-			this.answers.decide();
+			this.states.stopWaiting();
 		}
 		if (alone || this.round % ROUNDS_BETWEEN_MERGES == 0) {
-			this.seeds.forEach(this::ask);
-			askSome(this.earlier);
-			askSome(this.lost);
+			this.seeds.forEach(this::sendSync);
+			sendSyncToSome(this.earlier);
+			sendSyncToSome(this.lost);
 		}
 		this.round++;
 	}
 
-	private void askSome(EarlierMembers members) {
+	private void sendSyncToSome(EarlierMembers members) {
 		List<HostAndPort> some = new ArrayList<>(members.addresses());
 		Collections.shuffle(some);
 		some.stream()
 			.limit(MOST_EARLIER)
 			.forEach((address) -> this.transport.resolver()
 				.resolve(address)
-				.thenAccept((found) -> found.stream().filter((other) -> !isSelf(other)).forEach(this::ask)));
+				.thenAccept((found) -> found.stream().filter((other) -> !isSelf(other)).forEach(this::sendSync)));
 	}
 
-	private void ask(HostAndPort seed) {
+	private void sendSync(HostAndPort seed) {
 		if (!this.pending.add(seed)) {
 			return;
 		}
 		this.transport.resolver().resolve(seed).whenComplete((addresses, failure) -> {
 			this.pending.remove(seed);
 			if (failure != null) {
-				this.asking = true;
-				this.answers.unknown(seed);
+				this.sending = true;
+				this.states.unknown(seed);
 				logger.debug("Seed {} cannot be resolved: {}", seed, failure.getMessage());
 			}
 			else {
 				List<InetSocketAddress> others = addresses.stream().filter((address) -> !isSelf(address)).toList();
-				this.answers.found(seed, others.stream().map(HostAndPort::of).map(HostAndPort::toString).toList());
-				others.forEach(this::ask);
+				this.states.found(seed, others.stream().map(HostAndPort::of).map(HostAndPort::toString).toList());
+				others.forEach(this::sendSync);
 			}
 		});
 	}
 
-	private void ask(InetSocketAddress address) {
-		this.asking = true;
+	private void sendSync(InetSocketAddress address) {
+		this.sending = true;
 		if (!this.metOthers && !isLocal(address.getAddress())) {
 			this.metOthers = true;
 			warnIfUnreachable(address.getAddress());
@@ -206,9 +206,9 @@ final class SeedJoiner {
 		if (isMember(target) || !this.pending.add(target)) {
 			return;
 		}
-		this.transport.send(target, this.question)
+		this.transport.send(target, this.sync)
 			.doFinally((signal) -> this.pending.remove(target))
-			.doOnSuccess((taken) -> this.answers.taken(target))
+			.doOnSuccess((sent) -> this.states.syncSent(target))
 			.subscribe(null,
 					(ex) -> logger.debug("Seed {} cannot be reached: {}", target, Printable.text(ex.getMessage())));
 	}
@@ -251,13 +251,14 @@ final class SeedJoiner {
 					|| NetworkInterface.getByInetAddress(address) != null;
 		}
 		catch (SocketException ex) {
-			// Asking itself does no harm, because the transport drops its own messages
+			// A SYNC to this node does no harm, because the transport drops its own
+			// messages
 			return false;
 		}
 	}
 
 	/**
-	 * Stop asking. The schedule itself ends with the event loop, which may have ended
+	 * Stop sending. The schedule itself ends with the event loop, which may have ended
 	 * before.
 	 */
 	void close() {

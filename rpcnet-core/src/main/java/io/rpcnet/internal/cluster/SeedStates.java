@@ -19,25 +19,26 @@ final class SeedStates {
 	private static final int MOST_SHOWN = 3;
 
 	// By seed, then by resolved address
-	private final Map<HostAndPort, Map<String, Answer>> answers = new LinkedHashMap<>();
+	private final Map<HostAndPort, Map<String, AddressState>> states = new LinkedHashMap<>();
 
 	private final CompletableFuture<Void> decided = new CompletableFuture<>();
 
 	SeedStates(List<HostAndPort> seeds) {
-		seeds.forEach((seed) -> this.answers.put(seed, Map.of(seed.toString(), new Answer())));
+		seeds.forEach((seed) -> this.states.put(seed, Map.of(seed.toString(), new AddressState())));
 	}
 
 	/**
-	 * Return a future that completes when each seed has failed, or on {@link #decide()}.
+	 * Return a future that completes when each seed has failed, or on
+	 * {@link #stopWaiting()}.
 	 */
 	CompletionStage<Void> decided() {
 		return this.decided;
 	}
 
 	/**
-	 * Complete the future without waiting for more answers.
+	 * Complete the future without waiting for the remaining seeds.
 	 */
-	void decide() {
+	void stopWaiting() {
 		this.decided.complete(null);
 	}
 
@@ -45,13 +46,13 @@ final class SeedStates {
 	 * Set the addresses that a seed resolves to, without those of this node.
 	 */
 	void found(HostAndPort seed, List<String> addresses) {
-		synchronized (this.answers) {
-			Map<String, Answer> before = this.answers.getOrDefault(seed, Map.of());
-			Map<String, Answer> now = new LinkedHashMap<>();
-			addresses.forEach((address) -> now.put(address, before.getOrDefault(address, new Answer())));
-			this.answers.put(seed, now);
+		synchronized (this.states) {
+			Map<String, AddressState> before = this.states.getOrDefault(seed, Map.of());
+			Map<String, AddressState> now = new LinkedHashMap<>();
+			addresses.forEach((address) -> now.put(address, before.getOrDefault(address, new AddressState())));
+			this.states.put(seed, now);
 		}
-		decideIfHopeless();
+		stopWaitingIfAllFailed();
 	}
 
 	/**
@@ -63,57 +64,56 @@ final class SeedStates {
 	}
 
 	/**
-	 * Record that a question was sent to an address.
+	 * Record that a SYNC was sent to an address.
 	 */
-	void taken(String address) {
-		synchronized (this.answers) {
-			at(address).forEach((answer) -> answer.taken++);
+	void syncSent(String address) {
+		synchronized (this.states) {
+			at(address).forEach((state) -> state.syncsSent++);
 		}
 	}
 
 	/**
-	 * Record why an address does not answer.
+	 * Record why an address does not respond.
 	 * @param obstacle the reason, as a sentence without its subject, which is the address
 	 */
 	void failed(String address, String obstacle) {
-		synchronized (this.answers) {
-			at(address).forEach((answer) -> {
-				answer.obstacle = obstacle;
-				answer.taken = 0;
+		synchronized (this.states) {
+			at(address).forEach((state) -> {
+				state.obstacle = obstacle;
+				state.syncsSent = 0;
 			});
 		}
-		decideIfHopeless();
+		stopWaitingIfAllFailed();
 	}
 
-	private List<Answer> at(String address) {
-		return this.answers.values()
+	private List<AddressState> at(String address) {
+		return this.states.values()
 			.stream()
 			.filter((addresses) -> addresses.containsKey(address))
 			.map((addresses) -> addresses.get(address))
 			.toList();
 	}
 
-	private void decideIfHopeless() {
-		boolean hopeless;
-		synchronized (this.answers) {
-			hopeless = this.answers.values()
+	private void stopWaitingIfAllFailed() {
+		boolean allFailed;
+		synchronized (this.states) {
+			allFailed = this.states.values()
 				.stream()
 				.flatMap((addresses) -> addresses.values().stream())
-				.allMatch((answer) -> answer.obstacle != null);
+				.allMatch((state) -> state.obstacle != null);
 		}
-		if (hopeless) {
-			decide();
+		if (allFailed) {
+			stopWaiting();
 		}
 	}
 
 	/**
 	 * Describe the state of the first few addresses, with one sentence for each.
-	 * @param silence the sentence for an address that accepts questions but does not
-	 * answer
+	 * @param silence the sentence for an address that accepts SYNC but sends no SYNC_ACK
 	 */
 	String describe(String silence) {
-		synchronized (this.answers) {
-			return this.answers.values()
+		synchronized (this.states) {
+			return this.states.values()
 				.stream()
 				.flatMap((addresses) -> addresses.entrySet().stream())
 				.limit(MOST_SHOWN)
@@ -122,15 +122,15 @@ final class SeedStates {
 		}
 	}
 
-	private static final class Answer {
+	private static final class AddressState {
 
 		private @Nullable String obstacle;
 
-		private int taken;
+		private int syncsSent;
 
-		// A peer that refuses this node's certificate still accepts one question before
+		// A peer that rejects this node's certificate accepts one SYNC before it closes
 		private String describe(String silence) {
-			return (this.obstacle != null && this.taken < 2) ? this.obstacle : silence;
+			return (this.obstacle != null && this.syncsSent < 2) ? this.obstacle : silence;
 		}
 
 	}

@@ -40,7 +40,7 @@ record StartupWait(MembershipSettings settings, ClusterView view) {
 			.toCompletableFuture()
 			.completeOnTimeout(false, this.settings.startupTimeout().toMillis(), TimeUnit.MILLISECONDS);
 		if (!waitFor(joined)) {
-			giveUp(engine.answers());
+			giveUp(engine.describeSeeds());
 		}
 	}
 
@@ -59,17 +59,18 @@ record StartupWait(MembershipSettings settings, ClusterView view) {
 		}
 	}
 
-	private void giveUp(@Nullable String answers) {
+	private void giveUp(@Nullable String seedStates) {
 		if (this.settings.startup() == Startup.WAIT) {
 			logger.warn(
 					"No seed in 'rpcnet.cluster.seeds' {} answered within {} ('rpcnet.cluster.startup-timeout'). This node starts alone and keeps trying. {}",
-					this.settings.seeds(), timeout(), answers);
+					this.settings.seeds(), timeout(), seedStates);
 			return;
 		}
 		throw new FailureAnalyzedException(
 				"No seed in 'rpcnet.cluster.seeds' %s answered within %s, and 'rpcnet.cluster.startup' is 'fail-fast'."
 					.formatted(this.settings.seeds(), timeout()),
-				answers + " Check that a node runs at one of these addresses, with the same 'rpcnet.cluster.namespace' and a certificate from the same authority. "
+				seedStates
+						+ " Check that a node runs at one of these addresses, with the same 'rpcnet.cluster.namespace' and a certificate from the same authority. "
 						+ "To wait longer, raise 'rpcnet.cluster.startup-timeout'. To start without a seed, as the first node must, set 'rpcnet.cluster.startup' to 'wait' or 'lazy'.");
 	}
 

@@ -134,7 +134,7 @@ final class DirectorLinks implements Closeable {
 
 	private void connect() {
 		this.attempt = null;
-		// Who drains is not chosen
+		// Do not connect while this worker drains, because it would get no calls
 		if (this.notices.isDraining()) {
 			connectSoon();
 		}

@@ -21,17 +21,19 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 
 /**
- * Knows what members say of themselves, and asks them. The engine wants an answer before
- * it believes that a member lives or has changed. If the member is known, this class
- * returns what it said last, so that a suspected member is believed at once. It asks
- * aside, until there is an answer, and reports a change itself. Runs on the thread of the
- * engine.
+ * Returns the cached metadata of known members, and refreshes it in the background. The
+ * engine fetches a member's metadata before it accepts that the member is ALIVE or has
+ * changed. With the cache, a suspected member is marked alive as soon as it refutes the
+ * suspicion. The refresh is retried until it succeeds, and this class reports a change
+ * itself. Runs on the thread of the engine.
  */
 final class CachingMetadataStore implements MetadataStore {
 
 	private static final Logger logger = LoggerFactory.getLogger(CachingMetadataStore.class);
 
-	/** The mean time between two questions to strangers if many come at once. */
+	/**
+	 * The mean time between two metadata requests to new members if many join at once.
+	 */
 	private static final Duration SPACING = Duration.ofMillis(15);
 
 	private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -46,12 +48,12 @@ final class CachingMetadataStore implements MetadataStore {
 
 	private final Map<Member, Mono<ByteBuffer>> strangers = new HashMap<>();
 
-	// True if the member has changed since it was asked
+	// True if the member has changed since its metadata was requested
 	private final Map<Member, Boolean> asked = new HashMap<>();
 
 	/**
 	 * Create a store.
-	 * @param store keeps the descriptions, and asks once
+	 * @param store stores the metadata, and requests it without retries
 	 * @param engine the thread of the engine
 	 * @param listener receives changes of members
 	 */
@@ -73,7 +75,7 @@ final class CachingMetadataStore implements MetadataStore {
 		});
 	}
 
-	// After a split, each member of one half meets all of the other
+	// When a network partition heals, each member discovers all members of the other side
 	private Mono<ByteBuffer> meet(Member member) {
 		long most = 2 * SPACING.toMillis() * this.strangers.size();
 		Duration delay = Duration.ofMillis(ThreadLocalRandom.current().nextLong(most + 1));

@@ -17,14 +17,13 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Spreads what a node learns about members, except if others already do. The engine
- * spreads each member that it finds in the answer to a question. So a node that joined
- * made all others spread all members again, and a busy cluster kept itself busy.
- * Thread-safe.
+ * Gossips that a member is ALIVE only if other members are not already doing so. The
+ * engine gossips each member that it finds in a SYNC_ACK. Without this filter, each join
+ * makes all nodes gossip the whole member list again. Thread-safe.
  */
 final class DeduplicatingGossip implements GossipProtocol {
 
-	/** How many rounds others need at most to tell everybody of a member. */
+	/** The most rounds that gossip about a member needs to reach all nodes. */
 	private static final int SPREADING = 20;
 
 	private final Member self;
@@ -33,9 +32,8 @@ final class DeduplicatingGossip implements GossipProtocol {
 
 	private final Rounds rounds;
 
-	// The round in which others were heard to tell of a living member, by its id. The
-	// oldest is first
-	private final Map<String, Long> told = new LinkedHashMap<>();
+	// By member id, the round in which an ALIVE record was received, oldest first
+	private final Map<String, Long> gossiped = new LinkedHashMap<>();
 
 	DeduplicatingGossip(Member self, GossipProtocol gossip, Rounds rounds) {
 		this.self = self;
@@ -55,21 +53,21 @@ final class DeduplicatingGossip implements GossipProtocol {
 
 	@Override
 	public Flux<Message> listen() {
-		return this.gossip.listen().doOnNext(this::told);
+		return this.gossip.listen().doOnNext(this::recordGossiped);
 	}
 
 	/**
-	 * Remember that others tell of all living members in a message.
+	 * Record that other nodes gossip the ALIVE members of a message.
 	 */
-	synchronized void told(Message message) {
-		Iterator<Long> oldest = this.told.values().iterator();
+	synchronized void recordGossiped(Message message) {
+		Iterator<Long> oldest = this.gossiped.values().iterator();
 		while (oldest.hasNext() && isOver(oldest.next())) {
 			oldest.remove();
 		}
-		for (Member member : living(message)) {
-			this.told.remove(member.id());
+		for (Member member : alive(message)) {
+			this.gossiped.remove(member.id());
 			if (!member.equals(this.self)) {
-				this.told.put(member.id(), this.rounds.current());
+				this.gossiped.put(member.id(), this.rounds.current());
 			}
 		}
 	}
@@ -84,32 +82,32 @@ final class DeduplicatingGossip implements GossipProtocol {
 	}
 
 	private synchronized boolean isNews(Message message) {
-		List<Member> members = living(message);
+		List<Member> members = alive(message);
 		if (members.isEmpty()) {
 			return true;
 		}
-		Long round = this.told.remove(members.get(0).id());
+		Long round = this.gossiped.remove(members.get(0).id());
 		return round == null || isOver(round);
 	}
 
-	private static List<Member> living(Message message) {
+	private static List<Member> alive(Message message) {
 		Records records = new Records();
 		try {
 			records.writeObject(message.data());
 		}
 		catch (IOException ex) {
-			// The transport will say why it cannot be sent
+			// The transport reports why the message cannot be sent
 			return List.of();
 		}
-		return records.living;
+		return records.alive;
 	}
 
 	/**
-	 * Reads records by having them written, as their class is not public.
+	 * Reads membership records by serializing them, because their class is not public.
 	 */
 	private static final class Records extends ValueWriter {
 
-		private final List<Member> living = new ArrayList<>();
+		private final List<Member> alive = new ArrayList<>();
 
 		private @Nullable Member subject;
 
@@ -123,7 +121,7 @@ final class DeduplicatingGossip implements GossipProtocol {
 				this.subject = member;
 			}
 			else if (value == MemberStatus.ALIVE && this.subject != null) {
-				this.living.add(this.subject);
+				this.alive.add(this.subject);
 			}
 			super.writeObject(value);
 		}

@@ -8,11 +8,10 @@ import reactor.core.Disposables;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * The thread of the engine, for a node that may be late. After a repeated task has run,
- * the full period passes before it runs again. The engine's own scheduler would make up
- * for each missed run at once.
+ * The engine's scheduler, with a fixed delay between the runs of a periodic task. The
+ * default fixed rate would make up for all missed runs at once after a pause.
  *
- * @param scheduler the thread
+ * @param scheduler the thread of the engine
  * @param timer runs a task once after a delay
  */
 record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements Scheduler {

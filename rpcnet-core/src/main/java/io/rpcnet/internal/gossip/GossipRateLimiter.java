@@ -18,7 +18,7 @@ final class GossipRateLimiter {
 
 	private static final int FIRST_PERMITS = 50;
 
-	// A message takes one permit, and more for its length and the members in its answer
+	// A message takes one permit, and more for its length and the members in its response
 	private static final int BYTES_PER_PERMIT = 1024;
 
 	private static final int MEMBERS_PER_PERMIT = 16;
@@ -47,7 +47,7 @@ final class GossipRateLimiter {
 	/**
 	 * Count a message.
 	 * @param length its length in bytes
-	 * @param members the number of members that its answer names, or 0
+	 * @param members the number of members that its response lists, or 0
 	 * @return whether the next message may be read at once
 	 */
 	boolean consume(int length, int members) {

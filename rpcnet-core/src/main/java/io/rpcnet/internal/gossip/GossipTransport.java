@@ -179,7 +179,7 @@ public final class GossipTransport implements Transport {
 	}
 
 	private void accept(Message message) {
-		// A seed can be this node under another name, and this node must not answer
+		// A seed can be this node under another name, and this node must not respond
 		// itself
 		if (!isStopped() && !this.address.equals(message.sender())) {
 			this.messages.tryEmitNext(message);
@@ -260,7 +260,7 @@ public final class GossipTransport implements Transport {
 		return opened;
 	}
 
-	// Leaves room for members even if this node has to answer many strangers
+	// Leaves room for members even if this node has to respond to many non-members
 	private void closeIdlest() {
 		long now = System.nanoTime();
 		this.connections.entrySet()

@@ -10,32 +10,32 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Holds back the suspicion that a member has failed, if any message came from it recently
- * or comes in the next rounds. The engine's detector suspects each member that does not
- * answer one question within half a second. Runs on the thread of the engine.
+ * Suppresses the suspicion of a member if any message from it arrived recently, or
+ * arrives in the next rounds. The engine's detector suspects each member that misses one
+ * PING_ACK for half a second. Runs on the thread of the engine.
  *
  * @see "A. Dadgar, J. Phillips, J. Currey, Lifeguard: Local Health Awareness for More
  * Accurate Failure Detection, 2018"
  */
 final class LifeguardFailureDetector implements FailureDetector {
 
-	/** How many rounds a late member gets to answer before it is suspected. */
+	/** How many rounds a slow member gets to respond before it is suspected. */
 	static final int GRACE = 2;
 
 	private final FailureDetector detector;
 
 	private final Rounds rounds;
 
-	private final LivenessTracker signs;
+	private final LivenessTracker liveness;
 
 	private final Suspicions suspicions;
 
 	private final Set<Member> doubtful = new HashSet<>();
 
-	LifeguardFailureDetector(FailureDetector detector, Rounds rounds, LivenessTracker signs, Suspicions suspicions) {
+	LifeguardFailureDetector(FailureDetector detector, Rounds rounds, LivenessTracker liveness, Suspicions suspicions) {
 		this.detector = detector;
 		this.rounds = rounds;
-		this.signs = signs;
+		this.liveness = liveness;
 		this.suspicions = suspicions;
 	}
 
@@ -60,22 +60,22 @@ final class LifeguardFailureDetector implements FailureDetector {
 			case SUSPECT -> {
 				return suspect(event);
 			}
-			// Another member may have asked it
-			case ALIVE -> this.signs.heard(member.address());
-			// Another process answers at its address
-			default -> this.signs.gone(member);
+			// The PING_ACK may have come indirectly, through PING_REQ
+			case ALIVE -> this.liveness.recordMessage(member.address());
+			// Another process responds at its address
+			default -> this.liveness.gone(member);
 		}
 		return Mono.just(event);
 	}
 
 	private Mono<FailureDetectorEvent> suspect(FailureDetectorEvent event) {
 		Member member = event.member();
-		if (this.signs.isHeard(member) || !this.doubtful.add(member)) {
+		if (this.liveness.isAlive(member) || !this.doubtful.add(member)) {
 			return Mono.empty();
 		}
 		return Mono.create((sink) -> this.rounds.after(GRACE, () -> {
 			this.doubtful.remove(member);
-			if (this.signs.isHeard(member)) {
+			if (this.liveness.isAlive(member)) {
 				sink.success();
 			}
 			else {

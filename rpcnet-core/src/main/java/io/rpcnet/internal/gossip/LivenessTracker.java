@@ -6,18 +6,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.scalecube.cluster.Member;
 
 /**
- * Knows which members were heard recently. Thread-safe.
+ * Tracks which members have recently sent a message. Thread-safe.
  */
 final class LivenessTracker {
 
-	/** Less than the time in which the engine removes a member that has ended. */
+	/** Less than the time in which the engine removes a member that has crashed. */
 	private static final int SILENT_ROUNDS = 4;
 
 	private final Rounds rounds;
 
 	// By address, because a message names only the address of its sender. Another process
 	// may have the address of a member by now
-	private final Map<String, LastHeard> lastHeard = new ConcurrentHashMap<>();
+	private final Map<String, LastMessage> lastMessages = new ConcurrentHashMap<>();
 
 	LivenessTracker(Rounds rounds) {
 		this.rounds = rounds;
@@ -27,39 +27,39 @@ final class LivenessTracker {
 	 * Record that a member has joined, and that its address belongs to it from now on.
 	 */
 	void joined(Member member) {
-		this.lastHeard.put(member.address(), new LastHeard(member.id(), this.rounds.current()));
+		this.lastMessages.put(member.address(), new LastMessage(member.id(), this.rounds.current()));
 	}
 
 	/**
 	 * Record that a message has come from a member.
 	 * @param address the address that the member advertises
 	 */
-	void heard(String address) {
-		LastHeard last = this.lastHeard.get(address);
+	void recordMessage(String address) {
+		LastMessage last = this.lastMessages.get(address);
 		long now = this.rounds.current();
 		if (last != null && last.round != now) {
-			this.lastHeard.replace(address, last, new LastHeard(last.memberId, now));
+			this.lastMessages.replace(address, last, new LastMessage(last.memberId, now));
 		}
 	}
 
 	/**
-	 * Return whether a member was heard in the last two seconds, or longer ago if this
-	 * node is late itself.
+	 * Return whether a message from a member arrived in the last two seconds, or earlier
+	 * if this node is slow itself.
 	 */
-	boolean isHeard(Member member) {
-		LastHeard last = this.lastHeard.get(member.address());
+	boolean isAlive(Member member) {
+		LastMessage last = this.lastMessages.get(member.address());
 		return last != null && last.memberId.equals(member.id()) && this.rounds.current() - last.round < SILENT_ROUNDS;
 	}
 
 	/**
-	 * Forget a member, whatever comes from its address.
+	 * Forget a member, and ignore further messages from its address.
 	 */
 	void gone(Member member) {
-		this.lastHeard.computeIfPresent(member.address(),
+		this.lastMessages.computeIfPresent(member.address(),
 				(address, last) -> last.memberId.equals(member.id()) ? null : last);
 	}
 
-	private record LastHeard(String memberId, long round) {
+	private record LastMessage(String memberId, long round) {
 
 	}
 

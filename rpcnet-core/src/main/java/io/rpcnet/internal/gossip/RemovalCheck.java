@@ -8,12 +8,12 @@ import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
 
 /**
- * Holds back the removal of a member that was heard recently, and asks the member for a
- * sign of life. If it answers, the engine adds it again, and the listener never learns of
+ * Delays the removal of a member that has recently sent a message, and sends it a SYNC.
+ * If the SYNC_ACK arrives, the engine adds the member again, and the listener never sees
  * the removal.
  * <p>
- * The engine removes a member if no refutation arrives in time, even if the member has
- * answered other questions since. Runs on the thread of the engine.
+ * The engine removes a suspected member if no refutation arrives in time, even if the
+ * member has sent other messages since. Runs on the thread of the engine.
  */
 final class RemovalCheck {
 
@@ -22,9 +22,9 @@ final class RemovalCheck {
 
 	private final Rounds rounds;
 
-	private final LivenessTracker signs;
+	private final LivenessTracker liveness;
 
-	private final Consumer<Member> caller;
+	private final Consumer<Member> sync;
 
 	private final Consumer<MembershipEvent> listener;
 
@@ -32,13 +32,13 @@ final class RemovalCheck {
 
 	/**
 	 * Create a check without members.
-	 * @param caller asks a member for a sign of life, without waiting for the answer
+	 * @param sync sends a SYNC to a member, without waiting for the SYNC_ACK
 	 * @param listener receives membership events
 	 */
-	RemovalCheck(Rounds rounds, LivenessTracker signs, Consumer<Member> caller, Consumer<MembershipEvent> listener) {
+	RemovalCheck(Rounds rounds, LivenessTracker liveness, Consumer<Member> sync, Consumer<MembershipEvent> listener) {
 		this.rounds = rounds;
-		this.signs = signs;
-		this.caller = caller;
+		this.liveness = liveness;
+		this.sync = sync;
 		this.listener = listener;
 	}
 
@@ -49,7 +49,7 @@ final class RemovalCheck {
 		Member member = event.member();
 		if (event.isAdded()) {
 			this.heldBack.remove(member);
-			this.signs.joined(member);
+			this.liveness.joined(member);
 		}
 		if (event.isRemoved()) {
 			this.heldBack.put(member, event);
@@ -66,13 +66,13 @@ final class RemovalCheck {
 			return;
 		}
 		// Another process may use the address by now
-		if (this.signs.isHeard(member) && round <= MAX_ROUNDS) {
-			this.caller.accept(member);
+		if (this.liveness.isAlive(member) && round <= MAX_ROUNDS) {
+			this.sync.accept(member);
 			this.rounds.after(1, () -> judge(removal, round + 1));
 		}
 		else {
 			this.heldBack.remove(member);
-			this.signs.gone(member);
+			this.liveness.gone(member);
 			this.listener.accept(removal);
 		}
 	}

@@ -14,7 +14,7 @@ import reactor.core.scheduler.Scheduler;
  * Measures time by what this node gets done. A round ends when both threads of membership
  * have run: the one that reads messages and the one that handles them. The next one takes
  * at least half a second. So a node that is busy or was suspended gives others more time
- * to answer. Thread-safe.
+ * to respond. Thread-safe.
  */
 final class Rounds {
 

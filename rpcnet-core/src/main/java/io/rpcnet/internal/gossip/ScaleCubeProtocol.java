@@ -31,23 +31,23 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.internal.log.Printable;
 
 /**
- * Runs ScaleCube's membership protocol, which is called the engine here. The engine's
- * parts are put together as its own {@code ClusterImpl} does it, but with more patience
- * for members that are late: see {@link LifeguardFailureDetector},
- * {@link FixedDelayScheduler}, {@link CachingMetadataStore} and {@link RemovalCheck}. Its
- * messages are the same, but {@link DeduplicatingGossip} leaves some out.
+ * Runs ScaleCube's SWIM membership protocol, which is called the engine here. The
+ * engine's parts are assembled as in its own {@code ClusterImpl}, with decorators that
+ * tolerate slow members: {@link LifeguardFailureDetector}, {@link FixedDelayScheduler},
+ * {@link CachingMetadataStore} and {@link RemovalCheck}. The messages are unchanged, but
+ * {@link DeduplicatingGossip} omits redundant ones.
  * <p>
  * All parts run on one thread.
  */
 public final class ScaleCubeProtocol {
 
-	// That of the engine, whose level hides what concerns only single members
+	// Use ScaleCube's logger, so that one level controls both
 	private static final Logger logger = LoggerFactory.getLogger(Cluster.class);
 
-	/** The rounds after joining in which a node asks a member who else is there. */
-	private static final List<Integer> FURTHER_QUESTIONS = List.of(2, 6, 14);
+	/** The rounds after joining in which a node sends another SYNC to a random member. */
+	private static final List<Integer> FURTHER_SYNCS = List.of(2, 6, 14);
 
-	/** For so many rounds after joining, all others know more than this node. */
+	/** For this many rounds after joining, a SYNC_ACK has no news for other members. */
 	private static final int NEW = 20;
 
 	private final GossipTransport transport;
@@ -62,7 +62,7 @@ public final class ScaleCubeProtocol {
 
 	private final Rounds rounds;
 
-	private final LivenessTracker signs;
+	private final LivenessTracker liveness;
 
 	private final Sinks.Many<MembershipEvent> events = Sinks.many().multicast().directBestEffort();
 
@@ -76,13 +76,14 @@ public final class ScaleCubeProtocol {
 
 	private final RemovalCheck removalCheck;
 
-	/** The round from which on this node may know more than those who answer it. */
+	/** The first round in which members from a SYNC_ACK are gossiped to others. */
 	private volatile long settled = Long.MAX_VALUE;
 
 	/**
-	 * Put the engine together.
+	 * Assemble the engine.
 	 * @param transport the transport, with its listener bound
-	 * @param knownMembers the check of what others say, which is told of each member
+	 * @param knownMembers validates the records in received messages, and is notified of
+	 * each member
 	 * @param config the timing, the namespace, and the description of this node with its
 	 * codec
 	 * @param listener receives membership events on the thread of the engine, which it
@@ -97,19 +98,19 @@ public final class ScaleCubeProtocol {
 				config.membershipConfig().namespace());
 		this.engine = Schedulers.newSingle("sc-cluster-" + transport.address(), true);
 		this.rounds = new Rounds(this.engine);
-		this.signs = new LivenessTracker(this.rounds);
+		this.liveness = new LivenessTracker(this.rounds);
 		Transport signing = new SenderTransport(transport);
-		Scheduler patient = new FixedDelayScheduler(this.engine, this.engine::schedule);
+		Scheduler fixedDelay = new FixedDelayScheduler(this.engine, this.engine::schedule);
 		this.detector = new LifeguardFailureDetector(
-				new FailureDetectorImpl(this.self, signing, changes(), config.failureDetectorConfig(), patient),
-				this.rounds, this.signs, knownMembers.suspicions());
+				new FailureDetectorImpl(this.self, signing, changes(), config.failureDetectorConfig(), fixedDelay),
+				this.rounds, this.liveness, knownMembers.suspicions());
 		this.gossip = new DeduplicatingGossip(this.self,
-				new GossipProtocolImpl(this.self, signing, changes(), config.gossipConfig(), patient), this.rounds);
-		MetadataStore store = new MetadataStoreImpl(this.self, signing, config.metadata(), config, patient);
+				new GossipProtocolImpl(this.self, signing, changes(), config.gossipConfig(), fixedDelay), this.rounds);
+		MetadataStore store = new MetadataStoreImpl(this.self, signing, config.metadata(), config, fixedDelay);
 		this.metadata = new CachingMetadataStore(store, this.engine, this::changed);
 		this.membership = new MembershipProtocolImpl(this.self, signing, this.detector, this.gossip, this.metadata,
 				config, new FixedDelayScheduler(this.engine, this::expire));
-		this.removalCheck = new RemovalCheck(this.rounds, this.signs, this::ask, listener);
+		this.removalCheck = new RemovalCheck(this.rounds, this.liveness, this::sync, listener);
 		this.membership.listen().subscribe(this::changed);
 		knownMembers.begin(this.self);
 	}
@@ -121,8 +122,8 @@ public final class ScaleCubeProtocol {
 	// Only removals of suspected and leaving members are delayed here. The detector has
 	// already waited for some of the time
 	private Disposable expire(Runnable removal, long delay, TimeUnit unit) {
-		long patience = Duration.of(delay, unit.toChronoUnit()).dividedBy(Rounds.LENGTH);
-		return this.rounds.after(Math.max(1, patience - LifeguardFailureDetector.GRACE), removal);
+		long timeoutRounds = Duration.of(delay, unit.toChronoUnit()).dividedBy(Rounds.LENGTH);
+		return this.rounds.after(Math.max(1, timeoutRounds - LifeguardFailureDetector.GRACE), removal);
 	}
 
 	private void changed(MembershipEvent event) {
@@ -143,25 +144,25 @@ public final class ScaleCubeProtocol {
 		}
 	}
 
-	// Who joins at the same time may be missing in the first answer
+	// The first SYNC_ACK may lack members that join at the same time
 	private void join() {
 		if (this.settled == Long.MAX_VALUE) {
 			this.settled = this.rounds.current() + NEW;
-			FURTHER_QUESTIONS.forEach((round) -> this.rounds.after(round, this::askAny));
+			FURTHER_SYNCS.forEach((round) -> this.rounds.after(round, this::syncWithAny));
 		}
 	}
 
-	private void askAny() {
+	private void syncWithAny() {
 		List<Member> others = List.copyOf(this.membership.otherMembers());
 		if (!others.isEmpty()) {
-			ask(others.get(ThreadLocalRandom.current().nextInt(others.size())));
+			sync(others.get(ThreadLocalRandom.current().nextInt(others.size())));
 		}
 	}
 
-	// The engine adds a member again when it answers
-	private void ask(Member other) {
-		Mono.fromCallable(this::question)
-			.flatMap((question) -> this.transport.send(other.address(), question))
+	// The engine adds a removed member again when its SYNC_ACK arrives
+	private void sync(Member other) {
+		Mono.fromCallable(this::syncMessage)
+			.flatMap((message) -> this.transport.send(other.address(), message))
 			.subscribe(null, (ex) -> logger.debug("Cannot ask {} for its members: {}", other.address(),
 					Printable.text(ex.getMessage())));
 	}
@@ -170,7 +171,7 @@ public final class ScaleCubeProtocol {
 	 * Start the protocol with this node as the only member.
 	 */
 	public void start() {
-		this.transport.listen().subscribe(this::heard);
+		this.transport.listen().subscribe(this::received);
 		this.detector.start();
 		this.gossip.start();
 		this.metadata.start();
@@ -178,25 +179,26 @@ public final class ScaleCubeProtocol {
 		this.rounds.start(this.transport.eventLoop());
 	}
 
-	private void heard(Message message) {
-		this.signs.heard(message.sender());
+	private void received(Message message) {
+		this.liveness.recordMessage(message.sender());
 		if (MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier()) && this.rounds.current() < this.settled) {
-			this.gossip.told(message);
+			this.gossip.recordGossiped(message);
 		}
 	}
 
 	/**
-	 * Return the message that asks another node for all members it knows.
+	 * Return a SYNC message. Its receiver responds with a SYNC_ACK that lists all
+	 * members.
 	 * @throws IOException never, as the message is well-formed
 	 */
-	public Message question() throws IOException {
+	public Message syncMessage() throws IOException {
 		return this.codec.sync(this.self);
 	}
 
 	/**
 	 * Publish a changed description of this node.
 	 * @param description the encoded description
-	 * @return completes when the others have probably heard of the change
+	 * @return completes when the change has probably reached all members
 	 */
 	public Mono<Void> update(byte[] description) {
 		return Mono.<Void>fromRunnable(() -> this.metadata.updateMetadata(description))
@@ -205,16 +207,16 @@ public final class ScaleCubeProtocol {
 	}
 
 	/**
-	 * Tell the others that this node leaves.
-	 * @return completes when they have probably heard it
+	 * Gossip that this node is LEAVING.
+	 * @return completes when the gossip has probably reached all members
 	 */
 	public Mono<Void> leave() {
 		return this.membership.leaveCluster().subscribeOn(this.engine);
 	}
 
 	/**
-	 * Stop, and close the transport, without telling others. Blocks until the connections
-	 * are closed, unless it is called on their thread.
+	 * Stop, and close the transport, without notifying other members. Blocks until the
+	 * connections are closed, unless it is called on their thread.
 	 */
 	public void close() {
 		if (!this.engine.isDisposed()) {

@@ -6,7 +6,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Writes the address of this node into each message, because the receiver answers there.
+ * Writes the address of this node into each message, because the receiver responds to it.
  *
  * @param transport sends the messages
  */

@@ -81,7 +81,9 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 		if (all.isEmpty()) {
 			return Caller.NOBODY;
 		}
-		// The first name has no kind, so another kind could be read into it
+		// Skip the first name, which has no type prefix: a certificate with the URI
+		// 'DNS:admin'
+		// would otherwise match the DNS name 'admin'
 		List<String> alternativeNames = all.subList(1, all.size());
 		return of(all.get(0), all.get(0), names, (known) -> known.isOneOf(alternativeNames));
 	}

@@ -55,8 +55,9 @@ class DeduplicatingGossipTests {
 
 	@Test
 	void membersOfAnAnswerAreNotSpread() {
-		this.gossip.told(GossipFrames.message("sc/membership/syncAck", GossipFrames.make("membership.SyncData", List
-			.of(GossipFrames.record(self, MemberStatus.ALIVE, 0), GossipFrames.record(other, MemberStatus.ALIVE, 0)))));
+		this.gossip.recordGossiped(GossipFrames.message("sc/membership/syncAck",
+				GossipFrames.make("membership.SyncData", List.of(GossipFrames.record(self, MemberStatus.ALIVE, 0),
+						GossipFrames.record(other, MemberStatus.ALIVE, 0)))));
 		spread(other, MemberStatus.ALIVE);
 		assertThat(this.spread).isEmpty();
 		spread(self, MemberStatus.ALIVE);

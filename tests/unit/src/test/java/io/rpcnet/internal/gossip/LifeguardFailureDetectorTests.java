@@ -26,7 +26,7 @@ class LifeguardFailureDetectorTests {
 
 	private final Rounds rounds = new Rounds(Schedulers.immediate());
 
-	private final LivenessTracker signs = new LivenessTracker(this.rounds);
+	private final LivenessTracker liveness = new LivenessTracker(this.rounds);
 
 	private final Suspicions suspicions = new Suspicions();
 
@@ -34,9 +34,9 @@ class LifeguardFailureDetectorTests {
 
 	@BeforeEach
 	void listen() {
-		this.signs.joined(member);
+		this.liveness.joined(member);
 		rounds(4);
-		new LifeguardFailureDetector(new EngineDetector(), this.rounds, this.signs, this.suspicions).listen()
+		new LifeguardFailureDetector(new EngineDetector(), this.rounds, this.liveness, this.suspicions).listen()
 			.subscribe((event) -> this.passed.add(event.status()));
 	}
 
@@ -52,7 +52,7 @@ class LifeguardFailureDetectorTests {
 
 	@Test
 	void memberThatWasHeardIsNotSuspected() {
-		this.signs.heard(member.address());
+		this.liveness.recordMessage(member.address());
 		find(MemberStatus.SUSPECT);
 		rounds(3);
 		assertThat(this.passed).isEmpty();
@@ -63,7 +63,7 @@ class LifeguardFailureDetectorTests {
 	void memberThatAnswersLateIsNotSuspected() {
 		find(MemberStatus.SUSPECT);
 		rounds(1);
-		this.signs.heard(member.address());
+		this.liveness.recordMessage(member.address());
 		rounds(3);
 		assertThat(this.passed).isEmpty();
 	}
@@ -89,10 +89,10 @@ class LifeguardFailureDetectorTests {
 
 	@Test
 	void whenAnotherProcessAnswersAtTheAddressThenTheMemberIsGoneAtOnce() {
-		this.signs.heard(member.address());
+		this.liveness.recordMessage(member.address());
 		find(MemberStatus.DEAD);
 		assertThat(this.passed).containsExactly(MemberStatus.DEAD);
-		assertThat(this.signs.isHeard(member)).isFalse();
+		assertThat(this.liveness.isAlive(member)).isFalse();
 	}
 
 	private void find(MemberStatus status) {

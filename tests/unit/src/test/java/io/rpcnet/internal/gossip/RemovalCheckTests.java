@@ -26,9 +26,9 @@ class RemovalCheckTests {
 
 	private final Rounds rounds = new Rounds(Schedulers.immediate());
 
-	private final LivenessTracker signs = new LivenessTracker(this.rounds);
+	private final LivenessTracker liveness = new LivenessTracker(this.rounds);
 
-	private final RemovalCheck removalCheck = new RemovalCheck(this.rounds, this.signs, this.called::add,
+	private final RemovalCheck removalCheck = new RemovalCheck(this.rounds, this.liveness, this.called::add,
 			this.told::add);
 
 	@BeforeEach
@@ -48,7 +48,7 @@ class RemovalCheckTests {
 	@Test
 	void memberThatWasHeardIsAskedAndStaysWhenItAnswers() {
 		rounds(4);
-		this.signs.heard(member.address());
+		this.liveness.recordMessage(member.address());
 		this.removalCheck.changed(removed);
 		assertThat(this.called).containsExactly(member);
 		MembershipEvent again = added(member);
@@ -73,7 +73,7 @@ class RemovalCheckTests {
 		this.removalCheck.changed(removed);
 		for (int round = 0; round < 21; round++) {
 			assertThat(this.told).isEmpty();
-			this.signs.heard(member.address());
+			this.liveness.recordMessage(member.address());
 			rounds(1);
 		}
 		assertThat(this.told).containsExactly(removed);
@@ -82,7 +82,7 @@ class RemovalCheckTests {
 	@Test
 	void memberWhoseAddressIsTakenIsRemovedAtOnce() {
 		this.removalCheck.changed(added(member("b")));
-		this.signs.heard(member.address());
+		this.liveness.recordMessage(member.address());
 		this.removalCheck.changed(removed);
 		assertThat(this.told).last().isEqualTo(removed);
 	}
