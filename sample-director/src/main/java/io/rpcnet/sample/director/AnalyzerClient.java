@@ -30,6 +30,8 @@ import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.sample.director.Analyzer.Progress;
 import io.rpcnet.sample.director.Analyzer.Team;
+import io.rpcnet.sample.director.text.Report;
+import io.rpcnet.sample.director.text.TextFile;
 
 /**
  * Submits the files that its arguments name to a director, and prints results on standard

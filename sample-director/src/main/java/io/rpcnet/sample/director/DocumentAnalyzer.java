@@ -31,6 +31,8 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.sample.director.WordCount.ChunkCounts;
+import io.rpcnet.sample.director.text.Chunker;
+import io.rpcnet.sample.director.text.WordTable;
 
 /**
  * Exports {@code text.Analyzer}: cuts a document into chunks, has them counted by all

@@ -1,4 +1,4 @@
-package io.rpcnet.sample.director;
+package io.rpcnet.sample.director.text;
 
 import java.util.List;
 import java.util.Map;

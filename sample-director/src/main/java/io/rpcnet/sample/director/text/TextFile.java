@@ -1,4 +1,4 @@
-package io.rpcnet.sample.director;
+package io.rpcnet.sample.director.text;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +27,7 @@ import io.rpcnet.sample.director.Analyzer.Share;
  * tells, or else the encoding that was asked for. What is UTF-8 already stays as it is,
  * byte by byte.
  */
-final class TextFile {
+public final class TextFile {
 
 	private static final int PIECE = 128 * 1024;
 
@@ -53,7 +53,7 @@ final class TextFile {
 
 	private volatile @Nullable String doubt;
 
-	TextFile(Path path, Charset encoding) {
+	public TextFile(Path path, Charset encoding) {
 		this.path = path;
 		this.encoding = encoding;
 	}
@@ -63,7 +63,7 @@ final class TextFile {
 	 * disk.
 	 * @return pieces in UTF-8; a character that is not ASCII may be cut
 	 */
-	Flux<byte[]> pieces() {
+	public Flux<byte[]> pieces() {
 		return Flux.<byte[], InputStream>generate(() -> Files.newInputStream(this.path), (in, sink) -> {
 			try {
 				byte[] piece = next(in);
@@ -154,7 +154,7 @@ final class TextFile {
 	 * Return the encoding that the text was read in when that is probably wrong, because
 	 * much was unreadable. Single broken places are no reason.
 	 */
-	@Nullable String doubt() {
+	public @Nullable String doubt() {
 		return this.doubt;
 	}
 
@@ -162,7 +162,7 @@ final class TextFile {
 	 * Return the progress in bytes of the file, whose text may have more or fewer of them
 	 * in UTF-8.
 	 */
-	Progress inBytesOfFile(Progress progress) {
+	public Progress inBytesOfFile(Progress progress) {
 		Size size = this.size;
 		return (size.file() == size.text()) ? progress : size.inBytesOfFile(progress);
 	}

@@ -1,4 +1,4 @@
-package io.rpcnet.sample.director;
+package io.rpcnet.sample.director.text;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.rpcnet.sample.director;
+package io.rpcnet.sample.director.text;
 
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import io.rpcnet.sample.director.Analyzer.Word;
  * @param progress how far its analysis is
  * @param elapsedMillis how long it has taken so far
  */
-record Report(String file, Progress progress, long elapsedMillis) {
+public record Report(String file, Progress progress, long elapsedMillis) {
 
 	private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
@@ -31,7 +31,7 @@ record Report(String file, Progress progress, long elapsedMillis) {
 	/**
 	 * Return the result as one line of JSON.
 	 */
-	String json() {
+	public String json() {
 		Result result = result();
 		return MAPPER.writeValueAsString(new JsonResult(this.file, this.progress.bytes(), result.words(),
 				result.distinct(), result.top(), this.progress.workers(), this.progress.retries(), this.elapsedMillis));
@@ -40,7 +40,7 @@ record Report(String file, Progress progress, long elapsedMillis) {
 	/**
 	 * Return the result for a person.
 	 */
-	String table() {
+	public String table() {
 		Result result = result();
 		StringBuilder table = new StringBuilder();
 		table.append("%s: %,d bytes, %,d words, %,d distinct%n".formatted(printable(this.file), this.progress.bytes(),
@@ -61,7 +61,7 @@ record Report(String file, Progress progress, long elapsedMillis) {
 	/**
 	 * Return the progress for a program that reads along.
 	 */
-	String progressLine() {
+	public String progressLine() {
 		return "progress chunks=%d bytes=%d inflight=%d retries=%d rate=%.1fMiB/s %s".formatted(this.progress.chunks(),
 				this.progress.bytes(), this.progress.inFlight(), this.progress.retries(), rate(),
 				workers((share) -> String.valueOf(share.chunks()), "="));
@@ -70,7 +70,7 @@ record Report(String file, Progress progress, long elapsedMillis) {
 	/**
 	 * Return the progress for a line on a terminal that the next progress overwrites.
 	 */
-	String terminalLine() {
+	public String terminalLine() {
 		return "%s: %,d chunks, %.1f MiB, %.1f MiB/s, %d retries | %s".formatted(printable(this.file),
 				this.progress.chunks(), this.progress.bytes() / MEBIBYTE, rate(), this.progress.retries(),
 				workers((share) -> percent(share) + "%", " "));

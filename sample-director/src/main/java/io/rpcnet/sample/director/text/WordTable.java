@@ -1,4 +1,4 @@
-package io.rpcnet.sample.director;
+package io.rpcnet.sample.director.text;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -30,7 +30,7 @@ import io.rpcnet.sample.director.Analyzer.Word;
  * the memory moves to temporary files, each with the words of one range of hashes, so
  * that at the end one file at a time fits into memory.
  */
-final class WordTable implements AutoCloseable {
+public final class WordTable implements AutoCloseable {
 
 	static final Comparator<Word> MOST_FREQUENT_FIRST = Comparator.comparingLong(Word::count)
 		.reversed()
@@ -56,11 +56,11 @@ final class WordTable implements AutoCloseable {
 	 * Create an empty table.
 	 * @param maxSize roughly how many bytes of memory the table may use
 	 */
-	WordTable(long maxSize) {
+	public WordTable(long maxSize) {
 		this.maxSize = maxSize;
 	}
 
-	synchronized void add(List<String> words, List<Integer> counts) throws IOException {
+	public synchronized void add(List<String> words, List<Integer> counts) throws IOException {
 		if (this.closed) {
 			return;
 		}
@@ -119,7 +119,7 @@ final class WordTable implements AutoCloseable {
 	 * @param top how many of the most frequent words to return
 	 * @return the result
 	 */
-	synchronized Result finish(int top) throws IOException {
+	public synchronized Result finish(int top) throws IOException {
 		Summary summary = new Summary(top);
 		if (this.directory == null) {
 			summary.add(this.counts);
