@@ -1,7 +1,6 @@
 package io.rpcnet.sample.director;
 
 import java.util.List;
-import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -9,6 +8,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
+import io.rpcnet.sample.director.text.Progress;
 
 /**
  * Analyses documents of any size on all workers.
@@ -38,55 +38,6 @@ public interface Analyzer {
 	 * @param workers the labels of the workers
 	 */
 	record Team(String director, List<String> workers) {
-	}
-
-	/**
-	 * How far an analysis is.
-	 *
-	 * @param chunks how many chunks are counted
-	 * @param bytes how many bytes they have
-	 * @param inFlight how many chunks wait for a worker's answer
-	 * @param retries how many attempts at a chunk were not its first, by the director or
-	 * by RpcNet itself, which also counts those for other documents meanwhile
-	 * @param workers what each known worker has counted, by its label
-	 * @param result what the document contains, in the last progress only
-	 */
-	record Progress(long chunks, long bytes, int inFlight, long retries, Map<String, Share> workers,
-			@Nullable Result result) {
-	}
-
-	/**
-	 * What a worker has counted.
-	 *
-	 * @param chunks how many chunks
-	 * @param bytes how many bytes they have
-	 */
-	record Share(long chunks, long bytes) {
-
-		Share plus(Share other) {
-			return new Share(this.chunks + other.chunks, this.bytes + other.bytes);
-		}
-
-	}
-
-	/**
-	 * What a document contains.
-	 *
-	 * @param words how many words
-	 * @param distinct how many different words
-	 * @param top the most frequent words, most frequent first, then in the order of their
-	 * code points
-	 */
-	record Result(long words, long distinct, List<Word> top) {
-	}
-
-	/**
-	 * A word and how often it occurs.
-	 *
-	 * @param word the word in lower case
-	 * @param count how often
-	 */
-	record Word(String word, long count) {
 	}
 
 }

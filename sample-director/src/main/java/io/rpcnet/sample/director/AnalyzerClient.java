@@ -8,10 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,7 +17,7 @@ import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.ExitCodeGenerator;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Mono;
+import reactor.core.publisher.Flux;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
@@ -28,10 +25,10 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.cluster.NodeRole;
-import io.rpcnet.sample.director.Analyzer.Progress;
 import io.rpcnet.sample.director.Analyzer.Team;
+import io.rpcnet.sample.director.text.Progress;
 import io.rpcnet.sample.director.text.Report;
-import io.rpcnet.sample.director.text.TextFile;
+import io.rpcnet.sample.director.text.Submission;
 
 /**
  * Submits the files that its arguments name to a director, and prints results on standard
@@ -42,8 +39,7 @@ import io.rpcnet.sample.director.text.TextFile;
  * {@code --json} prints JSON instead of tables; {@code --terminal} draws progress in
  * place.
  * <p>
- * Where it is no member of the cluster, it knows a balancer before the directors alone,
- * and submits a file again when its director is gone.
+ * The client submits a file again if the director fails during the analysis.
  */
 @Component
 @Profile("client")
@@ -51,11 +47,7 @@ class AnalyzerClient implements ApplicationRunner, ExitCodeGenerator {
 
 	private static final Duration CLUSTER_TIMEOUT = Duration.ofSeconds(60);
 
-	private static final Duration PROGRESS_PERIOD = Duration.ofMillis(500);
-
 	private static final int ATTEMPTS = 5;
-
-	private static final Progress NOTHING_YET = new Progress(0, 0, 0, 0, Map.of(), null);
 
 	private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 
@@ -64,8 +56,6 @@ class AnalyzerClient implements ApplicationRunner, ExitCodeGenerator {
 	private final Analyzer analyzer;
 
 	private final @Nullable NodeRegistry nodes;
-
-	private volatile Progress latest = NOTHING_YET;
 
 	private int exitCode;
 
@@ -86,7 +76,7 @@ class AnalyzerClient implements ApplicationRunner, ExitCodeGenerator {
 			Charset encoding = encoding(value(arguments, "encoding", "UTF-8"));
 			awaitCluster(number(arguments, "directors"), number(arguments, "workers"));
 			for (String file : arguments.getNonOptionArgs()) {
-				Report report = analyzeSomewhere(file, encoding, arguments.containsOption("terminal"));
+				Report report = submit(file, encoding, arguments.containsOption("terminal"));
 				this.out.println(arguments.containsOption("json") ? report.json() : report.table());
 			}
 		}
@@ -160,14 +150,16 @@ class AnalyzerClient implements ApplicationRunner, ExitCodeGenerator {
 		}
 	}
 
-	private Report analyzeSomewhere(String file, Charset encoding, boolean terminal) throws InterruptedException {
+	// RpcNet cannot retry a channel once a director has started to consume the caller's
+	// stream. Only this client can read the file again from the start.
+	private Report submit(String file, Charset encoding, boolean terminal) throws InterruptedException {
 		for (int attempt = 1;; attempt++) {
 			try {
-				return analyze(file, encoding, terminal);
+				return new Submission(file, encoding, this.err, terminal).run(this::analyze);
 			}
 			catch (RpcException ex) {
 				boolean gone = ex.status() == RpcStatus.ABORTED || ex.status() == RpcStatus.UNAVAILABLE;
-				// What came by a pipe cannot be read again
+				// A pipe cannot be read again
 				if (!gone || attempt == ATTEMPTS || !Files.isRegularFile(Path.of(file))) {
 					throw ex;
 				}
@@ -176,58 +168,10 @@ class AnalyzerClient implements ApplicationRunner, ExitCodeGenerator {
 		}
 	}
 
-	private Report analyze(String file, Charset encoding, boolean terminal) throws InterruptedException {
-		long start = System.nanoTime();
-		TextFile text = new TextFile(Path.of(file), encoding);
-		this.latest = NOTHING_YET;
-		// Nothing as the first piece begins the call at once, however late a pipe has
-		// some
-		CompletableFuture<@Nullable Progress> last = this.analyzer.analyze(text.pieces().startWith(new byte[0]))
-			.doOnNext((progress) -> this.latest = progress)
-			.last()
-			.toFuture();
-		do {
-			print(report(file, text, start), terminal);
-		}
-		while (!isDone(last));
-		Report report = report(file, text, start);
-		print(report, terminal);
-		if (terminal) {
-			this.err.println();
-		}
-		if (text.doubt() != null) {
-			this.err.println("demo: much of '" + file + "' cannot be read as " + text.doubt()
-					+ "; set its encoding, for example --encoding windows-1252");
-		}
-		Mono.fromFuture(last).block();
-		return report;
-	}
-
-	private Report report(String file, TextFile text, long start) {
-		return new Report(file, text.inBytesOfFile(this.latest), (System.nanoTime() - start) / 1_000_000);
-	}
-
-	private void print(Report report, boolean terminal) {
-		if (terminal) {
-			// Back to the start of the line, no wrapping, erase what the last line left.
-			this.err.print("\r\033[?7l" + report.terminalLine() + "\033[K\033[?7h");
-		}
-		else {
-			this.err.println(report.progressLine());
-		}
-	}
-
-	private boolean isDone(CompletableFuture<?> future) throws InterruptedException {
-		try {
-			future.get(PROGRESS_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
-			return true;
-		}
-		catch (TimeoutException ex) {
-			return false;
-		}
-		catch (ExecutionException ex) {
-			return true;
-		}
+	private Flux<Progress> analyze(Flux<byte[]> document) {
+		// A channel opens with its first item: an empty piece opens it without waiting
+		// for a slow pipe
+		return this.analyzer.analyze(document.startWith(new byte[0]));
 	}
 
 }

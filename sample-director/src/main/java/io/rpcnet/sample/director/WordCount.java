@@ -1,11 +1,10 @@
 package io.rpcnet.sample.director;
 
-import java.util.List;
-
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
+import io.rpcnet.sample.director.text.ChunkCounts;
 
 /**
  * What a worker offers, as the director sees it. No code is shared with the worker: name,
@@ -24,15 +23,5 @@ public interface WordCount {
 	 */
 	@RpcMethod(idempotent = true, timeout = "15s")
 	Mono<ChunkCounts> count(byte[] chunk);
-
-	/**
-	 * The words of a chunk.
-	 *
-	 * @param worker the label of the node that counted
-	 * @param words each distinct word
-	 * @param counts how often the word at the same index occurs
-	 */
-	record ChunkCounts(String worker, List<String> words, List<Integer> counts) {
-	}
 
 }

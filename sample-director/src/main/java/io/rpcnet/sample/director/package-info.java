@@ -1,6 +1,8 @@
 /**
- * A director that shares a document out to workers, and the client that sends it one.
- * Open {@link io.rpcnet.sample.director.DocumentAnalyzer} first.
+ * A director that distributes a document to workers, and the client that submits the
+ * document. This package contains the contracts, the service and the calls; the text
+ * processing is in {@code text}. Open {@link io.rpcnet.sample.director.DocumentAnalyzer}
+ * first.
  */
 @NullMarked
 package io.rpcnet.sample.director;

@@ -24,12 +24,12 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.WorkerRegistry;
-import io.rpcnet.sample.director.Analyzer.Progress;
-import io.rpcnet.sample.director.Analyzer.Result;
-import io.rpcnet.sample.director.Analyzer.Share;
 import io.rpcnet.sample.director.Analyzer.Team;
-import io.rpcnet.sample.director.Analyzer.Word;
-import io.rpcnet.sample.director.WordCount.ChunkCounts;
+import io.rpcnet.sample.director.text.ChunkCounts;
+import io.rpcnet.sample.director.text.Progress;
+import io.rpcnet.sample.director.text.Result;
+import io.rpcnet.sample.director.text.Share;
+import io.rpcnet.sample.director.text.Word;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

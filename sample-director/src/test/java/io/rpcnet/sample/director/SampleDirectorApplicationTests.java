@@ -13,10 +13,10 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
-import io.rpcnet.sample.director.Analyzer.Progress;
-import io.rpcnet.sample.director.Analyzer.Result;
-import io.rpcnet.sample.director.Analyzer.Share;
-import io.rpcnet.sample.director.Analyzer.Word;
+import io.rpcnet.sample.director.text.Progress;
+import io.rpcnet.sample.director.text.Result;
+import io.rpcnet.sample.director.text.Share;
+import io.rpcnet.sample.director.text.Word;
 import io.rpcnet.test.AutoConfigureRpcTest;
 import io.rpcnet.test.WithRpcCaller;
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The first chunks are small, so that a short document is shared out, too.
  */
-public final class Chunker {
+final class Chunker {
 
 	static final int MAX_CHUNK = 1024 * 1024;
 
@@ -36,7 +36,7 @@ public final class Chunker {
 	 * @param piece the piece, whose position moves on
 	 * @return the chunk, or null when the piece is used up
 	 */
-	public byte @Nullable [] next(ByteBuffer piece) {
+	byte @Nullable [] next(ByteBuffer piece) {
 		while (piece.hasRemaining()) {
 			int taken = Math.min(piece.remaining(), this.target - this.length);
 			piece.get(this.pending, this.length, taken);
@@ -56,7 +56,7 @@ public final class Chunker {
 	 * Return what is left when the document has ended.
 	 * @return the last chunk, or null when nothing is left
 	 */
-	public byte @Nullable [] rest() {
+	byte @Nullable [] rest() {
 		return (this.length > 0) ? take(this.length) : null;
 	}
 

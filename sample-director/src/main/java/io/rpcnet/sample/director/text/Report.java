@@ -8,11 +8,6 @@ import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.rpcnet.sample.director.Analyzer.Progress;
-import io.rpcnet.sample.director.Analyzer.Result;
-import io.rpcnet.sample.director.Analyzer.Share;
-import io.rpcnet.sample.director.Analyzer.Word;
-
 /**
  * What the client prints about a file.
  *
@@ -61,7 +56,7 @@ public record Report(String file, Progress progress, long elapsedMillis) {
 	/**
 	 * Return the progress for a program that reads along.
 	 */
-	public String progressLine() {
+	String progressLine() {
 		return "progress chunks=%d bytes=%d inflight=%d retries=%d rate=%.1fMiB/s %s".formatted(this.progress.chunks(),
 				this.progress.bytes(), this.progress.inFlight(), this.progress.retries(), rate(),
 				workers((share) -> String.valueOf(share.chunks()), "="));
@@ -70,7 +65,7 @@ public record Report(String file, Progress progress, long elapsedMillis) {
 	/**
 	 * Return the progress for a line on a terminal that the next progress overwrites.
 	 */
-	public String terminalLine() {
+	String terminalLine() {
 		return "%s: %,d chunks, %.1f MiB, %.1f MiB/s, %d retries | %s".formatted(printable(this.file),
 				this.progress.chunks(), this.progress.bytes() / MEBIBYTE, rate(), this.progress.retries(),
 				workers((share) -> percent(share) + "%", " "));

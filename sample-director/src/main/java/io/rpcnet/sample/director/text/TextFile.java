@@ -19,15 +19,12 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
-import io.rpcnet.sample.director.Analyzer.Progress;
-import io.rpcnet.sample.director.Analyzer.Share;
-
 /**
  * A file whose text is read as UTF-8, whatever it was saved in: its byte-order mark
  * tells, or else the encoding that was asked for. What is UTF-8 already stays as it is,
  * byte by byte.
  */
-public final class TextFile {
+final class TextFile {
 
 	private static final int PIECE = 128 * 1024;
 
@@ -53,7 +50,7 @@ public final class TextFile {
 
 	private volatile @Nullable String doubt;
 
-	public TextFile(Path path, Charset encoding) {
+	TextFile(Path path, Charset encoding) {
 		this.path = path;
 		this.encoding = encoding;
 	}
@@ -63,7 +60,7 @@ public final class TextFile {
 	 * disk.
 	 * @return pieces in UTF-8; a character that is not ASCII may be cut
 	 */
-	public Flux<byte[]> pieces() {
+	Flux<byte[]> pieces() {
 		return Flux.<byte[], InputStream>generate(() -> Files.newInputStream(this.path), (in, sink) -> {
 			try {
 				byte[] piece = next(in);
@@ -154,7 +151,7 @@ public final class TextFile {
 	 * Return the encoding that the text was read in when that is probably wrong, because
 	 * much was unreadable. Single broken places are no reason.
 	 */
-	public @Nullable String doubt() {
+	@Nullable String doubt() {
 		return this.doubt;
 	}
 
@@ -162,7 +159,7 @@ public final class TextFile {
 	 * Return the progress in bytes of the file, whose text may have more or fewer of them
 	 * in UTF-8.
 	 */
-	public Progress inBytesOfFile(Progress progress) {
+	Progress inBytesOfFile(Progress progress) {
 		Size size = this.size;
 		return (size.file() == size.text()) ? progress : size.inBytesOfFile(progress);
 	}

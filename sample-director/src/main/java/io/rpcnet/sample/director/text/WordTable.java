@@ -22,15 +22,13 @@ import org.springframework.util.FileSystemUtils;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.sample.director.Analyzer.Result;
-import io.rpcnet.sample.director.Analyzer.Word;
 
 /**
  * The words of a document and how often each occurs. A table that outgrows its share of
  * the memory moves to temporary files, each with the words of one range of hashes, so
  * that at the end one file at a time fits into memory.
  */
-public final class WordTable implements AutoCloseable {
+final class WordTable implements AutoCloseable {
 
 	static final Comparator<Word> MOST_FREQUENT_FIRST = Comparator.comparingLong(Word::count)
 		.reversed()
@@ -56,11 +54,11 @@ public final class WordTable implements AutoCloseable {
 	 * Create an empty table.
 	 * @param maxSize roughly how many bytes of memory the table may use
 	 */
-	public WordTable(long maxSize) {
+	WordTable(long maxSize) {
 		this.maxSize = maxSize;
 	}
 
-	public synchronized void add(List<String> words, List<Integer> counts) throws IOException {
+	synchronized void add(List<String> words, List<Integer> counts) throws IOException {
 		if (this.closed) {
 			return;
 		}
@@ -119,7 +117,7 @@ public final class WordTable implements AutoCloseable {
 	 * @param top how many of the most frequent words to return
 	 * @return the result
 	 */
-	public synchronized Result finish(int top) throws IOException {
+	synchronized Result finish(int top) throws IOException {
 		Summary summary = new Summary(top);
 		if (this.directory == null) {
 			summary.add(this.counts);

@@ -6,11 +6,6 @@ import java.util.TreeMap;
 
 import org.junit.jupiter.api.Test;
 
-import io.rpcnet.sample.director.Analyzer.Progress;
-import io.rpcnet.sample.director.Analyzer.Result;
-import io.rpcnet.sample.director.Analyzer.Share;
-import io.rpcnet.sample.director.Analyzer.Word;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ReportTests {

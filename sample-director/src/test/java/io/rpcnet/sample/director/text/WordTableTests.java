@@ -13,8 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.sample.director.Analyzer.Result;
-import io.rpcnet.sample.director.Analyzer.Word;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
