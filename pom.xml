@@ -40,6 +40,7 @@
 		<module>rpcnet-spring-boot-starter</module>
 		<module>rpcnet-spring-boot-test</module>
 		<module>rpcnet-spring-boot-bom</module>
+		<module>sample-greeter</module>
 		<module>sample-worker</module>
 		<module>sample-director</module>
 		<module>tests/fixtures</module>

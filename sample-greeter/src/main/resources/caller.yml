@@ -1,0 +1,5 @@
+rpcnet:
+  node:
+    role: client
+  dev:
+    enabled: true
