@@ -28,19 +28,19 @@ class GreeterSampleTests {
 	@Test
 	@SuppressWarnings("try")
 	void callerPrintsTheGreetingOfTheRemoteService(CapturedOutput output) {
-		try (ConfigurableApplicationContext greeter = start(GreeterApplication::main);
-				ConfigurableApplicationContext caller = start(CallerApplication::main)) {
+		try (ConfigurableApplicationContext greeter = start(GreeterApplication::main, "application");
+				ConfigurableApplicationContext caller = start(CallerApplication::main, "caller")) {
 			assertThat(output.getOut().lines()).contains("Hello Ada");
 			assertThat(caller.getEnvironment().getProperty("rpcnet.node.role")).isEqualTo("client");
 			assertThat(caller.containsBean("greeterService")).isFalse();
 		}
 	}
 
-	private ConfigurableApplicationContext start(ThrowingConsumer<String[]> main) {
+	private ConfigurableApplicationContext start(ThrowingConsumer<String[]> main, String configName) {
 		return SpringApplication.from(main)
-			.run("--rpcnet.dev.directory=" + this.directory.resolve("dev"), "--rpcnet.server.address=127.0.0.1",
-					"--rpcnet.server.port=0", "--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0",
-					"--rpcnet.client.wait-for-worker=1m", "--rpcnet.client.timeout=1m")
+			.run("--spring.config.name=" + configName, "--rpcnet.dev.directory=" + this.directory.resolve("dev"),
+					"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.cluster.address=127.0.0.1",
+					"--rpcnet.cluster.port=0", "--rpcnet.client.wait-for-worker=1m", "--rpcnet.client.timeout=1m")
 			.getApplicationContext();
 	}
 

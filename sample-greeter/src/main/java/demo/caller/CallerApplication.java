@@ -2,8 +2,8 @@ package demo.caller;
 
 import demo.greeter.Greeter;
 import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.client.ImportRpcClients;
@@ -13,8 +13,7 @@ import io.rpcnet.client.ImportRpcClients;
 public class CallerApplication {
 
 	public static void main(String[] args) {
-		// Reads caller.yml, because application.yml configures the greeter
-		new SpringApplicationBuilder(CallerApplication.class).properties("spring.config.name=caller").run(args);
+		SpringApplication.run(CallerApplication.class, args);
 	}
 
 	@Bean
