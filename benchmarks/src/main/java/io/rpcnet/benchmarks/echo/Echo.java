@@ -1,0 +1,20 @@
+package io.rpcnet.benchmarks.echo;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcContract;
+
+/**
+ * Sends back what it was sent.
+ */
+@RpcContract(name = "benchmarks.Echo")
+public interface Echo {
+
+	Mono<EchoRecord> record(EchoRecord value);
+
+	Mono<byte[]> bytes(byte[] value);
+
+	Flux<byte[]> stream(int items);
+
+}

@@ -1,0 +1,148 @@
+package io.rpcnet.benchmarks.membership;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+
+import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.ClusterCalls;
+import io.rpcnet.benchmarks.harness.Jvm;
+import io.rpcnet.benchmarks.harness.Library;
+import io.rpcnet.benchmarks.harness.NodeProcess;
+import io.rpcnet.benchmarks.harness.Observing;
+import io.rpcnet.benchmarks.harness.Pipe;
+import io.rpcnet.benchmarks.harness.Sample;
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.cluster.NodeFailed;
+
+/**
+ * The JVM of some members of a cluster, which host nothing and call nobody. Its
+ * arguments: the certificates' folder, and the percentage of messages that are lost. It
+ * only uses what all versions of the library have.
+ *
+ * @since 0.1.0
+ */
+public final class MembersProcess {
+
+	private static final List<String> OPTIONS = List.of("-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+			"--enable-native-access=ALL-UNNAMED");
+
+	private static final Duration PATIENCE = Duration.ofSeconds(50);
+
+	private static final Set<String> killed = ConcurrentHashMap.newKeySet();
+
+	/** How often a member took a living one for dead. */
+	private static final AtomicInteger lost = new AtomicInteger();
+
+	private static final Map<String, ConfigurableApplicationContext> members = new LinkedHashMap<>();
+
+	private static int started;
+
+	private MembersProcess() {
+	}
+
+	/**
+	 * Run members.
+	 * @param arguments the certificates' folder, and the percentage of lost messages
+	 * @throws Exception if that is not possible
+	 */
+	public static void main(String[] arguments) throws Exception {
+		Certificates certificates = new Certificates(Path.of(arguments[0]));
+		int loss = Integer.parseInt(arguments[1]);
+		Pipe.serve((words) -> switch (words.get(0)) {
+			case "start" -> start(certificates, loss, words.get(1));
+			case "see" -> see(Integer.parseInt(words.get(1)));
+			case "lost" -> lost.get();
+			case "kill" -> kill();
+			case "use" -> Sample.take(0);
+			default -> throw new IllegalArgumentException("unknown command");
+		});
+		System.exit(0);
+	}
+
+	static Jvm start(Library library, Certificates certificates, int loss) throws IOException {
+		return new Jvm("members of " + library, OPTIONS, library.classPath(), MembersProcess.class,
+				List.of(certificates.directory().toString(), Integer.toString(loss)));
+	}
+
+	/** Start a member, and return its address. */
+	private static String start(Certificates certificates, int loss, String seeds) throws Exception {
+		String label = "member-%d-%d".formatted(ProcessHandle.current().pid(), started++);
+		List<String> settings = new ArrayList<>(certificates.bundle());
+		settings.addAll(List.of("--spring.main.banner-mode=off", "--logging.level.root=WARN",
+				"--spring.jmx.enabled=false", "--spring.grpc.server.enabled=false", Observing.TRACERS,
+				"--rpcnet.cluster.enabled=true", "--rpcnet.cluster.address=127.0.0.1", "--rpcnet.node.label=" + label));
+		if (!seeds.equals("-")) {
+			settings.add("--rpcnet.cluster.seeds=" + seeds);
+		}
+		if (loss > 0) {
+			int port = NodeProcess.freePort();
+			settings.addAll(List.of("--rpcnet.cluster.port=" + port, "--rpcnet.cluster.ssl.enabled=false",
+					"--rpcnet.cluster.advertised-port=" + LossyPort.open(port, loss)));
+		}
+		else {
+			settings.addAll(List.of("--rpcnet.cluster.port=0", "--rpcnet.cluster.ssl.bundle=node"));
+		}
+		ConfigurableApplicationContext member = new SpringApplicationBuilder(Application.class)
+			.web(WebApplicationType.NONE)
+			.run(settings.toArray(String[]::new));
+		members.put(label, member);
+		return membership(member).self().gossipAddress();
+	}
+
+	private static ClusterMembership membership(ConfigurableApplicationContext member) {
+		return member.getBean(ClusterMembership.class);
+	}
+
+	/** Return how many members here do not see exactly as many as there are. */
+	private static long see(int size) {
+		return members.values().stream().filter((member) -> membership(member).nodes().all().size() != size).count();
+	}
+
+	/** Kill the youngest member, and return after how many seconds all others know. */
+	private static double kill() throws Exception {
+		String label = List.copyOf(members.keySet()).get(members.size() - 1);
+		ConfigurableApplicationContext member = members.remove(label);
+		killed.add(label);
+		long begin = System.nanoTime();
+		// Closes its connections without a goodbye, as the end of a process does
+		((AutoCloseable) membership(member)).close();
+		ClusterCalls.await(() -> members.values().stream().noneMatch((other) -> sees(other, label)), PATIENCE,
+				"all to know that a member was killed");
+		double seconds = (System.nanoTime() - begin) / 1e9;
+		member.close();
+		return seconds;
+	}
+
+	private static boolean sees(ConfigurableApplicationContext member, String label) {
+		return membership(member).nodes().all().stream().anyMatch((node) -> node.label().equals(label));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+		@EventListener
+		void failed(NodeFailed event) {
+			if (!killed.contains(event.node().label())) {
+				lost.incrementAndGet();
+			}
+		}
+
+	}
+
+}

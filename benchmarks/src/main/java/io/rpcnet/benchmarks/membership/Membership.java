@@ -1,0 +1,236 @@
+package io.rpcnet.benchmarks.membership;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.benchmarks.harness.Arguments;
+import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Jvm;
+import io.rpcnet.benchmarks.harness.Library;
+import io.rpcnet.benchmarks.harness.Measurement;
+import io.rpcnet.benchmarks.harness.Sample;
+import io.rpcnet.benchmarks.harness.Surroundings;
+import io.rpcnet.benchmarks.harness.Tool;
+
+/**
+ * Counts how often members take living ones for dead.
+ *
+ * @since 0.1.0
+ */
+public final class Membership extends Tool {
+
+	/** With pauses, so many JVMs share the members, and one stands still at a time. */
+	private static final int JVMS = 10;
+
+	private static final Duration PAUSE = Duration.ofSeconds(5);
+
+	private static final Duration JOINING = Duration.ofSeconds(30);
+
+	private static final int SEEDS = 2;
+
+	private final int members;
+
+	private final int loops;
+
+	private final int loss;
+
+	private final boolean pauses;
+
+	private final int kills;
+
+	private final Duration duration;
+
+	private final int rounds;
+
+	private final List<Library> libraries = new ArrayList<>(Library.before());
+
+	private final Path json;
+
+	private final Map<String, Object> root = Surroundings.describe();
+
+	private final List<Map<String, Object>> results = new ArrayList<>();
+
+	private Membership(Arguments given) {
+		super("membership");
+		this.members = given.number("--members", 300, 24);
+		this.loops = given.has("--loops") ? given.number("--loops", 1000, 1) : 0;
+		this.loss = given.has("--loss") ? given.number("--loss", 99, 1) : 0;
+		this.pauses = given.has("--pauses");
+		this.kills = given.has("--kills") ? given.number("--kills", 1000, 1) : 0;
+		this.duration = Duration.ofSeconds(given.number("--seconds", 100_000, 60));
+		this.rounds = given.number("--rounds", 99, 1);
+		this.json = Path.of(given.text("--json", "membership.json"));
+		if (this.pauses && (this.kills > 0 || this.members % JVMS != 0)) {
+			throw new IllegalArgumentException(
+					"'--pauses' needs a number of members that %d divides, and no '--kills'".formatted(JVMS));
+		}
+		if (!given.has("--only-before")) {
+			this.libraries.add(Library.CURRENT);
+		}
+	}
+
+	/**
+	 * Measure and print.
+	 * @param arguments the options of {@code benchmarks/membership}
+	 * @throws Exception if that is not possible
+	 */
+	public static void main(String[] arguments) throws Exception {
+		run("membership", arguments, (given) -> new Membership(new Arguments(given, Set.of("--pauses", "--only-before"),
+				Set.of("--members", "--loops", "--loss", "--kills", "--seconds", "--rounds", "--json"))));
+	}
+
+	@Override
+	protected void measure(Certificates certificates) throws Exception {
+		System.out.println(Surroundings.head(this.root));
+		System.out.printf("%d members, %d busy loops, %d %% of messages lost%s%n%n", this.members, this.loops,
+				this.loss, this.pauses ? ", a tenth paused for %d s at a time".formatted(PAUSE.toSeconds()) : "");
+		System.out.print(format("%-17s%16s%14s%16s%14s%18s%n", "", "one view after", "living lost", "killed: known",
+				"CPU/member", "segments/member"));
+		this.root.put("results", this.results);
+		for (int round = 0; round < this.rounds; round++) {
+			for (Library library : this.libraries) {
+				attempt(library.toString(), () -> measure(library, certificates));
+			}
+		}
+		System.out.println();
+		write(this.root, this.json);
+	}
+
+	private void measure(Library library, Certificates certificates) throws Exception {
+		BusyLoops busy = new BusyLoops();
+		List<Jvm> jvms = new ArrayList<>();
+		Thread end = new Thread(() -> jvms.forEach(Jvm::close));
+		Runtime.getRuntime().addShutdownHook(end);
+		try {
+			for (int i = 0; i < (this.pauses ? JVMS : 1); i++) {
+				jvms.add(MembersProcess.start(library, certificates, this.loss));
+			}
+			String seeds = join(jvms);
+			if (this.loops > 0) {
+				for (Jvm jvm : jvms) {
+					jvm.giveWay();
+				}
+				busy.start(this.loops);
+			}
+			Double joined = awaitOneView(jvms);
+			List<Sample> before = use(jvms);
+			List<Double> known = kill(jvms, seeds);
+			if (this.kills == 0) {
+				stay(jvms);
+			}
+			print(library, joined, lost(jvms), known, before, use(jvms));
+		}
+		finally {
+			busy.end();
+			jvms.forEach(Jvm::close);
+			Runtime.getRuntime().removeShutdownHook(end);
+		}
+	}
+
+	private String join(List<Jvm> jvms) throws IOException {
+		List<String> seeds = new ArrayList<>();
+		for (int i = 0; i < this.members; i++) {
+			String address = start(jvms.get(i % jvms.size()), String.join(",", seeds));
+			if (seeds.size() < SEEDS) {
+				seeds.add(address);
+			}
+		}
+		return String.join(",", seeds);
+	}
+
+	private static String start(Jvm jvm, String seeds) throws IOException {
+		return jvm.ask("start " + (seeds.isEmpty() ? "-" : seeds), String.class);
+	}
+
+	/** Return the seconds until all see all; null if that took too long. */
+	private @Nullable Double awaitOneView(List<Jvm> jvms) throws Exception {
+		long begin = System.nanoTime();
+		while (System.nanoTime() - begin < JOINING.toNanos()) {
+			long others = 0;
+			for (Jvm jvm : jvms) {
+				others += jvm.ask("see " + this.members, Long.class);
+			}
+			if (others == 0) {
+				return (System.nanoTime() - begin) / 1e9;
+			}
+			TimeUnit.MILLISECONDS.sleep(100);
+		}
+		return null;
+	}
+
+	private void stay(List<Jvm> jvms) throws Exception {
+		long end = System.nanoTime() + this.duration.toNanos();
+		int last = -1;
+		while (this.pauses && System.nanoTime() < end) {
+			int next = ThreadLocalRandom.current().nextInt(jvms.size());
+			if (next != last) {
+				jvms.get(next).freeze(PAUSE);
+				last = next;
+			}
+		}
+		TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+	}
+
+	private List<Double> kill(List<Jvm> jvms, String seeds) throws Exception {
+		List<Double> known = new ArrayList<>();
+		for (int i = 0; i < this.kills; i++) {
+			known.add(jvms.get(0).ask("kill", Double.class));
+			start(jvms.get(0), seeds);
+			awaitOneView(jvms);
+		}
+		return known;
+	}
+
+	private static int lost(List<Jvm> jvms) throws IOException {
+		int lost = 0;
+		for (Jvm jvm : jvms) {
+			lost += jvm.ask("lost", Integer.class);
+		}
+		return lost;
+	}
+
+	private static List<Sample> use(List<Jvm> jvms) throws IOException {
+		List<Sample> samples = new ArrayList<>();
+		for (Jvm jvm : jvms) {
+			samples.add(jvm.ask("use", Sample.class));
+		}
+		return samples;
+	}
+
+	private void print(Library library, @Nullable Double joined, int lost, List<Double> known, List<Sample> before,
+			List<Sample> after) {
+		double processors = 0;
+		for (int i = 0; i < before.size(); i++) {
+			processors += after.get(i).since(before.get(i)).processors();
+		}
+		Sample first = after.get(0).since(before.get(0));
+		double segments = first.segments() * 1e9 / first.nanos() / this.members;
+		Double median = known.isEmpty() ? null
+				: Measurement.median(known.stream().mapToDouble(Double::doubleValue).sorted().toArray());
+		Map<String, Object> result = new LinkedHashMap<>();
+		result.put("library", library.label());
+		result.put("secondsToOneView", joined);
+		result.put("livingMembersLost", lost);
+		result.put("secondsUntilKilledIsKnown", known);
+		result.put("processorsPerMember", processors / this.members);
+		result.put("segmentsPerSecondAndMember", segments);
+		this.results.add(result);
+		System.out.print(format("%-17s%16s%14d%16s%14s%18s%n", library, seconds(joined), lost, seconds(median),
+				format("%.2f %%", 100 * processors / this.members), format("%.1f/s", segments)));
+	}
+
+	private static String seconds(@Nullable Double seconds) {
+		return (seconds != null) ? format("%.1f s", seconds) : "-";
+	}
+
+}

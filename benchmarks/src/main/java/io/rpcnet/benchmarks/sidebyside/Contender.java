@@ -1,0 +1,134 @@
+package io.rpcnet.benchmarks.sidebyside;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import io.rpcnet.benchmarks.echo.ArmeriaClient;
+import io.rpcnet.benchmarks.echo.ArmeriaServer;
+import io.rpcnet.benchmarks.echo.BareClient;
+import io.rpcnet.benchmarks.echo.BareServer;
+import io.rpcnet.benchmarks.echo.EchoClient;
+import io.rpcnet.benchmarks.echo.EchoServer;
+import io.rpcnet.benchmarks.echo.FloorClient;
+import io.rpcnet.benchmarks.echo.FloorServer;
+import io.rpcnet.benchmarks.echo.GrpcBlockingClient;
+import io.rpcnet.benchmarks.echo.GrpcClient;
+import io.rpcnet.benchmarks.echo.GrpcServer;
+import io.rpcnet.benchmarks.echo.Payload;
+import io.rpcnet.benchmarks.echo.RpcNetBlockingClient;
+import io.rpcnet.benchmarks.echo.RpcNetClient;
+import io.rpcnet.benchmarks.echo.RpcNetServer;
+import io.rpcnet.benchmarks.echo.SpringClient;
+import io.rpcnet.benchmarks.echo.SpringServer;
+import io.rpcnet.benchmarks.harness.Observing;
+
+/**
+ * Who is compared. To add one, write its server and its client and list them here.
+ */
+enum Contender {
+
+	/**
+	 * What all others are divided by, so the first.
+	 */
+	BARE("bare", () -> new BareServer(false), () -> new BareClient(false), EnumSet.allOf(Payload.class)),
+
+	BARE_ARRAYS("bare-arrays", () -> new BareServer(true), () -> new BareClient(true),
+			EnumSet.of(Payload.KIB_1, Payload.KIB_64)),
+
+	FLOOR("floor", FloorServer::new, FloorClient::new, EnumSet.allOf(Payload.class)),
+
+	RPCNET("rpcnet", () -> new RpcNetServer(Observing.METERS), () -> new RpcNetClient(Observing.METERS),
+			EnumSet.allOf(Payload.class)),
+
+	/**
+	 * This starter as it was at other commits, each an {@link Entrant}.
+	 */
+	RPCNET_BEFORE("rpcnet-before", () -> new RpcNetServer(Observing.METERS), () -> new RpcNetClient(Observing.METERS),
+			EnumSet.allOf(Payload.class)),
+
+	RPCNET_UNOBSERVED("rpcnet-unobserved", () -> new RpcNetServer(Observing.NOTHING),
+			() -> new RpcNetClient(Observing.NOTHING), EnumSet.allOf(Payload.class)),
+
+	RPCNET_TRACED("rpcnet-traced", () -> new RpcNetServer(Observing.TRACES), () -> new RpcNetClient(Observing.TRACES),
+			EnumSet.of(Payload.RECORD)),
+
+	RPCNET_SAMPLED("rpcnet-sampled", () -> new RpcNetServer(Observing.SPANS), () -> new RpcNetClient(Observing.SPANS),
+			EnumSet.of(Payload.RECORD)),
+
+	RPCNET_TOKEN("rpcnet-token", () -> new RpcNetServer(Observing.METERS_AND_TOKEN),
+			() -> new RpcNetClient(Observing.METERS_AND_TOKEN), EnumSet.of(Payload.RECORD)),
+
+	RPCNET_ALL("rpcnet-all", () -> new RpcNetServer(Observing.ALL), () -> new RpcNetClient(Observing.ALL),
+			EnumSet.of(Payload.RECORD)),
+
+	/**
+	 * Calls through a director. Its figures are those of the director alone.
+	 */
+	RPCNET_FORWARDED("rpcnet-forwarded", () -> new RpcNetServer(Observing.METERS),
+			() -> new RpcNetClient(Observing.METERS), EnumSet.allOf(Payload.class)),
+
+	RPCNET_BLOCKING("rpcnet-blocking", () -> new RpcNetServer(Observing.METERS), RpcNetBlockingClient::new,
+			EnumSet.of(Payload.RECORD)),
+
+	SPRING("spring", SpringServer::new, SpringClient::new, EnumSet.allOf(Payload.class)),
+
+	GRPC("grpc", GrpcServer::byDefault, () -> new GrpcClient(false), EnumSet.allOf(Payload.class)),
+
+	GRPC_DIRECT("grpc-direct", GrpcServer::direct, () -> new GrpcClient(true), EnumSet.allOf(Payload.class)),
+
+	GRPC_BLOCKING("grpc-blocking", GrpcServer::blocking, GrpcBlockingClient::new, EnumSet.of(Payload.RECORD)),
+
+	ARMERIA("armeria", ArmeriaServer::new, ArmeriaClient::new, EnumSet.allOf(Payload.class));
+
+	private final String label;
+
+	private final Supplier<EchoServer> server;
+
+	private final Supplier<EchoClient> client;
+
+	private final Set<Payload> payloads;
+
+	Contender(String label, Supplier<EchoServer> server, Supplier<EchoClient> client, Set<Payload> payloads) {
+		this.label = label;
+		this.server = server;
+		this.client = client;
+		this.payloads = payloads;
+	}
+
+	EchoServer server() {
+		return this.server.get();
+	}
+
+	EchoClient client() {
+		return this.client.get();
+	}
+
+	/**
+	 * Return whether a director forwards its calls.
+	 * @return whether it needs a third JVM
+	 */
+	boolean isForwarded() {
+		return this == RPCNET_FORWARDED;
+	}
+
+	boolean carries(Payload payload) {
+		return this.payloads.contains(payload);
+	}
+
+	static Contender of(String label) {
+		return Arrays.stream(values())
+			.filter((contender) -> contender.label.equals(label))
+			.findFirst()
+			.orElseThrow(() -> new IllegalArgumentException(
+					"no contender '%s': there are %s".formatted(label, List.of(values()))));
+	}
+
+	@Override
+	public String toString() {
+		return this.label;
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.rpcnet.benchmarks.sidebyside;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.rpcnet.benchmarks.harness.Arguments;
+import io.rpcnet.benchmarks.harness.Jvm;
+
+/**
+ * What is to be run.
+ *
+ * @param entrants who takes part, the bare library first if at all
+ * @param shapes the loads
+ * @param rounds how often each contender is measured, in turn with the others
+ * @param duration how long each measurement takes
+ * @param firstWarmUp how long a contender's first warm-up takes at most
+ * @param warmUp how long each other warm-up takes at most
+ * @param javaTls whether Java's own TLS takes the place of BoringSSL
+ * @param json where to write the results
+ */
+record Options(List<Entrant> entrants, List<Shape> shapes, int rounds, Duration duration, Duration firstWarmUp,
+		Duration warmUp, boolean javaTls, Path json) {
+
+	/**
+	 * Return the options of all JVMs that are measured.
+	 * @return the options
+	 */
+	List<String> jvmOptions() {
+		return this.javaTls
+				? Stream.concat(Jvm.options().stream(), Stream.of("-Dio.netty.handler.ssl.noOpenSsl=true")).toList()
+				: Jvm.options();
+	}
+
+	static Options parse(String[] arguments) {
+		Arguments given = new Arguments(arguments, Set.of("--quick", "--java-tls"),
+				Set.of("--only", "--shapes", "--rounds", "--json"));
+		boolean quick = given.has("--quick");
+		List<String> shapes = given.list("--shapes");
+		return new Options(Entrant.of(given.some("--only", Contender.values())),
+				(shapes != null) ? shapes.stream().map(Shape::of).toList() : Shape.ALL,
+				given.number("--rounds", 99, quick ? 2 : 3), Duration.ofMillis(quick ? 1500 : 5000),
+				Duration.ofSeconds(quick ? 10 : 60), Duration.ofSeconds(quick ? 3 : 30), given.has("--java-tls"),
+				Path.of(given.text("--json", "side-by-side.json")));
+	}
+
+}

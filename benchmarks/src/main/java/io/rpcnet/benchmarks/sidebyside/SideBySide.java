@@ -1,0 +1,101 @@
+package io.rpcnet.benchmarks.sidebyside;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Measurement;
+import io.rpcnet.benchmarks.harness.Tool;
+
+/**
+ * Measures all contenders in turn, A B A B, and prints what it found.
+ *
+ * @since 0.1.0
+ */
+public final class SideBySide extends Tool {
+
+	private final Options options;
+
+	private final Report report;
+
+	private final Map<Entrant, Pair> pairs = new HashMap<>();
+
+	private SideBySide(Options options) {
+		super("side-by-side");
+		this.options = options;
+		this.report = new Report(options);
+	}
+
+	/**
+	 * Measure and print.
+	 * @param arguments the options of {@code benchmarks/side-by-side}
+	 * @throws Exception if that is not possible
+	 */
+	public static void main(String[] arguments) throws Exception {
+		run("side-by-side", arguments, (given) -> new SideBySide(Options.parse(given)));
+	}
+
+	@Override
+	protected void measure(Certificates certificates) throws Exception {
+		try {
+			System.out.println(this.report.head());
+			this.options.shapes().forEach((shape) -> measure(shape, certificates));
+		}
+		finally {
+			this.pairs.values().forEach(Pair::close);
+		}
+		write(this.report.root(), this.options.json());
+	}
+
+	private void measure(Shape shape, Certificates certificates) {
+		Map<Entrant, List<Measurement>> measured = new LinkedHashMap<>();
+		for (Entrant entrant : this.options.entrants()) {
+			if (entrant.contender().carries(shape.payload())
+					&& attempt(entrant, shape, () -> warmUp(entrant, shape, certificates))) {
+				measured.put(entrant, new ArrayList<>());
+			}
+		}
+		for (int round = 0; round < this.options.rounds(); round++) {
+			measured.entrySet().removeIf((entry) -> !measureOnce(entry.getKey(), shape, entry.getValue()));
+		}
+		System.out.println(this.report.add(shape, measured));
+	}
+
+	private void warmUp(Entrant entrant, Shape shape, Certificates certificates) throws Exception {
+		boolean isFirst = !this.pairs.containsKey(entrant);
+		if (isFirst) {
+			this.pairs.put(entrant, new Pair(entrant, this.options.jvmOptions(), certificates));
+		}
+		if (!pair(entrant).warmUp(shape, isFirst ? this.options.firstWarmUp() : this.options.warmUp())) {
+			warn("the compilers of %s were still busy when %s was measured".formatted(entrant, shape));
+		}
+	}
+
+	private Pair pair(Entrant entrant) {
+		Pair pair = this.pairs.get(entrant);
+		if (pair == null) {
+			throw new IllegalStateException("it was not started");
+		}
+		return pair;
+	}
+
+	private boolean measureOnce(Entrant entrant, Shape shape, List<Measurement> found) {
+		return attempt(entrant, shape, () -> found.add(pair(entrant).measure(shape, this.options.duration())));
+	}
+
+	private boolean attempt(Entrant entrant, Shape shape, Step step) {
+		boolean succeeded = attempt("%s with %s".formatted(entrant, shape), step);
+		if (!succeeded) {
+			// Nobody knows what its JVMs still do: the next load gets new ones
+			Pair failed = this.pairs.remove(entrant);
+			if (failed != null) {
+				failed.close();
+			}
+		}
+		return succeeded;
+	}
+
+}

@@ -1,0 +1,248 @@
+package io.rpcnet.benchmarks.tables;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import io.rpcnet.benchmarks.harness.Pipe;
+import io.rpcnet.benchmarks.harness.Tool;
+
+/**
+ * Turns what the other commands have measured into the tables of the guide's page on
+ * performance.
+ *
+ * @since 0.1.0
+ */
+public final class PerformanceTables {
+
+	private static final List<String> COMPARED = List.of("floor", "bare", "rpcnet", "rpcnet-unobserved", "spring",
+			"grpc-direct", "grpc", "armeria");
+
+	private static final Map<String, String> LOADS = Map.of("record", "record", "1k", "`byte[]` of 1 KiB", "64k",
+			"`byte[]` of 64 KiB", "stream", "stream of 1 KiB items");
+
+	private final Path results;
+
+	private final String earlier;
+
+	private final StringBuilder out = new StringBuilder();
+
+	private PerformanceTables(Path results, String earlier) {
+		this.results = results;
+		this.earlier = earlier;
+	}
+
+	/**
+	 * Write the tables. Those without results stay as they are.
+	 * @param arguments the folder with the results, and the file to write
+	 * @throws IOException if a file cannot be read or written
+	 */
+	public static void main(String[] arguments) throws IOException {
+		Path file = Path.of(arguments[1]);
+		String earlier = Files.exists(file) ? Files.readString(file) : "";
+		Files.writeString(file, new PerformanceTables(Path.of(arguments[0]), earlier).tables());
+		System.out.println("Written to " + file.toAbsolutePath().normalize());
+	}
+
+	private String tables() throws IOException {
+		this.out.append("// Written by benchmarks/performance-tables\n");
+		part("side-by-side", (root) -> ratios(root) + "\n" + detail(root, "record, 64 outstanding"));
+		part("java-tls", "side-by-side-java-tls", this::ratios);
+		part("watching", "side-by-side-watching", this::watching);
+		part("blocking", "side-by-side-blocking", this::blocking);
+		part("idle-connections", this::idleConnections);
+		part("start-up", this::startUp);
+		part("overload", this::overload);
+		part("fairness", this::fairness);
+		return this.out.toString();
+	}
+
+	private void part(String name, Function<JsonNode, String> table) throws IOException {
+		part(name, name, table);
+	}
+
+	private void part(String name, String file, Function<JsonNode, String> table) throws IOException {
+		Path json = this.results.resolve(file + ".json");
+		if (Files.exists(json)) {
+			JsonNode root = Pipe.JSON.readTree(Files.readString(json));
+			this.out
+				.append("\n// tag::%s[]\n%s\n%s\n// end::%s[]\n".formatted(name, where(root), table.apply(root), name));
+			return;
+		}
+		String begin = "// tag::%s[]\n".formatted(name);
+		String end = "// end::%s[]\n".formatted(name);
+		int from = this.earlier.indexOf(begin);
+		this.out.append('\n')
+			.append((from < 0) ? begin + "Not measured.\n" + end
+					: this.earlier.substring(from, this.earlier.indexOf(end, from) + end.length()));
+	}
+
+	private static String where(JsonNode root) {
+		JsonNode machine = root.path("machine");
+		return "_%s, %s processors, %s, load average %s before; JDK %s; commit %s, %s_\n".formatted(
+				machine.path("processor").asString(), machine.path("processors").asString(),
+				machine.path("system").asString(), number(machine.path("loadAverageAtStart"), "%.1f"),
+				root.path("jvm").path("version").asString(), root.path("versions").path("rpcnet").asString(),
+				root.path("when").asString().substring(0, 10));
+	}
+
+	private static String table(String columns, List<String> head, List<List<String>> rows) {
+		return "[cols=\"%s\"]\n|===\n| %s\n\n%s\n|===\n".formatted(columns, String.join(" | ", head),
+				rows.stream()
+					.map((row) -> row.stream().map((cell) -> "| " + cell).collect(Collectors.joining("\n")))
+					.collect(Collectors.joining("\n\n")));
+	}
+
+	private static String number(JsonNode value, String format) {
+		return value.isNumber() ? Tool.format(format, value.asDouble()) : "–";
+	}
+
+	private static String ratio(JsonNode ratio) {
+		return ratio.isObject() ? Tool.format("%.2f (%.2f–%.2f)", ratio.path("median").asDouble(),
+				ratio.path("least").asDouble(), ratio.path("most").asDouble()) : "–";
+	}
+
+	private static String load(JsonNode result) {
+		return "%s, %s outstanding".formatted(LOADS.get(result.path("payload").asString()),
+				result.path("outstanding").asString());
+	}
+
+	private static @Nullable JsonNode find(JsonNode root, String load, String contender) {
+		for (JsonNode result : root.path("results")) {
+			if (load(result).equals(load) && result.path("contender").asString().equals(contender)) {
+				return result;
+			}
+		}
+		return null;
+	}
+
+	private String ratios(JsonNode root) {
+		Set<String> loads = new LinkedHashSet<>();
+		Set<String> measured = new HashSet<>();
+		root.path("results").forEach((result) -> {
+			loads.add(load(result));
+			measured.add(result.path("contender").asString());
+		});
+		List<String> compared = COMPARED.stream()
+			.filter((contender) -> !contender.equals("bare") && measured.contains(contender))
+			.toList();
+		List<String> head = new ArrayList<>(List.of("CPU a call, against `bare`"));
+		compared.forEach((contender) -> head.add("`" + contender + "`"));
+		List<List<String>> ratios = new ArrayList<>();
+		for (String load : loads) {
+			List<String> row = new ArrayList<>(List.of(load));
+			for (String contender : compared) {
+				JsonNode result = find(root, load, contender);
+				row.add((result != null) ? number(result.path("cpuRatioTo").path("bare").path("median"), "%.2f") : "–");
+			}
+			ratios.add(row);
+		}
+		return table("4" + ",2".repeat(compared.size()), head, ratios);
+	}
+
+	private String detail(JsonNode root, String load) {
+		List<List<String>> rows = new ArrayList<>();
+		for (String contender : COMPARED) {
+			JsonNode result = find(root, load, contender);
+			if (result != null) {
+				JsonNode median = result.path("median");
+				rows.add(List.of("`" + contender + "`", number(median.path("callsPerSecond"), "%,.0f"),
+						number(median.path("p50Micros"), "%,.0f"), number(median.path("p99Micros"), "%,.0f"),
+						number(median.path("cpuSecondsPer100k"), "%.2f"),
+						number(median.path("clientBytesPerCall"), "%,.0f"),
+						number(median.path("serverBytesPerCall"), "%,.0f")));
+			}
+		}
+		return rows.isEmpty() ? "" : table("3,2,2,2,3,3,3", List.of(load, "calls/s", "p50 µs", "p99 µs",
+				"CPU s, 100,000 calls", "client, bytes a call", "server, bytes a call"), rows);
+	}
+
+	private String watching(JsonNode root) {
+		return results(root, "3,3,2,4", List.of("Load", "", "CPU µs a call", "CPU against `bare`"),
+				(result) -> List.of(load(result), "`" + result.path("contender").asString() + "`",
+						Tool.format("%.1f", result.path("median").path("cpuSecondsPer100k").asDouble() * 10),
+						ratio(result.path("cpuRatioTo").path("bare"))));
+	}
+
+	private String blocking(JsonNode root) {
+		List<List<String>> rows = new ArrayList<>();
+		for (JsonNode result : root.path("results")) {
+			if (result.path("contender").asString().endsWith("-blocking")) {
+				JsonNode median = result.path("median");
+				rows.add(List.of(load(result), "`" + result.path("contender").asString() + "`",
+						number(median.path("callsPerSecond"), "%,.0f"), number(median.path("p99Micros"), "%,.0f"),
+						number(median.path("cpuSecondsPer100k"), "%.2f"),
+						ratio(result.path("cpuRatioTo").path("grpc-blocking"))));
+			}
+		}
+		return table("4,3,2,2,3,4",
+				List.of("Load", "", "calls/s", "p99 µs", "CPU s, 100,000 calls", "CPU against `grpc-blocking`"), rows);
+	}
+
+	private String idleConnections(JsonNode root) {
+		return results(root, "2,2,2,2,2",
+				List.of("Bytes a connection", "heap", "direct", "heap + direct", "outside the heap"),
+				(result) -> List.of("`" + result.path("contender").asString() + "`",
+						number(result.path("heap"), "%,.0f"), number(result.path("direct"), "%,.0f"),
+						number(result.path("heapAndDirect"), "%,.0f"), number(result.path("outsideHeap"), "%,.0f")));
+	}
+
+	private String startUp(JsonNode root) {
+		return results(root, "3,4,2,2,2",
+				List.of("Application", "ms until ready", "ms added", "CPU ms added", "KiB of heap added"),
+				(result) -> List.of("`" + result.path("contender").asString() + "`", spread(result.path("millis")),
+						number(result.path("addedMillis"), "%.0f"), number(result.path("addedCpuMillis"), "%.0f"),
+						Tool.format("%,.0f", result.path("addedHeap").asDouble() / 1024)));
+	}
+
+	private static String spread(JsonNode ratio) {
+		return Tool.format("%,.0f (%,.0f–%,.0f)", ratio.path("median").asDouble(), ratio.path("least").asDouble(),
+				ratio.path("most").asDouble());
+	}
+
+	private String overload(JsonNode root) {
+		return results(root, "3,2,3,4,4",
+				List.of("Work", "", "best calls/s in time", "of it at three times the load",
+						"p99 of answered calls, against p99 alone"),
+				(result) -> List.of(result.path("work").asString(), "`" + result.path("contender").asString() + "`",
+						number(result.path("bestGoodput"), "%,.0f"), ratio(result.path("goodputRatio")),
+						ratio(result.path("p99Ratio"))));
+	}
+
+	private String fairness(JsonNode root) {
+		Map<String, String> beside = new LinkedHashMap<>();
+		beside.put("NOTHING", "nothing");
+		beside.put("DOWNLOAD", "answers of %s MiB".formatted(root.path("mebibytes").asString()));
+		beside.put("UPLOAD", "requests of %s MiB".formatted(root.path("mebibytes").asString()));
+		beside.put("READ", "a stream of records to the client");
+		beside.put("WRITE", "a stream of records to the server");
+		return results(root, "3,4,2,2,4,2,2,2",
+				List.of("", "beside", "p50 µs", "p99 µs", "p99 against p99 alone", "MiB/s", "MiB ahead", "records/s"),
+				(result) -> List.of("`" + result.path("contender").asString() + "`",
+						beside.getOrDefault(result.path("beside").asString(), ""),
+						number(result.path("p50Micros"), "%,.0f"), number(result.path("p99Micros"), "%,.0f"),
+						ratio(result.path("p99RatioToAlone")), number(result.path("mebibytesPerSecond"), "%,.0f"),
+						number(result.path("mebibytesAhead"), "%.1f"),
+						number(result.path("recordsPerSecond"), "%,.0f")));
+	}
+
+	private static String results(JsonNode root, String columns, List<String> head,
+			Function<JsonNode, List<String>> row) {
+		List<List<String>> rows = new ArrayList<>();
+		root.path("results").forEach((result) -> rows.add(row.apply(result)));
+		return table(columns, head, rows);
+	}
+
+}

@@ -1,0 +1,8 @@
+/**
+ * {@code benchmarks/performance-tables}: turns results into the tables of the guide.
+ */
+
+@NullMarked
+package io.rpcnet.benchmarks.tables;
+
+import org.jspecify.annotations.NullMarked;
