@@ -374,8 +374,11 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- What the default run leaves out because it takes long, and all that it has. -->
+			<!-- The default run, plus the slow tests, and compiling the benchmarks. -->
 			<id>whole</id>
+			<modules>
+				<module>benchmarks</module>
+			</modules>
 			<properties>
 				<test.excluded-groups>soak | fuzz | hostile</test.excluded-groups>
 				<it.excluded-groups>prometheus | compose | hosts | browser | released</it.excluded-groups>

@@ -31,6 +31,8 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: ./mvnw verify
+      - name: Compile the benchmarks
+        run: ./mvnw -Pbenchmarks compile -pl benchmarks -am
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -1,10 +1,13 @@
 package io.rpcnet.benchmarks.harness;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,11 +21,14 @@ public record Library(String label, String classPath) {
 	public static final Library CURRENT = new Library("rpcnet", Jvm.CLASS_PATH);
 
 	/**
-	 * Folders with the classes of other commits, each in a folder named after its commit.
+	 * The directories with the modules of other commits. The parent of each is named
+	 * after its commit.
 	 */
 	private static final String BEFORE = "BENCHMARKS_BEFORE";
 
-	private static final Pattern LIBRARY = Pattern.compile("[^:]*/rpcnet-spring-boot-autoconfigure[^:]*");
+	/** A library module on the classpath, as a jar or a directory of classes. */
+	private static final Pattern MODULE = Pattern
+		.compile("/rpcnet-(api|core|spring-boot-autoconfigure)(-[^/]+\\.jar|/target/classes/?)$");
 
 	private static final int COMMIT_LENGTH = 8;
 
@@ -37,10 +43,17 @@ public record Library(String label, String classPath) {
 			.toList();
 	}
 
-	private static Library before(Path classes) {
-		String commit = classes.getName(classes.getNameCount() - 2).toString().substring(0, COMMIT_LENGTH);
-		return new Library("rpcnet@" + commit,
-				LIBRARY.matcher(Jvm.CLASS_PATH).replaceAll(Matcher.quoteReplacement(classes.toString())));
+	private static Library before(Path directory) {
+		String commit = directory.getName(directory.getNameCount() - 2).toString().substring(0, COMMIT_LENGTH);
+		Stream<String> others = Stream.of(Jvm.CLASS_PATH.split(File.pathSeparator))
+			.filter((entry) -> !MODULE.matcher(entry).find());
+		try (Stream<Path> modules = Files.list(directory)) {
+			return new Library("rpcnet@" + commit, Stream.concat(modules.map(Path::toString).sorted(), others)
+				.collect(Collectors.joining(File.pathSeparator)));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	@Override
