@@ -29,6 +29,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.client.ImportRpcClients;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -38,7 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("whole")
 class RollingUpdateTests {
 
-	private static final Duration SOON = Duration.ofMinutes(2);
+	// The load needs at least 20 seconds for its 4,000 calls
+	private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(2);
 
 	private static final int WORKERS = 3;
 
@@ -87,7 +89,7 @@ class RollingUpdateTests {
 		}
 		answered.clear();
 		Awaitility.await()
-			.atMost(SOON)
+			.atMost(LOAD_TIMEOUT)
 			.until(() -> answered.values().stream().mapToInt(AtomicInteger::get).sum() > 4000);
 		load.dispose();
 		assertThat(this.failures).isEmpty();

@@ -1,6 +1,5 @@
 package io.rpcnet;
 
-import java.time.Duration;
 import java.util.Map;
 
 import org.junit.jupiter.api.AfterAll;
@@ -16,12 +15,11 @@ import reactor.test.StepVerifier;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.TestApplications;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for {@link BlockingCalls}, with a handler that blocks the event loop. */
 class BlockingCallTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final TestApplications applications = new TestApplications();
 

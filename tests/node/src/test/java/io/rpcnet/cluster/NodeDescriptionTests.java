@@ -1,6 +1,5 @@
 package io.rpcnet.cluster;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import reactor.core.Disposable;
 
 import io.rpcnet.internal.cluster.TestMember;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -21,8 +21,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  * Tests for {@link NodeDescription}.
  */
 class NodeDescriptionTests {
-
-	private static final Duration SOON = Duration.ofSeconds(30);
 
 	private TestMember node;
 

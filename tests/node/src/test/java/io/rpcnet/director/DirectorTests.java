@@ -1,7 +1,6 @@
 package io.rpcnet.director;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +45,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.TestApplications;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,8 +53,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests for directors that forward calls.
  */
 class DirectorTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private final TestApplications applications = new TestApplications();
 

@@ -27,6 +27,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.TestApplications;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -34,8 +35,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * them. All calls use one connection to the director.
  */
 class ForwardedStreamTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final String HEAP = "64m";
 

@@ -1,6 +1,5 @@
 package io.rpcnet.director;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,6 +37,7 @@ import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -47,8 +47,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class RegionTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final String CONTRACT = "region.Place";
 

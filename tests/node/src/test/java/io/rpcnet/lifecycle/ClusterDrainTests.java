@@ -5,7 +5,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +32,7 @@ import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -40,8 +40,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * a web server.
  */
 class ClusterDrainTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private final List<ConfigurableApplicationContext> running = new ArrayList<>();
 

@@ -35,6 +35,7 @@ import io.rpcnet.client.TestApplications;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -43,8 +44,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DrainTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final int CALLS = 40;
 

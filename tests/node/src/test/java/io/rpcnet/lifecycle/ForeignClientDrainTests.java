@@ -1,6 +1,5 @@
 package io.rpcnet.lifecycle;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -36,14 +35,13 @@ import tools.jackson.databind.json.JsonMapper;
 import io.rpcnet.client.TestApplications;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for draining with a plain rsocket-java client.
  */
 class ForeignClientDrainTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private final Queue<byte[]> pushed = new ConcurrentLinkedQueue<>();
 

@@ -28,6 +28,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -38,8 +39,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ShutdownProcessTests {
 
 	private static final Duration START = Duration.ofMinutes(5);
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private final TestCertificates authority = new TestCertificates();
 

@@ -46,6 +46,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.service.RpcServerInterceptor;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -53,8 +54,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for the meters of calls, over real connections, as Prometheus would scrape them.
  */
 class CallMetersTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final TestApplications applications = new TestApplications();
 

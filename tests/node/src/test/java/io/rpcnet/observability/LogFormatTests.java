@@ -1,6 +1,5 @@
 package io.rpcnet.observability;
 
-import java.time.Duration;
 import java.util.Map;
 
 import org.awaitility.Awaitility;
@@ -28,6 +27,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.TestApplications;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -36,8 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class LogFormatTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private final TestApplications applications = new TestApplications();
 

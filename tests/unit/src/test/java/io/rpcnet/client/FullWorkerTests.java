@@ -1,6 +1,5 @@
 package io.rpcnet.client;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
@@ -21,13 +20,12 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests for calls to workers that have no room for them. */
 class FullWorkerTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final String CONTRACT = "full.Work";
 

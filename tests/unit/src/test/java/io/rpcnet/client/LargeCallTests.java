@@ -38,6 +38,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.service.RpcServerInterceptor;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.notNullValue;
@@ -47,8 +48,6 @@ import static org.hamcrest.Matchers.notNullValue;
  * calls, and are decoded on other threads.
  */
 class LargeCallTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	/** Of {@link Remote#brief}, and a little more. */
 	private static final Duration TIMEOUT = Duration.ofMillis(1100);

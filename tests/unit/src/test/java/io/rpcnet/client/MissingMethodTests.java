@@ -1,6 +1,5 @@
 package io.rpcnet.client;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +30,12 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests for methods that only some nodes of a contract have, as in a rolling update. */
 class MissingMethodTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final String CONTRACT = "updated.Orders";
 

@@ -40,6 +40,7 @@ import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.service.RpcExceptionMapper;
 import io.rpcnet.service.RpcServerInterceptor;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -52,7 +53,8 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class ThrowingCodeTests {
 
-	private static final Duration SOON = Duration.ofSeconds(10);
+	// Shorter than the client's timeout, so that a call without a response fails the test
+	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final TestApplications applications = new TestApplications();
 
@@ -126,7 +128,7 @@ class ThrowingCodeTests {
 	}
 
 	private static RpcException failure(Mono<?> call) {
-		RpcException failure = catchThrowableOfType(RpcException.class, () -> call.block(SOON));
+		RpcException failure = catchThrowableOfType(RpcException.class, () -> call.block(RESPONSE_TIMEOUT));
 		assertThat(failure).isNotNull();
 		assertThat(failure.status()).isEqualTo(RpcStatus.INTERNAL);
 		return failure;
@@ -165,7 +167,7 @@ class ThrowingCodeTests {
 	void whatAConstructorThrowsAtARequestIsLogged(CapturedOutput output) {
 		Service.thrown = Thrown.STATE;
 		RpcException failure = catchThrowableOfType(RpcException.class,
-				() -> plain.remote().refused(new Text("a")).block(SOON));
+				() -> plain.remote().refused(new Text("a")).block(RESPONSE_TIMEOUT));
 		assertThat(failure.status()).isEqualTo(RpcStatus.INVALID_ARGUMENT);
 		assertThat(output).containsSubsequence(" WARN ", "request id " + failure.requestId(),
 				"IllegalStateException: of the application");
@@ -175,7 +177,7 @@ class ThrowingCodeTests {
 	void whatDiesOnAThreadOfTheApplicationIsEndedByTheDeadline() {
 		for (Side side : List.of(plain, intercepted)) {
 			RpcException failure = catchThrowableOfType(RpcException.class,
-					() -> side.remote().elsewhere().block(SOON));
+					() -> side.remote().elsewhere().block(RESPONSE_TIMEOUT));
 			assertThat(failure.status()).isEqualTo(RpcStatus.DEADLINE_EXCEEDED);
 		}
 	}

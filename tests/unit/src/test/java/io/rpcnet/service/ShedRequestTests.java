@@ -1,6 +1,5 @@
 package io.rpcnet.service;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -39,6 +38,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -46,8 +46,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * over its own transport.
  */
 class ShedRequestTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final AtomicInteger waiting = new AtomicInteger();
 

@@ -8,7 +8,6 @@ import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -27,6 +26,7 @@ import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.tls.ReturningPeer;
 import io.rpcnet.internal.tls.RevocableTls;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,8 +34,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests for {@code RefusedPeerListener}: which peers are reported.
  */
 class RefusedPeerListenerTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final TestCertificates authority = new TestCertificates();
 

@@ -37,6 +37,7 @@ import io.rpcnet.internal.gossip.GossipCodec;
 import io.rpcnet.internal.gossip.GossipFrames;
 import io.rpcnet.internal.gossip.GossipTransport;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -48,7 +49,8 @@ class ScaleCubeMembershipTests {
 
 	private static final TestCertificates authority = new TestCertificates();
 
-	private static final Duration SOON = Duration.ofSeconds(5);
+	// Changes must spread promptly, not with a later periodic sync
+	private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final Duration STRANGER_TRIES = Duration.ofSeconds(1);
 
@@ -75,7 +77,7 @@ class ScaleCubeMembershipTests {
 	void nodeArrivesAsItDescribesItself() {
 		TestMember a = start("a");
 		TestMember b = start("b", a.address());
-		Node seen = a.await(NodeJoined.class, "b", SOON).node();
+		Node seen = a.await(NodeJoined.class, "b", PROPAGATION_TIMEOUT).node();
 		assertThat(seen).isEqualTo(b.membership().self());
 		assertThat(seen.state()).isEqualTo(NodeState.UP);
 		assertThat(seen.rpcAddress()).isEqualTo("127.0.0.1:7945");
@@ -89,8 +91,8 @@ class ScaleCubeMembershipTests {
 		assertThat(early.labels()).containsExactly("early");
 		TestMember seed = TestMember.start("seed", port, authority.bundle("seed"));
 		this.members.add(seed);
-		early.await(NodeJoined.class, "seed", SOON);
-		seed.await(NodeJoined.class, "early", SOON);
+		early.await(NodeJoined.class, "seed", PROPAGATION_TIMEOUT);
+		seed.await(NodeJoined.class, "early", PROPAGATION_TIMEOUT);
 	}
 
 	@Test
@@ -113,7 +115,7 @@ class ScaleCubeMembershipTests {
 		this.members.add(c);
 		a.awaitLabels("a", "b", "c");
 		b.awaitLabels("a", "b", "c");
-		c.await(NodeJoined.class, "b", SOON);
+		c.await(NodeJoined.class, "b", PROPAGATION_TIMEOUT);
 	}
 
 	@Test
@@ -147,7 +149,7 @@ class ScaleCubeMembershipTests {
 		MembershipProtocol engine = engine(a);
 		Member other = engine.otherMembers().iterator().next();
 		giveUp(a, other);
-		Awaitility.await().atMost(SOON).until(() -> engine.otherMembers().equals(List.of(other)));
+		Awaitility.await().atMost(PROPAGATION_TIMEOUT).until(() -> engine.otherMembers().equals(List.of(other)));
 		assertThat(a.events()).singleElement().isInstanceOf(NodeJoined.class);
 		assertThat(a.labels()).containsExactly("a", "b");
 	}
@@ -190,7 +192,9 @@ class ScaleCubeMembershipTests {
 		a.awaitLabels("a", "b");
 		b.membership().changeWeight(7);
 		b.membership().changeState(NodeState.DRAINING);
-		Awaitility.await().atMost(SOON).until(() -> a.membership().nodes().all().contains(b.membership().self()));
+		Awaitility.await()
+			.atMost(PROPAGATION_TIMEOUT)
+			.until(() -> a.membership().nodes().all().contains(b.membership().self()));
 		assertThat(a.events()).extracting((event) -> event.node().id()).containsOnly(b.membership().self().id());
 	}
 
@@ -220,7 +224,7 @@ class ScaleCubeMembershipTests {
 		old.kill();
 		TestMember fresh = TestMember.start("fresh", old.port(), authority.bundle("fresh"), a.address());
 		this.members.add(fresh);
-		a.await(NodeJoined.class, "fresh", SOON);
+		a.await(NodeJoined.class, "fresh", PROPAGATION_TIMEOUT);
 		assertThat(a.labels()).containsExactly("a", "fresh");
 		assertThat(a.events()).extracting((event) -> event.getClass().getSimpleName() + " " + event.node().label())
 			.containsExactly("NodeJoined old", "NodeFailed old", "NodeJoined fresh");
@@ -232,7 +236,7 @@ class ScaleCubeMembershipTests {
 		TestMember b = start("b", a.address());
 		a.awaitLabels("a", "b");
 		b.membership().stop();
-		a.await(NodeLeft.class, "b", SOON);
+		a.await(NodeLeft.class, "b", PROPAGATION_TIMEOUT);
 		b.membership().start();
 		a.awaitLabels("a", "b");
 		b.awaitLabels("a", "b");
@@ -245,7 +249,7 @@ class ScaleCubeMembershipTests {
 			throw new IllegalStateException("a listener that fails");
 		});
 		start("b", a.address());
-		Awaitility.await().atMost(SOON).until(() -> a.order().equals(List.of("listener", "context")));
+		Awaitility.await().atMost(PROPAGATION_TIMEOUT).until(() -> a.order().equals(List.of("listener", "context")));
 	}
 
 	@Test

@@ -40,6 +40,7 @@ import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.TestApplications;
 import io.rpcnet.service.RpcServerInterceptor;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -47,8 +48,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for what the log says of calls: keys on the lines of handlers, and a line a call.
  */
 class CallLogTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final String INFO = "--rpcnet.access-log.info=true";
 

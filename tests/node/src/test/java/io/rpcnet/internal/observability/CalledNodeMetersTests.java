@@ -36,14 +36,13 @@ import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for the meters of the nodes that an application calls, over real connections.
  */
 class CalledNodeMetersTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final TestApplications applications = new TestApplications();
 

@@ -24,6 +24,7 @@ import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -31,8 +32,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * requests to drain, resume and stop.
  */
 class CoordinatedDrainTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private final List<String> told = new CopyOnWriteArrayList<>();
 

@@ -2,7 +2,6 @@ package io.rpcnet.internal.balancer;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,6 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.TestCertificates;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -27,8 +27,6 @@ import static org.awaitility.Awaitility.await;
 /** Tests for how a client identifies the server at a fixed address. */
 @ExtendWith(OutputCaptureExtension.class)
 class CalledServerTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final TestCertificates authority = new TestCertificates();
 

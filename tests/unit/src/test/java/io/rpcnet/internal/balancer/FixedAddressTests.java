@@ -2,7 +2,6 @@ package io.rpcnet.internal.balancer;
 
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Queue;
@@ -44,6 +43,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -51,8 +51,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * formats.
  */
 class FixedAddressTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final String JSON = "--rpcnet.client.contracts.test-named.data-mime-type=application/json";
 

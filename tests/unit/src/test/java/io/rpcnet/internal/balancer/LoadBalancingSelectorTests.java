@@ -30,6 +30,7 @@ import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.net.EventLoops;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for {@link LoadBalancingSelector}, with calls that wait for a node. */
@@ -37,7 +38,7 @@ class LoadBalancingSelectorTests {
 
 	private static final NodeContract AWAITED = new NodeContract("test.Awaited", 1);
 
-	private static final Duration SOON = Duration.ofSeconds(10);
+	private static final Duration WAIT_FOR_WORKER = Duration.ofSeconds(10);
 
 	private static EventLoops loops;
 
@@ -65,7 +66,7 @@ class LoadBalancingSelectorTests {
 		this.membership.join(FixedMembership.node("one", "127.0.0.1:1", Map.of(), "test.Awaited"));
 		NodeConnections connections = new NodeConnections(this.membership, (address, mimeType) -> this.node.asMono(),
 				() -> loops, new OpenConnections());
-		this.picker = new LoadBalancingSelector(AWAITED, connections, SOON, List.of());
+		this.picker = new LoadBalancingSelector(AWAITED, connections, WAIT_FOR_WORKER, List.of());
 		connections.add(this.picker);
 		this.usual = new LoadBalancingSelector(AWAITED, connections, null, List.of());
 		connections.add(this.usual);
@@ -162,7 +163,7 @@ class LoadBalancingSelectorTests {
 	void whenATimeToWaitIsSetThenItHolds() {
 		StepVerifier.withVirtualTime(() -> this.picker.pickOrWait(Map.of(), Set.of()))
 			.expectSubscription()
-			.expectNoEvent(SOON.minusMillis(1))
+			.expectNoEvent(WAIT_FOR_WORKER.minusMillis(1))
 			.thenAwait(Duration.ofMillis(1))
 			.expectErrorSatisfies(
 					(ex) -> assertThat(ex).hasMessageContaining("The connection to one is still being opened."))

@@ -60,6 +60,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -67,8 +68,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * listen, and each test has a client of its own.
  */
 class NodeConnectionTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final Duration KEEPALIVE = Duration.ofMillis(200);
 

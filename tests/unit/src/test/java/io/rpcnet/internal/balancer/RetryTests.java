@@ -55,6 +55,7 @@ import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -63,8 +64,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class RetryTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final RetryPolicy PATIENT = new RetryPolicy(3, Duration.ofMillis(1), 20, null, "");
 

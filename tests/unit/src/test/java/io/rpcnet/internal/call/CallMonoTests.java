@@ -37,9 +37,9 @@ import static org.awaitility.Awaitility.await;
  */
 class CallMonoTests {
 
-	private static final Duration SOON = Duration.ofMillis(70);
+	private static final Duration SHORT_TIMEOUT = Duration.ofMillis(70);
 
-	private static final Duration VERY_SOON = Duration.ofMillis(5);
+	private static final Duration VERY_SHORT_TIMEOUT = Duration.ofMillis(5);
 
 	private static final Duration LATER = Duration.ofMinutes(1);
 
@@ -126,7 +126,7 @@ class CallMonoTests {
 		Mono<Object> never = Mono.never().doOnCancel(() -> {
 			throw error;
 		});
-		expire(never, VERY_SOON);
+		expire(never, VERY_SHORT_TIMEOUT);
 		assertThat(this.thrown).containsExactly(error);
 	}
 
@@ -153,7 +153,7 @@ class CallMonoTests {
 
 	@Test
 	void lateResultIsCancelledAndFails() {
-		for (Duration remaining : List.of(VERY_SOON, SOON)) {
+		for (Duration remaining : List.of(VERY_SHORT_TIMEOUT, SHORT_TIMEOUT)) {
 			this.cancelled.set(0);
 			expire(Mono.never().doOnCancel(this.cancelled::incrementAndGet), remaining);
 			assertThat(this.cancelled).hasValue(1);
@@ -175,16 +175,16 @@ class CallMonoTests {
 	void callWithoutDeadlineIsNotEnded() {
 		Sinks.One<String> later = Sinks.one();
 		StepVerifier.create(call(later.asMono(), null)).then(() -> {
-			StepVerifier.create(call(Mono.never(), SOON)).expectError().verify(TIMEOUT);
+			StepVerifier.create(call(Mono.never(), SHORT_TIMEOUT)).expectError().verify(TIMEOUT);
 			later.tryEmitValue("a");
 		}).expectNext("<a>").expectComplete().verify(TIMEOUT);
 	}
 
 	@Test
 	void cancellingCancelsTheSourceOnce() {
-		Disposable running = call(Mono.never().doOnCancel(this.cancelled::incrementAndGet), SOON).subscribe();
+		Disposable running = call(Mono.never().doOnCancel(this.cancelled::incrementAndGet), SHORT_TIMEOUT).subscribe();
 		running.dispose();
-		StepVerifier.create(call(Mono.never(), SOON)).expectError().verify(TIMEOUT);
+		StepVerifier.create(call(Mono.never(), SHORT_TIMEOUT)).expectError().verify(TIMEOUT);
 		assertThat(this.cancelled).hasValue(1);
 		assertThat(this.ends).containsExactly(false, false);
 	}
@@ -194,7 +194,7 @@ class CallMonoTests {
 		Sinks.Empty<Void> go = Sinks.empty();
 		Mono<Object> never = Mono.never().doOnCancel(this.cancelled::incrementAndGet);
 		Publisher<Object> late = (subscriber) -> go.asMono().subscribe(null, null, () -> never.subscribe(subscriber));
-		StepVerifier.create(call(late, SOON)).expectError(TimeoutException.class).verify(TIMEOUT);
+		StepVerifier.create(call(late, SHORT_TIMEOUT)).expectError(TimeoutException.class).verify(TIMEOUT);
 		assertThat(this.cancelled).hasValue(0);
 		go.tryEmitEmpty();
 		assertThat(this.cancelled).hasValue(1);
@@ -203,7 +203,7 @@ class CallMonoTests {
 	@Test
 	void whatComesAfterTheEndIsDiscarded() {
 		TestPublisher<Object> source = TestPublisher.createNoncompliant(TestPublisher.Violation.CLEANUP_ON_TERMINATE);
-		StepVerifier.create(call(source, SOON))
+		StepVerifier.create(call(source, SHORT_TIMEOUT))
 			.expectError(TimeoutException.class)
 			.verifyThenAssertThat(TIMEOUT)
 			.hasNotDroppedErrors();
@@ -255,7 +255,7 @@ class CallMonoTests {
 		timer.getAndSet(Schedulers.newSingle("timer")).dispose();
 		Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 		await().atMost(TIMEOUT).until(() -> {
-			Call call = new Call(Mono.never(), SOON);
+			Call call = new Call(Mono.never(), SHORT_TIMEOUT);
 			call.subscribe(new Waiting(failures));
 			watch.add(call, System.nanoTime());
 			return !failures.isEmpty();

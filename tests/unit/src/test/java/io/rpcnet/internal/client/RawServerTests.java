@@ -38,6 +38,7 @@ import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -45,7 +46,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RawServerTests {
 
-	private static final Duration SOON = Duration.ofSeconds(10);
+	// Shorter than the timeouts of the connection, so that those cannot end a call
+	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
 	private static EventLoops loops;
 
@@ -75,14 +77,14 @@ class RawServerTests {
 				Duration.ofMinutes(1), Duration.ofMinutes(2), 1024 * 1024);
 		this.connections = new NodeConnections(this.membership, (address, mimeType) -> factory.connect(address),
 				() -> loops, new OpenConnections());
-		this.remote = remote(SOON);
+		this.remote = remote(CALL_TIMEOUT);
 		join("127.0.0.1:" + this.listener.getLocalPort());
 	}
 
 	private Contract remote(Duration waitForWorker) {
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
-				new ClientSettings(SOON, waitForWorker, PayloadCodecs.CBOR, RetryPolicy.DEFAULT, Map.of()), List.of(),
-				CallMonitor.of(List.of()), null, ClientTokens.NONE, null)
+				new ClientSettings(CALL_TIMEOUT, waitForWorker, PayloadCodecs.CBOR, RetryPolicy.DEFAULT, Map.of()),
+				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null)
 			.create(Contract.class);
 	}
 
@@ -166,7 +168,7 @@ class RawServerTests {
 	}
 
 	private static @Nullable Throwable failure(CompletableFuture<?> call) {
-		return call.handle((value, failure) -> failure).orTimeout(SOON.toSeconds(), TimeUnit.SECONDS).join();
+		return call.handle((value, failure) -> failure).orTimeout(CALL_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
 	}
 
 	@RpcContract(name = "test.Raw")

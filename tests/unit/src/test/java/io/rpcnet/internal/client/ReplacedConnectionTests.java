@@ -36,6 +36,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -43,8 +44,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * only worker expire soon.
  */
 class ReplacedConnectionTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static EventLoops loops;
 

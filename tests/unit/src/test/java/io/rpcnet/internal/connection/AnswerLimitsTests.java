@@ -1,7 +1,6 @@
 package io.rpcnet.internal.connection;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -35,6 +34,7 @@ import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.wire.WireErrors;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -42,8 +42,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * above the limit fails its call.
  */
 class AnswerLimitsTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final int MIB = 1024 * 1024;
 

@@ -29,14 +29,13 @@ import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.wire.FrameAllocator;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link DrainNotices}, and for clients that receive any METADATA_PUSH.
  */
 class DrainNoticesTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	@Test
 	void whenServerPushesNonsenseThenConnectionGoesOnUntilItPushesANotice() {

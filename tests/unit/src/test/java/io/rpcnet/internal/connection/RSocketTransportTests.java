@@ -25,6 +25,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -32,8 +33,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * would take a minute.
  */
 class RSocketTransportTests {
-
-	private static final Duration SOON = Duration.ofSeconds(30);
 
 	private static final TestCertificates authority = new TestCertificates();
 

@@ -8,7 +8,6 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -41,6 +40,7 @@ import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.tls.LenientHandshakes;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,8 +49,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * they resume their TLS session, or during the handshake.
  */
 class ResumedSessionTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final TestCertificates authority = new TestCertificates();
 

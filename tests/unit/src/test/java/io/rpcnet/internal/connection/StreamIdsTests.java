@@ -17,6 +17,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.net.EventLoops;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -24,8 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code RequestResponseRequesterTests} check the ids on the wire.
  */
 class StreamIdsTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	@Test
 	void requesterOfThisVersionOfRSocketGivesItsIdsOut() {

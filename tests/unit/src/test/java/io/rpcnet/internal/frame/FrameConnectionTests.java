@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,6 +29,7 @@ import io.rpcnet.internal.connection.TestListener;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.wire.FrameAllocator;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -37,8 +37,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * all tests checks that it releases its buffers.
  */
 class FrameConnectionTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static TestListener listener;
 

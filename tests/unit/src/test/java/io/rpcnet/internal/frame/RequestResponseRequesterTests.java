@@ -38,6 +38,7 @@ import io.rpcnet.internal.wire.FrameAllocator;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.OwnedPayload;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -45,8 +46,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for {@link RequestResponseRequester}, with frames on plain sockets.
  */
 class RequestResponseRequesterTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static EventLoops loops;
 

@@ -34,6 +34,7 @@ import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -42,7 +43,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class GossipTransportTests {
 
-	private static final Duration SOON = Duration.ofSeconds(5);
+	// Short, so that a connection that merely times out does not pass as closed
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final TestCertificates authority = new TestCertificates();
 
@@ -150,7 +152,7 @@ class GossipTransportTests {
 			GossipTransport transport = listen(null);
 			try (Socket socket = new Socket(InetAddress.getLoopbackAddress(),
 					HostAndPort.parse(transport.address()).port())) {
-				socket.setSoTimeout((int) SOON.toMillis());
+				socket.setSoTimeout((int) CLOSE_TIMEOUT.toMillis());
 				StepVerifier.create(transport.send(transport.address(), message(transport, "c")))
 					.expectComplete()
 					.verify(SOON);
@@ -229,7 +231,7 @@ class GossipTransportTests {
 		for (GossipTransport other : others) {
 			StepVerifier.create(from.send(other.address(), message(from, "c"))).expectComplete().verify(SOON);
 		}
-		Awaitility.await().atMost(SOON).until(() -> !others.get(0).isConnected());
+		Awaitility.await().atMost(CLOSE_TIMEOUT).until(() -> !others.get(0).isConnected());
 		assertThat(others.get(1).isConnected()).isTrue();
 		assertThat(others.get(2).isConnected()).isTrue();
 	}
@@ -280,7 +282,7 @@ class GossipTransportTests {
 
 	private static Socket connect(GossipTransport transport) throws IOException {
 		Socket socket = new Socket(InetAddress.getLoopbackAddress(), HostAndPort.parse(transport.address()).port());
-		socket.setSoTimeout(2 * (int) SOON.toMillis());
+		socket.setSoTimeout(2 * (int) CLOSE_TIMEOUT.toMillis());
 		return socket;
 	}
 

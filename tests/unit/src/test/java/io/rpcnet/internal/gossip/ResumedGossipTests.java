@@ -8,7 +8,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,14 +32,13 @@ import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.tls.ReturningPeer;
 import io.rpcnet.internal.tls.RevocableTls;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for members that resume a TLS session after their certificate was revoked.
  */
 class ResumedGossipTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final TestCertificates authority = new TestCertificates();
 

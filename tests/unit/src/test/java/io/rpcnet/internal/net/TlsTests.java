@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +44,7 @@ import io.rpcnet.internal.connection.TestListener;
 import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -52,8 +52,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * Tests for TLS of listeners and connections: which peers are accepted.
  */
 class TlsTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final String PASSWORD = "for this test";
 

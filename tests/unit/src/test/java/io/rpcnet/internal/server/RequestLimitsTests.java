@@ -1,7 +1,6 @@
 package io.rpcnet.internal.server;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -35,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.internal.wire.WireErrors;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -42,8 +42,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * or given back twice, however calls end.
  */
 class RequestLimitsTests {
-
-	private static final Duration SOON = Duration.ofMinutes(1);
 
 	private static final LimitedRSocket.Refusal REFUSAL = (payload, failure) -> WireErrors.encode(failure, "request-1");
 

@@ -32,7 +32,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 @ExtendWith(OutputCaptureExtension.class)
 class RevokedCertificatesTests {
 
-	private static final Duration SOON = Duration.ofSeconds(30);
+	// Enough to parse the largest file in linear time, but not in quadratic time
+	private static final Duration PARSE_TIME_LIMIT = Duration.ofSeconds(30);
 
 	private static final String LONGEST_NUMBER = "7f".repeat(20);
 
@@ -91,10 +92,10 @@ class RevokedCertificatesTests {
 			.mapToObj((number) -> "%s%06x".formatted(LONGEST_NUMBER.substring(6), number))
 			.collect(Collectors.joining("\n"));
 		Path file = write(many);
-		assertThat(CompletableFuture.supplyAsync(() -> read(file))).succeedsWithin(SOON);
+		assertThat(CompletableFuture.supplyAsync(() -> read(file))).succeedsWithin(PARSE_TIME_LIMIT);
 		// A single line that only its last character makes invalid
 		write("ab".repeat((int) SerialNumbers.MOST.toBytes() / 2 - 1) + "!");
-		assertThat(CompletableFuture.supplyAsync(() -> read(file))).failsWithin(SOON)
+		assertThat(CompletableFuture.supplyAsync(() -> read(file))).failsWithin(PARSE_TIME_LIMIT)
 			.withThrowableThat()
 			.havingCause()
 			.withMessageContaining("line 1 of '");
