@@ -13,7 +13,6 @@ import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link BlockingCalls}, with a handler that blocks the event loop. */
 class BlockingCallTests {
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	private static ConfigurableApplicationContext application;
 

@@ -35,6 +35,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -43,7 +44,6 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,7 +63,7 @@ class MixedLoadTests {
 
 	private static final double ALLOWED_GROWTH = 1.05;
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
 	private final Map<Outcome, LongAdder> outcomes = new EnumMap<>(Outcome.class);
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.client.FixedMembership;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -37,7 +37,7 @@ public final class DirectorProcess implements AutoCloseable {
 	 * the command line of the application
 	 */
 	public static void main(String[] arguments) {
-		TestApplications applications = new TestApplications();
+		NodesExtension applications = new NodesExtension();
 		applications.membership().join(FixedMembership.node("worker", arguments[1], Map.of(), arguments[0]));
 		String address = applications
 			.start(Application.class, "--rpcnet.node.role=director", "--rpcnet.director.forward=" + arguments[0])

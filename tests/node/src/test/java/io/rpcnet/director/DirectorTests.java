@@ -34,6 +34,7 @@ import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -42,7 +43,6 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -54,7 +54,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 class DirectorTests {
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
 	@AfterEach
 	void stop() {
@@ -122,7 +122,7 @@ class DirectorTests {
 	@Test
 	void whatAFreshDirectorRefusesGoesToAnother() {
 		startWorker("one");
-		try (TestApplications alone = new TestApplications()) {
+		try (NodesExtension alone = new NodesExtension()) {
 			String directors = Stream
 				.of(startDirector(),
 						alone.start(DirectorApplication.class, "--rpcnet.node.role=director",

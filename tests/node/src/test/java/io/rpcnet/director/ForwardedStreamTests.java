@@ -20,11 +20,11 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.util.retry.Retry;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -50,7 +50,7 @@ class ForwardedStreamTests {
 
 	private static final long PAYLOADS = (long) STREAMS * PAYLOAD;
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	private static FilesService service;
 

@@ -24,6 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -31,7 +32,6 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.cluster.OtherRegions;
@@ -50,11 +50,11 @@ class RegionTests {
 
 	private static final String CONTRACT = "region.Place";
 
-	private final TestApplications east = new TestApplications();
+	private final NodesExtension east = new NodesExtension();
 
-	private final TestApplications west = new TestApplications();
+	private final NodesExtension west = new NodesExtension();
 
-	private final TestApplications clients = new TestApplications();
+	private final NodesExtension clients = new NodesExtension();
 
 	@AfterEach
 	void stop() {
@@ -63,13 +63,13 @@ class RegionTests {
 		this.east.close();
 	}
 
-	private static ConfigurableApplicationContext startWorker(TestApplications region, String label) {
+	private static ConfigurableApplicationContext startWorker(NodesExtension region, String label) {
 		ConfigurableApplicationContext worker = region.start(WorkerApplication.class, "--rpcnet.node.label=" + label);
 		region.join(label, worker, Map.of(), CONTRACT);
 		return worker;
 	}
 
-	private static void leave(TestApplications region, String label) {
+	private static void leave(NodesExtension region, String label) {
 		Node gone = region.membership()
 			.nodes()
 			.all()
@@ -80,11 +80,11 @@ class RegionTests {
 		region.membership().leave(gone);
 	}
 
-	private static ConfigurableApplicationContext startDirector(TestApplications region, String... more) {
+	private static ConfigurableApplicationContext startDirector(NodesExtension region, String... more) {
 		return startDirectorOf(CONTRACT, region, more);
 	}
 
-	private static ConfigurableApplicationContext startDirectorOf(String contracts, TestApplications region,
+	private static ConfigurableApplicationContext startDirectorOf(String contracts, NodesExtension region,
 			String... more) {
 		List<String> arguments = new ArrayList<>(List.of("--rpcnet.node.role=director",
 				"--rpcnet.director.forward=" + contracts, "--rpcnet.client.wait-for-worker=300ms"));
@@ -176,7 +176,7 @@ class RegionTests {
 
 	@Test
 	void whenARegionHasNoWorkerThenTheNextOneAnswers() {
-		try (TestApplications south = new TestApplications()) {
+		try (NodesExtension south = new NodesExtension()) {
 			startWorker(south, "south-1");
 			ConfigurableApplicationContext last = startDirector(south);
 			ConfigurableApplicationContext empty = startDirectorOf("region.*", this.west);

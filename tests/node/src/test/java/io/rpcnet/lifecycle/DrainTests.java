@@ -28,10 +28,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.transport.RpcServer;
 
@@ -47,7 +47,7 @@ class DrainTests {
 
 	private static final int CALLS = 40;
 
-	private TestApplications applications;
+	private NodesExtension applications;
 
 	private ConfigurableApplicationContext one;
 
@@ -72,7 +72,7 @@ class DrainTests {
 	}
 
 	private void startAll(String drainTimeout) {
-		this.applications = new TestApplications();
+		this.applications = new NodesExtension();
 		this.one = worker("one", drainTimeout);
 		this.two = worker("two", drainTimeout);
 		this.workOfOne = this.one.getBean(Work.Worker.class);

@@ -32,7 +32,7 @@ import reactor.test.StepVerifier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.rpcnet.client.TestApplications;
+import io.rpcnet.NodesExtension;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -45,7 +45,7 @@ class ForeignClientDrainTests {
 
 	private final Queue<byte[]> pushed = new ConcurrentLinkedQueue<>();
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
 	private ConfigurableApplicationContext node;
 

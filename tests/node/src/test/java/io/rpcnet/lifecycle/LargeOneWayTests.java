@@ -13,11 +13,11 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +29,7 @@ class LargeOneWayTests {
 
 	private static final int LARGE = 8 * 1024 * 1024;
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
 	private ConfigurableApplicationContext node;
 

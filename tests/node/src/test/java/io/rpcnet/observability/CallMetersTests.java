@@ -31,6 +31,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -39,7 +40,6 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -55,7 +55,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class CallMetersTests {
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	private static ConfigurableApplicationContext client;
 

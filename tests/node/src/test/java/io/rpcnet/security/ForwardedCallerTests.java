@@ -19,6 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
@@ -27,7 +28,6 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.transport.RpcServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,9 +44,9 @@ class ForwardedCallerTests {
 
 	private static final String TRUSTED = "--rpcnet.security.directors=" + DIRECTOR;
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
-	private final TestApplications otherRegion = new TestApplications();
+	private final NodesExtension otherRegion = new NodesExtension();
 
 	private final TestCertificates certificates = new TestCertificates();
 
@@ -71,7 +71,7 @@ class ForwardedCallerTests {
 		return start(this.applications, application, certificate, arguments);
 	}
 
-	private ConfigurableApplicationContext start(TestApplications applications, Class<?> application,
+	private ConfigurableApplicationContext start(NodesExtension applications, Class<?> application,
 			X509Bundle certificate, String... arguments) {
 		List<String> all = new ArrayList<>(this.certificates.arguments(this.folder, certificate));
 		all.add("--rpcnet.server.ssl.enabled=true");

@@ -53,6 +53,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
@@ -62,7 +63,6 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.security.TestIssuer;
 import io.rpcnet.transport.RpcServer;
 
@@ -81,7 +81,7 @@ class ClientTokenTests {
 
 	private final TestIssuer issuer = new TestIssuer();
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
 	private final TestCertificates certificates = new TestCertificates();
 

@@ -26,13 +26,13 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.service.RpcServerInterceptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,7 +47,7 @@ public final class TracedApplications implements AutoCloseable {
 	/** Made anew, because a tracer that closes shuts it down. */
 	private static InMemorySpanExporter exporter = InMemorySpanExporter.create();
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
 	private final String[] settings;
 

@@ -18,6 +18,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 
@@ -36,7 +37,7 @@ class BackpressureTests {
 	/** The prefetch of two operators between producer and consumer. */
 	private static final int LEAD = 2 * 256;
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	private static Remote remote;
 

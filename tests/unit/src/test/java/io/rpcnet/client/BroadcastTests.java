@@ -19,6 +19,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -35,11 +36,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class BroadcastTests {
 
-	private static final TestApplications servers = new TestApplications();
+	private static final NodesExtension servers = new NodesExtension();
 
 	private static Map<String, ConfigurableApplicationContext> byLabel;
 
-	private final TestApplications callers = new TestApplications();
+	private final NodesExtension callers = new NodesExtension();
 
 	@BeforeAll
 	static void startServers() {

@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
@@ -28,7 +29,7 @@ class ClientShutdownTests {
 
 	private static final int LARGE = 2 * 1024 * 1024;
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	@BeforeAll
 	static void start() {

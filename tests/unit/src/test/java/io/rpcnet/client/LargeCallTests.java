@@ -30,6 +30,7 @@ import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
 
 import io.rpcnet.Gate;
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
@@ -58,7 +59,7 @@ class LargeCallTests {
 
 	private static final byte[] content = content(1, LARGE);
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	@TempDir
 	private static Path directory;

@@ -22,6 +22,7 @@ import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -43,7 +44,7 @@ class MissingMethodTests {
 
 	private static final AtomicInteger failed = new AtomicInteger();
 
-	private static TestApplications applications;
+	private static NodesExtension applications;
 
 	private static ConfigurableApplicationContext older;
 
@@ -55,7 +56,7 @@ class MissingMethodTests {
 
 	@BeforeAll
 	static void start() {
-		applications = new TestApplications();
+		applications = new NodesExtension();
 		older = applications.start(OldWorker.class);
 		newer = applications.start(NewWorker.class);
 	}

@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -25,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class NullArgumentTests {
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	private static Careless remote;
 

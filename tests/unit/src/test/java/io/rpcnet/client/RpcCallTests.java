@@ -23,6 +23,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -47,9 +48,9 @@ class RpcCallTests {
 			"--rpcnet.server.max-frame-size=1MB" };
 
 	/** The server, and the director in front of it. */
-	private static TestApplications servers;
+	private static NodesExtension servers;
 
-	private static TestApplications clients;
+	private static NodesExtension clients;
 
 	private static ConfigurableApplicationContext client;
 
@@ -63,8 +64,8 @@ class RpcCallTests {
 
 	@BeforeParameterizedClassInvocation
 	static void start(boolean forwarded) {
-		servers = new TestApplications();
-		clients = new TestApplications();
+		servers = new NodesExtension();
+		clients = new NodesExtension();
 		seen = servers.start(ServerApplication.class, LARGE_PAYLOADS);
 		if (forwarded) {
 			servers.join("worker", seen, Map.of(), "test.Everything", "test.Wider");

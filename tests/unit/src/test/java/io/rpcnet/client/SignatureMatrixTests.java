@@ -34,6 +34,7 @@ import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -56,7 +57,7 @@ class SignatureMatrixTests {
 
 	private static final List<String> FORMATS = List.of("application/cbor", "application/json");
 
-	private static TestApplications applications;
+	private static NodesExtension applications;
 
 	private static final Map<Way, Caller> callers = new HashMap<>();
 
@@ -65,7 +66,7 @@ class SignatureMatrixTests {
 
 	@BeforeParameterizedClassInvocation
 	static void start(boolean forwarded) {
-		applications = new TestApplications();
+		applications = new NodesExtension();
 		for (Style style : Style.values()) {
 			applications.join(style.name(), applications.start(style.application), Map.of("style", style.name()),
 					"matrix.Everything");

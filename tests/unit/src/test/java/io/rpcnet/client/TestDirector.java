@@ -4,6 +4,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.StringUtils;
 
+import io.rpcnet.NodesExtension;
+
 /**
  * A director that forwards all calls.
  */
@@ -16,7 +18,7 @@ final class TestDirector {
 	/**
 	 * Start a director for all members of a test.
 	 */
-	static ConfigurableApplicationContext start(TestApplications applications, String... arguments) {
+	static ConfigurableApplicationContext start(NodesExtension applications, String... arguments) {
 		return applications.start(TestDirector.class, StringUtils.concatenateStringArrays(arguments,
 				new String[] { "--rpcnet.node.role=director", "--rpcnet.director.forward=*" }));
 	}

@@ -31,6 +31,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
@@ -56,9 +57,9 @@ class ThrowingCodeTests {
 	// Shorter than the client's timeout, so that a call without a response fails the test
 	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
-	private static final TestApplications interceptedApplications = new TestApplications();
+	private static final NodesExtension interceptedApplications = new NodesExtension();
 
 	private static Side plain;
 
@@ -72,7 +73,7 @@ class ThrowingCodeTests {
 		intercepted = start(interceptedApplications, InterceptedServer.class, InterceptedClient.class);
 	}
 
-	private static Side start(TestApplications applications, Class<?> server, Class<?> client) {
+	private static Side start(NodesExtension applications, Class<?> server, Class<?> client) {
 		ConfigurableApplicationContext running = applications.start(server,
 				"--rpcnet.server.max-concurrent-requests=2");
 		applications.join("one", running, Map.of(), "thrown.Remote");

@@ -11,6 +11,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -30,7 +31,7 @@ class UnusablePayloadTests {
 
 	@Test
 	void whatCannotBeReadOrReturnedIsSaidAtStartAndByEachCall(CapturedOutput output) {
-		try (TestApplications applications = new TestApplications()) {
+		try (NodesExtension applications = new NodesExtension()) {
 			ConfigurableApplicationContext server = applications.start(ServerApplication.class);
 			applications.join("one", server, Map.of(), "unusable.Orders");
 			assertThat(output).containsOnlyOnce("will fail")

@@ -13,6 +13,7 @@ import org.springframework.context.annotation.Configuration;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for two versions of a contract that are served side by side. */
 class VersionTests {
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	private static ConfigurableApplicationContext client;
 

@@ -24,10 +24,10 @@ import org.springframework.context.annotation.Configuration;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.transport.RpcServer;
 
@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PayloadFormatTests {
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	private static ConfigurableApplicationContext server;
 

@@ -15,11 +15,11 @@ import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ContextPropagationTests {
 
-	private static final TestApplications applications = new TestApplications();
+	private static final NodesExtension applications = new NodesExtension();
 
 	private static Remote remote;
 

@@ -44,12 +44,12 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.security.TestIssuer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,7 +64,7 @@ class TokenRelayTests {
 
 	private static final TestIssuer issuer = new TestIssuer();
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
 	private String[] tls;
 

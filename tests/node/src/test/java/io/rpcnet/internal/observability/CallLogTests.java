@@ -30,6 +30,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -37,7 +38,6 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.service.RpcServerInterceptor;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -53,7 +53,7 @@ class CallLogTests {
 
 	private static final String SLOW = "--rpcnet.access-log.slow=0ms";
 
-	private static final List<TestApplications> applications = new ArrayList<>();
+	private static final List<NodesExtension> applications = new ArrayList<>();
 
 	// Applications with the same settings serve more than one test
 	private static final Map<List<Object>, Remote> remotes = new HashMap<>();
@@ -68,7 +68,7 @@ class CallLogTests {
 
 	@AfterAll
 	static void close() {
-		applications.forEach(TestApplications::close);
+		applications.forEach(NodesExtension::close);
 	}
 
 	@AfterEach
@@ -88,7 +88,7 @@ class CallLogTests {
 	}
 
 	private static Remote run(Class<?> application, String... arguments) {
-		TestApplications started = new TestApplications();
+		NodesExtension started = new NodesExtension();
 		applications.add(started);
 		started.join("one", started.start(application, arguments), Map.of(), "log.Remote");
 		return started.start(ClientApplication.class, arguments).getBean(Remote.class);

@@ -21,6 +21,7 @@ import org.springframework.security.config.annotation.method.configuration.Enabl
 import org.springframework.security.core.context.SecurityContextHolder;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
@@ -29,7 +30,6 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @ExtendWith(OutputCaptureExtension.class)
 class CertificateCallersTests {
 
-	private final TestApplications applications = new TestApplications();
+	private final NodesExtension applications = new NodesExtension();
 
 	private final TestCertificates certificates = new TestCertificates();
 

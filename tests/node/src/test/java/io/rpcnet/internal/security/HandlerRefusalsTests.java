@@ -24,6 +24,7 @@ import org.springframework.security.config.annotation.method.configuration.Enabl
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -31,7 +32,6 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.security.RawCaller;
 import io.rpcnet.security.TestIssuer;
 import io.rpcnet.service.RpcExceptionMapper;
@@ -49,7 +49,7 @@ class HandlerRefusalsTests {
 
 	private static TestIssuer issuer;
 
-	private static TestApplications applications;
+	private static NodesExtension applications;
 
 	private static ConfigurableApplicationContext server;
 
@@ -58,7 +58,7 @@ class HandlerRefusalsTests {
 	@BeforeAll
 	static void start() {
 		issuer = new TestIssuer();
-		applications = new TestApplications();
+		applications = new NodesExtension();
 		applications.join("vault", applications.start(VaultApplication.class), Map.of(), "refusing.Vault");
 		server = applications.start(ShopApplication.class, issuer.settings());
 		caller = RawCaller.connect(server, issuer.token("user"));

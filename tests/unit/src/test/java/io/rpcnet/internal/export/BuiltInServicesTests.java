@@ -36,11 +36,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.cbor.CBORMapper;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientFactory;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.transport.RpcServer;
@@ -217,7 +217,7 @@ class BuiltInServicesTests {
 
 	@Test
 	void typedClientCallsBuiltInServices() {
-		try (TestApplications applications = new TestApplications()) {
+		try (NodesExtension applications = new NodesExtension()) {
 			applications.join("one", server, Map.of(), "shop.Orders");
 			RpcClientFactory clients = applications.start(WithoutService.class).getBean(RpcClientFactory.class);
 			assertThat(clients.create(Health.class).ready().block()).isEqualTo(new Health.Readiness(true, 1, 1));

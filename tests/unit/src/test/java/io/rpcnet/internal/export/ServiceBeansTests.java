@@ -21,10 +21,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientFactory;
-import io.rpcnet.client.TestApplications;
 import io.rpcnet.service.HiddenServicesAutoConfiguration;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.service.RpcServices;
@@ -45,7 +45,7 @@ class ServiceBeansTests {
 
 	@Test
 	void whenServiceHasAScopedProxyThenEachCallReachesTheBeanOfTheScope() {
-		try (TestApplications applications = new TestApplications()) {
+		try (NodesExtension applications = new NodesExtension()) {
 			ConfigurableApplicationContext server = applications.start(Scoped.class);
 			applications.join("one", server, Map.of(), "beans.Counter");
 			Counter counter = server.getBean(RpcClientFactory.class).create(Counter.class);
