@@ -2,9 +2,9 @@ package io.rpcnet;
 
 import java.util.Map;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -20,20 +20,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link BlockingCalls}, with a handler that blocks the event loop. */
 class BlockingCallTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static ConfigurableApplicationContext application;
 
 	@BeforeAll
 	static void start() {
-		application = applications.start(Application.class, "--rpcnet.client.wait-for-worker=1m",
+		application = nodes.start(Application.class, "--rpcnet.client.wait-for-worker=1m",
 				"--rpcnet.client.timeout=1m");
-		applications.join("self", application, Map.of(), "Sleeper");
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		nodes.join("self", application, Map.of(), "Sleeper");
 	}
 
 	@Test

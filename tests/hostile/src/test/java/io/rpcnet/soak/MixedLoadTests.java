@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -63,7 +64,8 @@ class MixedLoadTests {
 
 	private static final double ALLOWED_GROWTH = 1.05;
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private final Map<Outcome, LongAdder> outcomes = new EnumMap<>(Outcome.class);
 
@@ -86,9 +88,8 @@ class MixedLoadTests {
 					Stream.of("rpcnet.server.ssl.enabled=true", "rpcnet.server.ssl.bundle=node"))
 			.map((property) -> "--" + property)
 			.toArray(String[]::new);
-		this.applications.join("one", this.applications.start(ServerApplication.class, certificate), Map.of(),
-				"soak.Remote");
-		ApplicationContext client = this.applications.start(ClientApplication.class, certificate);
+		this.nodes.join("one", this.nodes.start(ServerApplication.class, certificate), Map.of(), "soak.Remote");
+		ApplicationContext client = this.nodes.start(ClientApplication.class, certificate);
 		this.remote = client.getBean(Remote.class);
 		this.blocking = client.getBean(BlockingRemote.class);
 	}
@@ -96,7 +97,6 @@ class MixedLoadTests {
 	@AfterEach
 	void stop() {
 		((Logger) LoggerFactory.getLogger(Operators.class)).detachAppender(this.dropped);
-		this.applications.close();
 	}
 
 	@Test

@@ -37,9 +37,9 @@ public final class DirectorProcess implements AutoCloseable {
 	 * the command line of the application
 	 */
 	public static void main(String[] arguments) {
-		NodesExtension applications = new NodesExtension();
-		applications.membership().join(FixedMembership.node("worker", arguments[1], Map.of(), arguments[0]));
-		String address = applications
+		NodesExtension nodes = NodesExtension.withFixedMembership();
+		nodes.membership().join(FixedMembership.node("worker", arguments[1], Map.of(), arguments[0]));
+		String address = nodes
 			.start(Application.class, "--rpcnet.node.role=director", "--rpcnet.director.forward=" + arguments[0])
 			.getBean(RpcServer.class)
 			.advertisedAddress();

@@ -23,8 +23,8 @@ import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.transport.netty.client.TcpClientTransport;
 import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -54,22 +54,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 class DirectorTests {
 
-	private final NodesExtension applications = new NodesExtension();
-
-	@AfterEach
-	void stop() {
-		this.applications.close();
-	}
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private ConfigurableApplicationContext startWorker(String label) {
-		ConfigurableApplicationContext worker = this.applications.start(WorkerApplication.class,
+		ConfigurableApplicationContext worker = this.nodes.start(WorkerApplication.class,
 				"--rpcnet.node.label=" + label);
-		this.applications.join(label, worker, Map.of(), "forwarded.Echo");
+		this.nodes.join(label, worker, Map.of(), "forwarded.Echo");
 		return worker;
 	}
 
 	private ConfigurableApplicationContext startDirector(String... arguments) {
-		return this.applications.start(DirectorApplication.class,
+		return this.nodes.start(DirectorApplication.class,
 				concat(arguments, "--rpcnet.node.role=director", "--rpcnet.director.forward=forwarded.*"));
 	}
 
@@ -122,14 +118,14 @@ class DirectorTests {
 	@Test
 	void whatAFreshDirectorRefusesGoesToAnother() {
 		startWorker("one");
-		try (NodesExtension alone = new NodesExtension()) {
+		try (NodesExtension alone = NodesExtension.withFixedMembership()) {
 			String directors = Stream
 				.of(startDirector(),
 						alone.start(DirectorApplication.class, "--rpcnet.node.role=director",
 								"--rpcnet.director.forward=forwarded.*"))
 				.map((director) -> director.getBean(RpcServer.class).advertisedAddress())
 				.collect(Collectors.joining(","));
-			Echo remote = this.applications.start(ClientApplication.class, "--rpcnet.client.directors=" + directors)
+			Echo remote = this.nodes.start(ClientApplication.class, "--rpcnet.client.directors=" + directors)
 				.getBean(Echo.class);
 			for (int i = 0; i < 50; i++) {
 				assertThat(remote.say("hi")).isEqualTo("hi");
@@ -139,7 +135,7 @@ class DirectorTests {
 
 	@Test
 	void whenNoWorkerIsLeftThenCallsFailAfterAWhile() {
-		ConfigurableApplicationContext director = this.applications.start(DirectorApplication.class,
+		ConfigurableApplicationContext director = this.nodes.start(DirectorApplication.class,
 				"--rpcnet.node.role=director", "--rpcnet.director.forward=forwarded.Echo",
 				"--rpcnet.client.wait-for-worker=100ms");
 		assertThat(call(connect(director), "forwarded.Echo.say", "\"hi\"")).contains("UNAVAILABLE",
@@ -150,7 +146,7 @@ class DirectorTests {
 	void whenAWorkerDiesThenTheClientDecidesWhetherToCallAgain() throws Exception {
 		ConfigurableApplicationContext one = startWorker("one");
 		ConfigurableApplicationContext director = startDirector();
-		Echo remote = this.applications
+		Echo remote = this.nodes
 			.start(ClientApplication.class,
 					"--rpcnet.client.directors=" + director.getBean(RpcServer.class).advertisedAddress())
 			.getBean(Echo.class);
@@ -159,12 +155,12 @@ class DirectorTests {
 		CompletableFuture<String> other = remote.write("hi").toFuture();
 		Awaitility.await().atMost(SOON).until(() -> service.waiting.currentSubscriberCount() == 2);
 		ConfigurableApplicationContext two = startWorker("two");
-		this.applications.membership()
+		this.nodes.membership()
 			.nodes()
 			.all()
 			.stream()
 			.filter((node) -> node.label().equals("one"))
-			.forEach(this.applications.membership()::leave);
+			.forEach(this.nodes.membership()::leave);
 		Awaitility.await()
 			.atMost(SOON)
 			.until(() -> "\"hi\"".equals(call(connect(director), "forwarded.Echo.say", "\"hi\"")));
@@ -179,14 +175,14 @@ class DirectorTests {
 
 	@Test
 	void whenAWorkerFreezesThenOnlyIdempotentCallsGoToAnother() throws Exception {
-		ConfigurableApplicationContext one = this.applications.start(WorkerApplication.class);
+		ConfigurableApplicationContext one = this.nodes.start(WorkerApplication.class);
 		EchoService frozen = one.getBean(EchoService.class);
 		try (Relay link = new Relay()) {
 			link.leadTo(one.getBean(RpcServer.class).address().getPort());
-			this.applications.membership()
+			this.nodes.membership()
 				.join(FixedMembership.node("one", "127.0.0.1:" + link.port(), Map.of(), "forwarded.Echo"));
 			String director = startDirector().getBean(RpcServer.class).advertisedAddress();
-			Echo remote = this.applications.start(ClientApplication.class, "--rpcnet.client.directors=" + director)
+			Echo remote = this.nodes.start(ClientApplication.class, "--rpcnet.client.directors=" + director)
 				.getBean(Echo.class);
 			CompletableFuture<String> idempotent = remote.read("hi").toFuture();
 			CompletableFuture<String> other = remote.write("hi").toFuture();
@@ -208,7 +204,7 @@ class DirectorTests {
 	@CsvSource(quoteCharacter = '"', value = { "worker, forwarded.*, 'rpcnet.node.role' is 'worker'",
 			"director, rpcnet.*, Built-in", "director, a b, Expected names of contracts" })
 	void whenSettingsMakeNoSenseThenStartFails(String role, String forward, String message) {
-		assertThatThrownBy(() -> this.applications.start(DirectorApplication.class, "--rpcnet.node.role=" + role,
+		assertThatThrownBy(() -> this.nodes.start(DirectorApplication.class, "--rpcnet.node.role=" + role,
 				"--rpcnet.director.forward=" + forward))
 			.rootCause()
 			.hasStackTraceContaining(message);

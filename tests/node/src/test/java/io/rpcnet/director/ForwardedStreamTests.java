@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.reactivestreams.Subscription;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -50,7 +51,8 @@ class ForwardedStreamTests {
 
 	private static final long PAYLOADS = (long) STREAMS * PAYLOAD;
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static FilesService service;
 
@@ -60,11 +62,11 @@ class ForwardedStreamTests {
 
 	@BeforeAll
 	static void start(@TempDir Path folder) throws Exception {
-		ConfigurableApplicationContext worker = applications.start(WorkerApplication.class);
+		ConfigurableApplicationContext worker = nodes.start(WorkerApplication.class);
 		service = worker.getBean(FilesService.class);
 		director = DirectorProcess.start(folder, HEAP, "forwarded.Files",
 				worker.getBean(RpcServer.class).advertisedAddress());
-		files = applications
+		files = nodes
 			.start(ClientApplication.class,
 					"--rpcnet.client.contracts.[forwarded.Files].addresses=" + director.address(),
 					"--rpcnet.client.timeout=1m")
@@ -73,7 +75,6 @@ class ForwardedStreamTests {
 
 	@AfterAll
 	static void stop() {
-		applications.close();
 		if (director != null) {
 			director.close();
 		}

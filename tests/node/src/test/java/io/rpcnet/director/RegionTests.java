@@ -50,11 +50,11 @@ class RegionTests {
 
 	private static final String CONTRACT = "region.Place";
 
-	private final NodesExtension east = new NodesExtension();
+	private final NodesExtension east = NodesExtension.withFixedMembership();
 
-	private final NodesExtension west = new NodesExtension();
+	private final NodesExtension west = NodesExtension.withFixedMembership();
 
-	private final NodesExtension clients = new NodesExtension();
+	private final NodesExtension clients = NodesExtension.withFixedMembership();
 
 	@AfterEach
 	void stop() {
@@ -176,7 +176,7 @@ class RegionTests {
 
 	@Test
 	void whenARegionHasNoWorkerThenTheNextOneAnswers() {
-		try (NodesExtension south = new NodesExtension()) {
+		try (NodesExtension south = NodesExtension.withFixedMembership()) {
 			startWorker(south, "south-1");
 			ConfigurableApplicationContext last = startDirector(south);
 			ConfigurableApplicationContext empty = startDirectorOf("region.*", this.west);

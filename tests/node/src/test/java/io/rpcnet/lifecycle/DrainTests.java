@@ -14,12 +14,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -47,7 +47,8 @@ class DrainTests {
 
 	private static final int CALLS = 40;
 
-	private NodesExtension applications;
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private ConfigurableApplicationContext one;
 
@@ -72,22 +73,20 @@ class DrainTests {
 	}
 
 	private void startAll(String drainTimeout) {
-		this.applications = new NodesExtension();
 		this.one = worker("one", drainTimeout);
 		this.two = worker("two", drainTimeout);
 		this.workOfOne = this.one.getBean(Work.Worker.class);
 		this.workOfTwo = this.two.getBean(Work.Worker.class);
 		this.drainOfOne = this.one.getBean(RpcDrain.class);
 		this.drainOfTwo = this.two.getBean(RpcDrain.class);
-		this.work = this.applications.start(Work.CallerApplication.class, "--rpcnet.server.enabled=false")
-			.getBean(Work.class);
+		this.work = this.nodes.start(Work.CallerApplication.class, "--rpcnet.server.enabled=false").getBean(Work.class);
 	}
 
 	@AfterEach
 	void restore() {
 		releaseAll();
 		if (!this.one.isActive()) {
-			this.applications.close();
+			this.nodes.close();
 			return;
 		}
 		this.drainOfOne.resume();
@@ -98,16 +97,10 @@ class DrainTests {
 		this.workOfTwo.forget();
 	}
 
-	@AfterAll
-	void stop() {
-		this.applications.close();
-	}
-
 	private ConfigurableApplicationContext worker(String name, String drainTimeout) {
-		ConfigurableApplicationContext worker = this.applications.start(Work.WorkerApplication.class,
-				"--test.name=" + name, "--rpcnet.lifecycle.drain-timeout=" + drainTimeout,
-				"--rpcnet.lifecycle.stream-drain-timeout=1s");
-		this.applications.join(name, worker, Map.of("name", name), "drain.Work");
+		ConfigurableApplicationContext worker = this.nodes.start(Work.WorkerApplication.class, "--test.name=" + name,
+				"--rpcnet.lifecycle.drain-timeout=" + drainTimeout, "--rpcnet.lifecycle.stream-drain-timeout=1s");
+		this.nodes.join(name, worker, Map.of("name", name), "drain.Work");
 		return worker;
 	}
 
@@ -276,7 +269,7 @@ class DrainTests {
 
 	@Test
 	void whenRequestTakesTooLongThenItIsCut(CapturedOutput output) {
-		this.applications.close();
+		this.nodes.close();
 		startAll("500ms");
 		CompletableFuture<String> call = this.work.hang().toFuture();
 		Awaitility.await().atMost(SOON).until(() -> hanging() == 1);

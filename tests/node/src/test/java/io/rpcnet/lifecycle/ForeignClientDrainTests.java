@@ -24,6 +24,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.reactivestreams.Publisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Flux;
@@ -45,7 +46,8 @@ class ForeignClientDrainTests {
 
 	private final Queue<byte[]> pushed = new ConcurrentLinkedQueue<>();
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private ConfigurableApplicationContext node;
 
@@ -55,7 +57,7 @@ class ForeignClientDrainTests {
 
 	@BeforeEach
 	void start() {
-		this.node = this.applications.start(Work.WorkerApplication.class, "--test.name=one");
+		this.node = this.nodes.start(Work.WorkerApplication.class, "--test.name=one");
 		this.drain = this.node.getBean(RpcDrain.class);
 		this.client = connect(asking());
 	}
@@ -63,7 +65,6 @@ class ForeignClientDrainTests {
 	@AfterEach
 	void stop() {
 		this.client.dispose();
-		this.applications.close();
 	}
 
 	private static Payload asking() {

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -29,7 +29,8 @@ class LargeOneWayTests {
 
 	private static final int LARGE = 8 * 1024 * 1024;
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private ConfigurableApplicationContext node;
 
@@ -37,16 +38,10 @@ class LargeOneWayTests {
 
 	@BeforeEach
 	void start() {
-		this.node = this.applications.start(NodeApplication.class);
-		this.applications.join("node", this.node, Map.of(), "drain.Inbox");
-		this.inbox = this.applications.start(CallerApplication.class, "--rpcnet.server.enabled=false")
-			.getBean(Inbox.class);
+		this.node = this.nodes.start(NodeApplication.class);
+		this.nodes.join("node", this.node, Map.of(), "drain.Inbox");
+		this.inbox = this.nodes.start(CallerApplication.class, "--rpcnet.server.enabled=false").getBean(Inbox.class);
 		assertThat(this.inbox.isReady().block()).isTrue();
-	}
-
-	@AfterEach
-	void stop() {
-		this.applications.close();
 	}
 
 	@Test

@@ -16,11 +16,11 @@ import io.rsocket.core.RSocketConnector;
 import io.rsocket.transport.netty.client.TcpClientTransport;
 import io.rsocket.util.ByteBufPayload;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -55,7 +55,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class CallMetersTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static ConfigurableApplicationContext client;
 
@@ -67,15 +68,10 @@ class CallMetersTests {
 
 	@BeforeAll
 	static void start() {
-		usual = applications.start(UsualApplication.class);
+		usual = nodes.start(UsualApplication.class);
 		join(usual);
-		client = applications.start(ClientApplication.class);
+		client = nodes.start(ClientApplication.class);
 		remote = client.getBean(Meters.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
 	}
 
 	@BeforeEach
@@ -94,14 +90,14 @@ class CallMetersTests {
 	}
 
 	private static void join(ConfigurableApplicationContext server) {
-		FixedMembership members = applications.membership();
+		FixedMembership members = nodes.membership();
 		members.nodes().all().forEach(members::leave);
-		applications.join("server", server, Map.of(), "meters.Meters");
+		nodes.join("server", server, Map.of(), "meters.Meters");
 	}
 
 	// In place of the usual one, until the test is over
 	private void startServer(Class<?> application, String... settings) {
-		this.server = applications.start(application, settings);
+		this.server = nodes.start(application, settings);
 		join(this.server);
 	}
 

@@ -6,6 +6,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,18 +38,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class LogFormatTests {
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	@AfterEach
 	void stop() {
-		this.applications.close();
 		// Boot leaves the format to all applications that start later in this process
 		System.clearProperty(LoggingSystemProperty.CONSOLE_STRUCTURED_FORMAT.getEnvironmentVariableName());
 	}
 
 	private Remote start(String... arguments) {
-		ConfigurableApplicationContext application = this.applications.start(Application.class, arguments);
-		this.applications.join("one", application, Map.of(), "log.Remote");
+		ConfigurableApplicationContext application = this.nodes.start(Application.class, arguments);
+		this.nodes.join("one", application, Map.of(), "log.Remote");
 		return application.getBean(Caller.class).remote();
 	}
 

@@ -44,9 +44,9 @@ class ForwardedCallerTests {
 
 	private static final String TRUSTED = "--rpcnet.security.directors=" + DIRECTOR;
 
-	private final NodesExtension applications = new NodesExtension();
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
-	private final NodesExtension otherRegion = new NodesExtension();
+	private final NodesExtension otherRegion = NodesExtension.withFixedMembership();
 
 	private final TestCertificates certificates = new TestCertificates();
 
@@ -63,20 +63,20 @@ class ForwardedCallerTests {
 	@AfterEach
 	void stop() {
 		this.otherRegion.close();
-		this.applications.close();
+		this.nodes.close();
 		this.issuer.close();
 	}
 
 	private ConfigurableApplicationContext start(Class<?> application, X509Bundle certificate, String... arguments) {
-		return start(this.applications, application, certificate, arguments);
+		return start(this.nodes, application, certificate, arguments);
 	}
 
-	private ConfigurableApplicationContext start(NodesExtension applications, Class<?> application,
-			X509Bundle certificate, String... arguments) {
+	private ConfigurableApplicationContext start(NodesExtension nodes, Class<?> application, X509Bundle certificate,
+			String... arguments) {
 		List<String> all = new ArrayList<>(this.certificates.arguments(this.folder, certificate));
 		all.add("--rpcnet.server.ssl.enabled=true");
 		all.addAll(List.of(arguments));
-		return applications.start(application, all.toArray(String[]::new));
+		return nodes.start(application, all.toArray(String[]::new));
 	}
 
 	/** Start a worker and a director, and return the address of the director. */
@@ -91,7 +91,7 @@ class ForwardedCallerTests {
 		arguments.add("--rpcnet.security.identities.[owner.example.com]=vault:open");
 		ConfigurableApplicationContext server = start(ServerApplication.class, this.certificates.node("worker"),
 				arguments.toArray(String[]::new));
-		this.applications.join("worker", server, Map.of(), "forwarded.Vault");
+		this.nodes.join("worker", server, Map.of(), "forwarded.Vault");
 		List<String> all = new ArrayList<>(List.of(director));
 		all.addAll(List.of("--rpcnet.node.role=director", "--rpcnet.director.forward=forwarded.*"));
 		return start(DirectorApplication.class, this.certificates.named(DIRECTOR), all.toArray(String[]::new))

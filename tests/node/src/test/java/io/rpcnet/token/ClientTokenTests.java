@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,7 +82,8 @@ class ClientTokenTests {
 
 	private final TestIssuer issuer = new TestIssuer();
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private final TestCertificates certificates = new TestCertificates();
 
@@ -95,20 +97,19 @@ class ClientTokenTests {
 	@BeforeAll
 	void startServer(@TempDir Path directory) {
 		this.server = start(ServerApplication.class, directory, this.issuer.settings());
-		this.applications.join("server", this.server, Map.of(), "token.Names", "token.Others");
+		this.nodes.join("server", this.server, Map.of(), "token.Names", "token.Others");
 	}
 
 	@AfterEach
 	void stopClients() {
 		this.clients.forEach(ConfigurableApplicationContext::close);
 		this.clients.clear();
-		FixedMembership members = this.applications.membership();
+		FixedMembership members = this.nodes.membership();
 		members.nodes().all().stream().filter((node) -> !node.label().equals("server")).forEach(members::leave);
 	}
 
 	@AfterAll
 	void stop() {
-		this.applications.close();
 		this.issuer.close();
 	}
 
@@ -130,7 +131,7 @@ class ClientTokenTests {
 		if (all.stream().noneMatch((argument) -> argument.startsWith("--rpcnet.client.wait-for-worker="))) {
 			all.add("--rpcnet.client.wait-for-worker=1m");
 		}
-		return this.applications.start(application, all.toArray(String[]::new));
+		return this.nodes.start(application, all.toArray(String[]::new));
 	}
 
 	private ConfigurableApplicationContext startClient(String... arguments) {
@@ -222,7 +223,7 @@ class ClientTokenTests {
 	@Test
 	void tokenOfTheHandledCallIsRelayed() {
 		ConfigurableApplicationContext middle = start(MiddleApplication.class, "--rpcnet.client.token.relay=true");
-		this.applications.join("middle", middle, Map.of(), "token.Middle");
+		this.nodes.join("middle", middle, Map.of(), "token.Middle");
 		assertThat(
 				startClient("--rpcnet.client.token.value=" + token("shop")).getBean(Middle.class).ask().block(MINUTE))
 			.isEqualTo("shop");
@@ -235,7 +236,7 @@ class ClientTokenTests {
 	void tokenThatTheApplicationInTheMiddleRefusesIsRelayedAllTheSame() {
 		ConfigurableApplicationContext middle = start(RefusingMiddleApplication.class,
 				"--rpcnet.client.token.relay=true");
-		this.applications.join("middle", middle, Map.of(), "token.Middle");
+		this.nodes.join("middle", middle, Map.of(), "token.Middle");
 		assertThat(
 				startClient("--rpcnet.client.token.value=" + token("shop")).getBean(Middle.class).ask().block(MINUTE))
 			.isEqualTo("shop");
@@ -246,7 +247,7 @@ class ClientTokenTests {
 		String address = this.server.getBean(RpcServer.class).advertisedAddress();
 		ConfigurableApplicationContext middle = start(MiddleApplication.class, "--rpcnet.client.token.relay=true",
 				"--rpcnet.client.contracts.[token.Names].addresses=" + address);
-		this.applications.join("middle", middle, Map.of(), "token.Middle");
+		this.nodes.join("middle", middle, Map.of(), "token.Middle");
 		ConfigurableApplicationContext caller = startClient("--rpcnet.client.token.value=" + token("shop"));
 		assertThat(caller.getBean(Middle.class).ask().block(MINUTE)).isEqualTo("nobody");
 	}

@@ -47,7 +47,7 @@ public final class TracedApplications implements AutoCloseable {
 	/** Made anew, because a tracer that closes shuts it down. */
 	private static InMemorySpanExporter exporter = InMemorySpanExporter.create();
 
-	private final NodesExtension applications = new NodesExtension();
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private final String[] settings;
 
@@ -59,9 +59,9 @@ public final class TracedApplications implements AutoCloseable {
 		exporter = InMemorySpanExporter.create();
 		this.settings = settings;
 		ConfigurableApplicationContext last = start(far, "far");
-		this.applications.join("far", last, Map.of(), "trace.Far");
+		this.nodes.join("far", last, Map.of(), "trace.Far");
 		ConfigurableApplicationContext middle = start(Near.class, "near");
-		this.applications.join("near", middle, Map.of(), "trace.Near");
+		this.nodes.join("near", middle, Map.of(), "trace.Near");
 		this.client = start(Client.class, "client");
 		this.all = List.of(last, middle, this.client);
 	}
@@ -70,7 +70,7 @@ public final class TracedApplications implements AutoCloseable {
 		List<String> arguments = new ArrayList<>(List.of(this.settings));
 		arguments.add("--spring.application.name=" + name);
 		arguments.add("--management.tracing.sampling.probability=1.0");
-		return this.applications.start(application, arguments.toArray(String[]::new));
+		return this.nodes.start(application, arguments.toArray(String[]::new));
 	}
 
 	public ConfigurableApplicationContext client() {
@@ -163,7 +163,7 @@ public final class TracedApplications implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.applications.close();
+		this.nodes.close();
 	}
 
 	/**

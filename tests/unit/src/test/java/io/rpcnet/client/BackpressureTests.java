@@ -7,9 +7,9 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,19 +37,15 @@ class BackpressureTests {
 	/** The prefetch of two operators between producer and consumer. */
 	private static final int LEAD = 2 * 256;
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static Remote remote;
 
 	@BeforeAll
 	static void start() {
-		applications.join("one", applications.start(ServerApplication.class), Map.of(), "demand.Remote");
-		remote = applications.start(ClientApplication.class).getBean(Remote.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		nodes.join("one", nodes.start(ServerApplication.class), Map.of(), "demand.Remote");
+		remote = nodes.start(ClientApplication.class).getBean(Remote.class);
 	}
 
 	@Test

@@ -8,9 +8,9 @@ import java.util.function.Function;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,19 +31,15 @@ class BorrowedPayloadTests {
 
 	private static final int CALLS = 500;
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static Remote remote;
 
 	@BeforeAll
 	static void start() {
-		applications.join("one", applications.start(ServerApplication.class), Map.of(), "lent.Remote");
-		remote = applications.start(ClientApplication.class).getBean(Remote.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		nodes.join("one", nodes.start(ServerApplication.class), Map.of(), "lent.Remote");
+		remote = nodes.start(ClientApplication.class).getBean(Remote.class);
 	}
 
 	private static void echoes(Function<String, Mono<String>> call, String suffix) {

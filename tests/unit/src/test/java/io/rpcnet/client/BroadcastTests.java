@@ -7,10 +7,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -36,27 +35,19 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class BroadcastTests {
 
-	private static final NodesExtension servers = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension servers = NodesExtension.withFixedMembership();
 
 	private static Map<String, ConfigurableApplicationContext> byLabel;
 
-	private final NodesExtension callers = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension callers = NodesExtension.withFixedMembership();
 
 	@BeforeAll
 	static void startServers() {
 		byLabel = Stream.of("a", "b", "bad")
 			.collect(Collectors.toMap(Function.identity(),
 					(label) -> servers.start(ServerApplication.class, "--label=" + label)));
-	}
-
-	@AfterAll
-	static void stopServers() {
-		servers.close();
-	}
-
-	@AfterEach
-	void stop() {
-		this.callers.close();
 	}
 
 	private RpcBroadcast start(String... labels) {

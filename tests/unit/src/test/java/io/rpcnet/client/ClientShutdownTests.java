@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.awaitility.Awaitility;
 import org.hamcrest.Matchers;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -29,21 +29,17 @@ class ClientShutdownTests {
 
 	private static final int LARGE = 2 * 1024 * 1024;
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	@BeforeAll
 	static void start() {
-		applications.join("one", applications.start(ServerApplication.class), Map.of(), "test.Inbox");
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		nodes.join("one", nodes.start(ServerApplication.class), Map.of(), "test.Inbox");
 	}
 
 	@Test
 	void whatWasJustSentArrives() {
-		ConfigurableApplicationContext client = applications.start(ClientApplication.class);
+		ConfigurableApplicationContext client = nodes.start(ClientApplication.class);
 		client.getBean(Inbox.class).put(new byte[LARGE]).block();
 		client.close();
 		Awaitility.await().atMost(Duration.ofSeconds(10)).untilAtomic(Service.received, Matchers.is(LARGE));
@@ -51,7 +47,7 @@ class ClientShutdownTests {
 
 	@Test
 	void beanThatGetsItsClientLaterMayStillCallWhenItEnds() {
-		ConfigurableApplicationContext client = applications.start(LateClientApplication.class);
+		ConfigurableApplicationContext client = nodes.start(LateClientApplication.class);
 		LateCaller caller = client.getBean(LateCaller.class);
 		assertThat(caller.inbox.isOpen()).isTrue();
 		client.close();

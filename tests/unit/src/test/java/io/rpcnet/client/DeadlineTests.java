@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -36,7 +36,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class DeadlineTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static Front front;
 
@@ -46,18 +47,12 @@ class DeadlineTests {
 
 	@BeforeAll
 	static void start() {
-		applications.join("back", applications.start(BackApplication.class), Map.of(), "hop.Back");
-		applications.join("front", applications.start(FrontApplication.class), Map.of(), "hop.Front",
-				"hop.BlockingFront");
-		ApplicationContext client = applications.start(ClientApplication.class);
+		nodes.join("back", nodes.start(BackApplication.class), Map.of(), "hop.Back");
+		nodes.join("front", nodes.start(FrontApplication.class), Map.of(), "hop.Front", "hop.BlockingFront");
+		ApplicationContext client = nodes.start(ClientApplication.class);
 		front = client.getBean(Front.class);
 		blockingFront = client.getBean(ReactiveClientOfBlockingFront.class);
 		plainFront = client.getBean(BlockingFront.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
 	}
 
 	@BeforeEach

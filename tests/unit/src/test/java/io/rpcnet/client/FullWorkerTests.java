@@ -9,6 +9,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
@@ -34,7 +35,8 @@ class FullWorkerTests {
 
 	private static CountDownLatch release;
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	@BeforeEach
 	void reset() {
@@ -45,18 +47,17 @@ class FullWorkerTests {
 	@AfterEach
 	void stop() {
 		release.countDown();
-		this.applications.close();
 	}
 
 	private void join(String name, String... arguments) {
 		String[] all = new String[arguments.length + 1];
 		System.arraycopy(arguments, 0, all, 1, arguments.length);
 		all[0] = "--test.name=" + name;
-		this.applications.join(name, this.applications.start(Worker.class, all), Map.of("name", name), CONTRACT);
+		this.nodes.join(name, this.nodes.start(Worker.class, all), Map.of("name", name), CONTRACT);
 	}
 
 	private Work caller() {
-		return this.applications.start(Caller.class).getBean(Work.class);
+		return this.nodes.start(Caller.class).getBean(Work.class);
 	}
 
 	/** Let another application fill a worker. */

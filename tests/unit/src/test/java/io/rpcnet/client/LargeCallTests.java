@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -59,7 +59,8 @@ class LargeCallTests {
 
 	private static final byte[] content = content(1, LARGE);
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	@TempDir
 	private static Path directory;
@@ -73,13 +74,8 @@ class LargeCallTests {
 				.of("rpcnet.server.ssl.enabled=true", "rpcnet.server.ssl.bundle=node", "rpcnet.client.timeout=1m"))
 			.map((property) -> "--" + property)
 			.toArray(String[]::new);
-		applications.join("one", applications.start(ServerApplication.class, tls), Map.of(), "large.Remote");
-		remote = applications.start(ClientApplication.class, tls).getBean(Remote.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		nodes.join("one", nodes.start(ServerApplication.class, tls), Map.of(), "large.Remote");
+		remote = nodes.start(ClientApplication.class, tls).getBean(Remote.class);
 	}
 
 	@BeforeEach

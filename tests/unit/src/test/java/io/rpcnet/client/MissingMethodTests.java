@@ -8,11 +8,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +44,8 @@ class MissingMethodTests {
 
 	private static final AtomicInteger failed = new AtomicInteger();
 
-	private static NodesExtension applications;
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static ConfigurableApplicationContext older;
 
@@ -56,37 +57,31 @@ class MissingMethodTests {
 
 	@BeforeAll
 	static void start() {
-		applications = new NodesExtension();
-		older = applications.start(OldWorker.class);
-		newer = applications.start(NewWorker.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		older = nodes.start(OldWorker.class);
+		newer = nodes.start(NewWorker.class);
 	}
 
 	@BeforeEach
 	void connect() {
 		noted.clear();
 		failed.set(0);
-		this.caller = applications.start(Caller.class);
+		this.caller = nodes.start(Caller.class);
 		this.orders = this.caller.getBean(NewOrders.class);
 	}
 
 	@AfterEach
 	void leave() {
-		applications.membership().nodes().all().forEach(applications.membership()::leave);
+		nodes.membership().nodes().all().forEach(nodes.membership()::leave);
 	}
 
-	private static void joinOlder(int nodes) {
-		for (int i = 0; i < nodes; i++) {
-			applications.join("older-" + i, older, Map.of(), CONTRACT);
+	private static void joinOlder(int count) {
+		for (int i = 0; i < count; i++) {
+			nodes.join("older-" + i, older, Map.of(), CONTRACT);
 		}
 	}
 
 	private static void joinNewer() {
-		applications.join("newer", newer, Map.of(), CONTRACT);
+		nodes.join("newer", newer, Map.of(), CONTRACT);
 	}
 
 	@Test
@@ -136,8 +131,7 @@ class MissingMethodTests {
 	void whenANodeComesBackWithTheMethodThenItGetsTheCalls() throws Exception {
 		try (Relay link = new Relay()) {
 			link.leadTo(older.getBean(RpcServer.class).address().getPort());
-			applications.membership()
-				.join(FixedMembership.node("updated", "127.0.0.1:" + link.port(), Map.of(), CONTRACT));
+			nodes.membership().join(FixedMembership.node("updated", "127.0.0.1:" + link.port(), Map.of(), CONTRACT));
 			assertUnimplemented(this.orders.cancel("1"));
 			link.cut();
 			link.leadTo(newer.getBean(RpcServer.class).address().getPort());
@@ -148,7 +142,7 @@ class MissingMethodTests {
 	@Test
 	void whatAHandlerFailsAsUnimplementedIsExecutedOnce() {
 		joinNewer();
-		applications.join("newer-2", newer, Map.of(), CONTRACT);
+		nodes.join("newer-2", newer, Map.of(), CONTRACT);
 		assertUnimplemented(this.orders.fail());
 		assertThat(failed).hasValue(1);
 	}
@@ -157,8 +151,7 @@ class MissingMethodTests {
 	void nodeOfAnEarlierVersionIsAskedForItsMethods() throws Exception {
 		try (EarlierNode earlier = new EarlierNode(CONTRACT, "place")) {
 			for (int i = 0; i < 5; i++) {
-				applications.membership()
-					.join(FixedMembership.node("earlier-" + i, earlier.address(), Map.of(), CONTRACT));
+				nodes.membership().join(FixedMembership.node("earlier-" + i, earlier.address(), Map.of(), CONTRACT));
 			}
 			joinNewer();
 			for (int i = 0; i < 30; i++) {
@@ -174,7 +167,7 @@ class MissingMethodTests {
 	@ValueSource(strings = { CONTRACT, "other.Contract" })
 	void whatAnEarlierVersionMayHaveExecutedIsNotRepeated(String listed) throws Exception {
 		try (EarlierNode earlier = new EarlierNode(listed, "cancel")) {
-			applications.membership().join(FixedMembership.node("earlier", earlier.address(), Map.of(), CONTRACT));
+			nodes.membership().join(FixedMembership.node("earlier", earlier.address(), Map.of(), CONTRACT));
 			joinNewer();
 			List<String> answers = new ArrayList<>();
 			Awaitility.await().atMost(SOON).until(() -> {
@@ -190,7 +183,7 @@ class MissingMethodTests {
 	@ValueSource(strings = "{\"contracts\":[{\"name\":\"other.Contract\",\"methods\":[{\"name\":\"note\"}]}]}")
 	void whoDoesNotTellTheMethodsOfAContractGetsOneWayCallsAsWell(@Nullable String catalog) throws Exception {
 		try (EarlierNode other = new EarlierNode(catalog)) {
-			applications.membership().join(FixedMembership.node("other", other.address(), Map.of(), CONTRACT));
+			nodes.membership().join(FixedMembership.node("other", other.address(), Map.of(), CONTRACT));
 			this.orders.note("n").block(SOON);
 			Awaitility.await().atMost(SOON).until(() -> other.calls() == 1);
 		}

@@ -4,9 +4,9 @@ import java.util.Map;
 
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -26,19 +26,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class NullArgumentTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static Careless remote;
 
 	@BeforeAll
 	static void start() {
-		applications.join("one", applications.start(ServerApplication.class), Map.of(), "nulls.Remote");
-		remote = applications.start(ClientApplication.class).getBean(Careless.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		nodes.join("one", nodes.start(ServerApplication.class), Map.of(), "nulls.Remote");
+		remote = nodes.start(ClientApplication.class).getBean(Careless.class);
 	}
 
 	@Test

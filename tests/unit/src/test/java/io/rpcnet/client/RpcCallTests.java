@@ -64,8 +64,8 @@ class RpcCallTests {
 
 	@BeforeParameterizedClassInvocation
 	static void start(boolean forwarded) {
-		servers = new NodesExtension();
-		clients = new NodesExtension();
+		servers = NodesExtension.withFixedMembership();
+		clients = NodesExtension.withFixedMembership();
 		seen = servers.start(ServerApplication.class, LARGE_PAYLOADS);
 		if (forwarded) {
 			servers.join("worker", seen, Map.of(), "test.Everything", "test.Wider");

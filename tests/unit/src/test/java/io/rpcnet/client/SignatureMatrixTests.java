@@ -57,7 +57,7 @@ class SignatureMatrixTests {
 
 	private static final List<String> FORMATS = List.of("application/cbor", "application/json");
 
-	private static NodesExtension applications;
+	private static NodesExtension nodes;
 
 	private static final Map<Way, Caller> callers = new HashMap<>();
 
@@ -66,15 +66,15 @@ class SignatureMatrixTests {
 
 	@BeforeParameterizedClassInvocation
 	static void start(boolean forwarded) {
-		applications = new NodesExtension();
+		nodes = NodesExtension.withFixedMembership();
 		for (Style style : Style.values()) {
-			applications.join(style.name(), applications.start(style.application), Map.of("style", style.name()),
+			nodes.join(style.name(), nodes.start(style.application), Map.of("style", style.name()),
 					"matrix.Everything");
 		}
-		String directors = forwarded ? "--rpcnet.client.directors=" + address(TestDirector.start(applications)) : "";
+		String directors = forwarded ? "--rpcnet.client.directors=" + address(TestDirector.start(nodes)) : "";
 		for (String format : FORMATS) {
-			ApplicationContext client = applications.start(ClientApplication.class,
-					"--rpcnet.client.data-mime-type=" + format, directors);
+			ApplicationContext client = nodes.start(ClientApplication.class, "--rpcnet.client.data-mime-type=" + format,
+					directors);
 			callers.put(new Way(Style.REACTIVE, format), new ReactiveCaller(client.getBean(ReactiveContract.class)));
 			callers.put(new Way(Style.BLOCKING, format), new BlockingCaller(client.getBean(BlockingContract.class)));
 			callers.put(new Way(Style.FUTURE, format), new FutureCaller(client.getBean(FutureContract.class)));
@@ -87,7 +87,7 @@ class SignatureMatrixTests {
 
 	@AfterParameterizedClassInvocation
 	static void stop() {
-		applications.close();
+		nodes.close();
 	}
 
 	static Stream<Arguments> pairs() {

@@ -18,8 +18,8 @@ final class TestDirector {
 	/**
 	 * Start a director for all members of a test.
 	 */
-	static ConfigurableApplicationContext start(NodesExtension applications, String... arguments) {
-		return applications.start(TestDirector.class, StringUtils.concatenateStringArrays(arguments,
+	static ConfigurableApplicationContext start(NodesExtension nodes, String... arguments) {
+		return nodes.start(TestDirector.class, StringUtils.concatenateStringArrays(arguments,
 				new String[] { "--rpcnet.node.role=director", "--rpcnet.director.forward=*" }));
 	}
 

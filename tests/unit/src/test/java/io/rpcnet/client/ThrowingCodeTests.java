@@ -9,12 +9,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,9 +57,11 @@ class ThrowingCodeTests {
 	// Shorter than the client's timeout, so that a call without a response fails the test
 	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
-	private static final NodesExtension interceptedApplications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension interceptedNodes = NodesExtension.withFixedMembership();
 
 	private static Side plain;
 
@@ -69,21 +71,14 @@ class ThrowingCodeTests {
 
 	@BeforeAll
 	static void start() {
-		plain = start(applications, ServerApplication.class, ClientApplication.class);
-		intercepted = start(interceptedApplications, InterceptedServer.class, InterceptedClient.class);
+		plain = start(nodes, ServerApplication.class, ClientApplication.class);
+		intercepted = start(interceptedNodes, InterceptedServer.class, InterceptedClient.class);
 	}
 
-	private static Side start(NodesExtension applications, Class<?> server, Class<?> client) {
-		ConfigurableApplicationContext running = applications.start(server,
-				"--rpcnet.server.max-concurrent-requests=2");
-		applications.join("one", running, Map.of(), "thrown.Remote");
-		return new Side(applications.start(client).getBean(Remote.class), running.getBean(OpenCalls.class));
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
-		interceptedApplications.close();
+	private static Side start(NodesExtension nodes, Class<?> server, Class<?> client) {
+		ConfigurableApplicationContext running = nodes.start(server, "--rpcnet.server.max-concurrent-requests=2");
+		nodes.join("one", running, Map.of(), "thrown.Remote");
+		return new Side(nodes.start(client).getBean(Remote.class), running.getBean(OpenCalls.class));
 	}
 
 	@BeforeEach

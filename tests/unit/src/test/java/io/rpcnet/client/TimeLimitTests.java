@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -39,19 +39,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @ExtendWith(OutputCaptureExtension.class)
 class TimeLimitTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static Remote remote;
 
 	@BeforeAll
 	static void start() {
-		applications.join("one", applications.start(ServerApplication.class), Map.of(), "limited.Remote");
-		remote = applications.start(ClientApplication.class).getBean(Remote.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		nodes.join("one", nodes.start(ServerApplication.class), Map.of(), "limited.Remote");
+		remote = nodes.start(ClientApplication.class).getBean(Remote.class);
 	}
 
 	@Test

@@ -4,6 +4,7 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -29,22 +30,23 @@ class UnusablePayloadTests {
 
 	private static final String CLOSED = "UnusablePayloadTests.Closed has no constructor that Jackson can use";
 
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
+
 	@Test
 	void whatCannotBeReadOrReturnedIsSaidAtStartAndByEachCall(CapturedOutput output) {
-		try (NodesExtension applications = new NodesExtension()) {
-			ConfigurableApplicationContext server = applications.start(ServerApplication.class);
-			applications.join("one", server, Map.of(), "unusable.Orders");
-			assertThat(output).containsOnlyOnce("will fail")
-				.containsSubsequence(" WARN ", "'unusable.Orders.place'", CLOSED);
-			Orders orders = applications.start(ClientApplication.class).getBean(Orders.class);
-			assertThat(output).containsSubsequence(" WARN ", "'unusable.Orders.find'", CLOSED)
-				.containsSubsequence(" WARN ", "'unusable.Orders.hidden'", "is not public")
-				.doesNotContain("'unusable.Orders.count'");
-			assertFails(() -> orders.place(new Closed("a", 1)), CLOSED);
-			assertFails(orders::find, CLOSED);
-			assertFails(orders::hidden, "public");
-			assertThat(orders.count()).isEqualTo(1);
-		}
+		ConfigurableApplicationContext server = this.nodes.start(ServerApplication.class);
+		this.nodes.join("one", server, Map.of(), "unusable.Orders");
+		assertThat(output).containsOnlyOnce("will fail")
+			.containsSubsequence(" WARN ", "'unusable.Orders.place'", CLOSED);
+		Orders orders = this.nodes.start(ClientApplication.class).getBean(Orders.class);
+		assertThat(output).containsSubsequence(" WARN ", "'unusable.Orders.find'", CLOSED)
+			.containsSubsequence(" WARN ", "'unusable.Orders.hidden'", "is not public")
+			.doesNotContain("'unusable.Orders.count'");
+		assertFails(() -> orders.place(new Closed("a", 1)), CLOSED);
+		assertFails(orders::find, CLOSED);
+		assertFails(orders::hidden, "public");
+		assertThat(orders.count()).isEqualTo(1);
 	}
 
 	private static void assertFails(Runnable call, String reason) {

@@ -3,9 +3,9 @@ package io.rpcnet.client;
 import java.util.List;
 import java.util.Map;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -29,24 +29,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for two versions of a contract that are served side by side. */
 class VersionTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static ConfigurableApplicationContext client;
 
 	@BeforeAll
 	static void start() {
-		ConfigurableApplicationContext server = applications.start(ServerApplication.class);
-		applications.membership()
+		ConfigurableApplicationContext server = nodes.start(ServerApplication.class);
+		nodes.membership()
 			.join(new Node("id", "both", NodeRole.WORKER, NodeState.UP, null, null,
 					server.getBean(RpcServer.class).advertisedAddress(), "gossip:1",
 					List.of(new NodeContract("versioned.Prices", 1), new NodeContract("versioned.Prices", 2)), 100,
 					null, Map.of()));
-		client = applications.start(ClientApplication.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		client = nodes.start(ClientApplication.class);
 	}
 
 	@Test

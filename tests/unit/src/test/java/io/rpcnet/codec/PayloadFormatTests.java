@@ -14,9 +14,9 @@ import io.rsocket.RSocket;
 import io.rsocket.core.RSocketConnector;
 import io.rsocket.transport.netty.client.TcpClientTransport;
 import io.rsocket.util.DefaultPayload;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -38,7 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PayloadFormatTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static ConfigurableApplicationContext server;
 
@@ -46,14 +47,9 @@ class PayloadFormatTests {
 
 	@BeforeAll
 	static void start() {
-		server = applications.start(ServerApplication.class);
-		applications.join("one", server, Map.of(), "test.Formats");
-		remote = applications.start(ClientApplication.class).getBean(Formats.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
+		server = nodes.start(ServerApplication.class);
+		nodes.join("one", server, Map.of(), "test.Formats");
+		remote = nodes.start(ClientApplication.class).getBean(Formats.class);
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import io.micrometer.context.ContextRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.MDC;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -29,7 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ContextPropagationTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static Remote remote;
 
@@ -39,13 +41,12 @@ class ContextPropagationTests {
 		ContextRegistry.getInstance()
 			.registerThreadLocalAccessor("user", () -> MDC.get("user"), (user) -> MDC.put("user", user),
 					() -> MDC.remove("user"));
-		applications.join("one", applications.start(ServerApplication.class), Map.of(), "context.Remote");
-		remote = applications.start(ClientApplication.class).getBean(Remote.class);
+		nodes.join("one", nodes.start(ServerApplication.class), Map.of(), "context.Remote");
+		remote = nodes.start(ClientApplication.class).getBean(Remote.class);
 	}
 
 	@AfterAll
 	static void stop() {
-		applications.close();
 		ContextRegistry.getInstance().removeThreadLocalAccessor("user");
 		Hooks.disableAutomaticContextPropagation();
 	}

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -39,7 +40,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
 @ExtendWith(OutputCaptureExtension.class)
 class HandlerThreadsTests {
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	@BeforeEach
 	void reset() {
@@ -51,13 +53,11 @@ class HandlerThreadsTests {
 	@AfterEach
 	void stop() {
 		Service.release.countDown();
-		this.applications.close();
 	}
 
 	private Remote start(String... arguments) {
-		this.applications.join("one", this.applications.start(ServerApplication.class, arguments), Map.of(),
-				"threads.Remote");
-		return this.applications.start(ClientApplication.class).getBean(Remote.class);
+		this.nodes.join("one", this.nodes.start(ServerApplication.class, arguments), Map.of(), "threads.Remote");
+		return this.nodes.start(ClientApplication.class).getBean(Remote.class);
 	}
 
 	@Test

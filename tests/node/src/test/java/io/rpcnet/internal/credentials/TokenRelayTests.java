@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,7 +65,8 @@ class TokenRelayTests {
 
 	private static final TestIssuer issuer = new TestIssuer();
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private String[] tls;
 
@@ -75,16 +77,16 @@ class TokenRelayTests {
 	@BeforeAll
 	void start(@TempDir Path folder) {
 		this.tls = Stream.of(new TestCertificates().write(folder, "node")).map("--"::concat).toArray(String[]::new);
-		this.applications.join("server", start(ServerApplication.class), Map.of(), "relay.Names");
+		this.nodes.join("server", start(ServerApplication.class), Map.of(), "relay.Names");
 		ConfigurableApplicationContext gateway = start(GatewayApplication.class, "--rpcnet.client.token.relay=true",
 				"--spring.main.web-application-type=servlet", "--server.port=0", "--server.address=127.0.0.1");
-		this.applications.join("gateway", gateway, Map.of(), "relay.Middle");
+		this.nodes.join("gateway", gateway, Map.of(), "relay.Middle");
 		this.names = gateway.getBean(Names.class);
 		this.port = gateway.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
 	}
 
 	private ConfigurableApplicationContext start(Class<?> application, String... arguments) {
-		return this.applications.start(application,
+		return this.nodes.start(application,
 				Stream
 					.of(this.tls, issuer.settings(), arguments,
 							new String[] { "--rpcnet.server.ssl.enabled=true", "--rpcnet.server.ssl.bundle=node",
@@ -95,7 +97,6 @@ class TokenRelayTests {
 
 	@AfterAll
 	void stop() {
-		this.applications.close();
 		issuer.close();
 	}
 

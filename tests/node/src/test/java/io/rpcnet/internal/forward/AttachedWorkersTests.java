@@ -1,6 +1,5 @@
 package io.rpcnet.internal.forward;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,11 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -24,13 +21,13 @@ import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.TestCluster;
 import io.rpcnet.transport.RpcServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,20 +43,12 @@ class AttachedWorkersTests {
 
 	private static final AtomicInteger thoughts = new AtomicInteger();
 
-	private TestCluster cluster;
-
-	@BeforeEach
-	void start(@TempDir Path directory) {
-		this.cluster = new TestCluster(directory);
-	}
-
-	@AfterEach
-	void stop() {
-		this.cluster.close();
-	}
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls();
 
 	private ConfigurableApplicationContext run(Class<?> application, String certificate, String... arguments) {
-		return this.cluster.start(application, certificate, certificate, arguments);
+		return this.nodes.start(application, this.nodes.certificate(certificate)
+			.andThen((builder) -> builder.properties("rpcnet.node.label=" + certificate)), arguments);
 	}
 
 	private ConfigurableApplicationContext director(String name, String... arguments) throws Exception {
@@ -87,7 +76,7 @@ class AttachedWorkersTests {
 	@Test
 	void allKindsOfCallsReachTheShopThroughEachDirector() throws Exception {
 		ConfigurableApplicationContext first = director("director-1.example.com");
-		ConfigurableApplicationContext second = director("director-2.example.com", TestCluster.seed(first));
+		ConfigurableApplicationContext second = director("director-2.example.com", NodesExtension.seed(first));
 		Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
 			.until(() -> first.getBean(ClusterMembership.class).nodes().all().size() == 2);

@@ -88,7 +88,7 @@ class CallLogTests {
 	}
 
 	private static Remote run(Class<?> application, String... arguments) {
-		NodesExtension started = new NodesExtension();
+		NodesExtension started = NodesExtension.withFixedMembership();
 		applications.add(started);
 		started.join("one", started.start(application, arguments), Map.of(), "log.Remote");
 		return started.start(ClientApplication.class, arguments).getBean(Remote.class);

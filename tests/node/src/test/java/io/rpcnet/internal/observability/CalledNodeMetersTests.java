@@ -11,10 +11,10 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.util.concurrent.EventExecutor;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -44,7 +44,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CalledNodeMetersTests {
 
-	private static final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static ConfigurableApplicationContext server;
 
@@ -58,24 +59,18 @@ class CalledNodeMetersTests {
 
 	@BeforeAll
 	static void start() {
-		server = applications.start(ServerApplication.class);
+		server = nodes.start(ServerApplication.class);
 		String address = server.getBean(RpcServer.class).advertisedAddress();
-		client = applications.start(ClientApplication.class,
-				"--rpcnet.client.contracts.[nodes.Fixed].addresses=" + address);
+		client = nodes.start(ClientApplication.class, "--rpcnet.client.contracts.[nodes.Fixed].addresses=" + address);
 		work = client.getBean(Work.class);
-	}
-
-	@AfterAll
-	static void stop() {
-		applications.close();
 	}
 
 	// The same server, under a label whose meters begin with zero
 	@BeforeEach
 	void joinAnew() {
-		applications.membership().nodes().all().forEach(applications.membership()::leave);
+		nodes.membership().nodes().all().forEach(nodes.membership()::leave);
 		this.node = "worker-" + ++joined;
-		applications.join(this.node, server, Map.of(), "nodes.Work");
+		nodes.join(this.node, server, Map.of(), "nodes.Work");
 		ClientConnections connections = client.getBean(ClientConnections.class);
 		Awaitility.await()
 			.atMost(SOON)
@@ -130,7 +125,7 @@ class CalledNodeMetersTests {
 
 	@Test
 	void whenNoNodeIsThereThenTheWaitIsCountedForNone() {
-		applications.membership().nodes().all().forEach(applications.membership()::leave);
+		nodes.membership().nodes().all().forEach(nodes.membership()::leave);
 		work.echo("abc").onErrorComplete().block(SOON);
 		assertThat(latency().count()).isZero();
 		assertThat(failures()).isZero();
@@ -146,7 +141,7 @@ class CalledNodeMetersTests {
 	@Test
 	void whenNodeHasLeftThenItsMetersGoTenMinutesLater() {
 		work.echo("abc").block(SOON);
-		applications.membership().nodes().all().forEach(applications.membership()::leave);
+		nodes.membership().nodes().all().forEach(nodes.membership()::leave);
 		client.getBean(VirtualTimeScheduler.class).advanceTimeBy(Duration.ofMinutes(9));
 		assertThat(registry().find("rpc.node.latency").tag("node", this.node).timer()).isNotNull();
 		client.getBean(VirtualTimeScheduler.class).advanceTimeBy(Duration.ofMinutes(1));

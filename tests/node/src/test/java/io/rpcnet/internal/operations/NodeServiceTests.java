@@ -1,17 +1,14 @@
 package io.rpcnet.internal.operations;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,13 +16,13 @@ import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Import;
 import tools.jackson.databind.JsonNode;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.cluster.ClusterMembership;
-import io.rpcnet.cluster.TestCluster;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 
@@ -43,7 +40,12 @@ class NodeServiceTests {
 
 	private static final String READER = "reader.example.com";
 
-	private static TestCluster cluster;
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withTls()
+		.properties("rpcnet.security.directors=director.example.com",
+				"rpcnet.security.identities.[director.example.com]=*",
+				"rpcnet.security.identities.[" + OPERATOR + "]=rpcnet:read,rpcnet:control",
+				"rpcnet.security.identities.[" + READER + "]=rpcnet:read");
 
 	private static ConfigurableApplicationContext director;
 
@@ -56,11 +58,10 @@ class NodeServiceTests {
 	private static Operations reader;
 
 	@BeforeAll
-	static void start(@TempDir Path directory) throws Exception {
-		cluster = new TestCluster(directory);
+	static void start() throws Exception {
 		director = run(Nothing.class, "director", "director.example.com", "--rpcnet.node.role=director",
 				"--rpcnet.director.forward=shop.*", "--rpcnet.security.enforce=false");
-		String seeds = TestCluster.seed(director);
+		String seeds = NodesExtension.seed(director);
 		worker = run(Shop.class, "worker-1", "worker.example.com", seeds);
 		run(Shop.class, "worker-2", "worker.example.com", seeds);
 		Awaitility.await()
@@ -71,11 +72,6 @@ class NodeServiceTests {
 		reader = caller.getBean(Operations.class);
 	}
 
-	@AfterAll
-	static void stop() {
-		cluster.close();
-	}
-
 	private static ConfigurableApplicationContext client(String certificate) throws Exception {
 		return run(Client.class, certificate, certificate, "--rpcnet.cluster.enabled=false",
 				"--rpcnet.client.directors=" + director.getBean(RpcServer.class).advertisedAddress());
@@ -83,13 +79,9 @@ class NodeServiceTests {
 
 	private static ConfigurableApplicationContext run(Class<?> application, String label, String certificate,
 			String... arguments) {
-		return cluster.start(application, label, certificate,
-				Stream
-					.concat(Stream.of("--rpcnet.security.directors=director.example.com",
-							"--rpcnet.security.identities.[director.example.com]=*",
-							"--rpcnet.security.identities.[" + OPERATOR + "]=rpcnet:read,rpcnet:control",
-							"--rpcnet.security.identities.[" + READER + "]=rpcnet:read"), Stream.of(arguments))
-					.toArray(String[]::new));
+		return nodes.start(application,
+				nodes.certificate(certificate).andThen((builder) -> builder.properties("rpcnet.node.label=" + label)),
+				arguments);
 	}
 
 	@Test
@@ -163,7 +155,7 @@ class NodeServiceTests {
 	@Test
 	void nodeThatDoesNotAnswerIsNamed() throws Exception {
 		ConfigurableApplicationContext deaf = run(Shop.class, "worker-3", "worker.example.com",
-				TestCluster.seed(director));
+				NodesExtension.seed(director));
 		Awaitility.await().until(() -> reader.views("node").size() == 4);
 		((Lifecycle) deaf.getBean(RpcServer.class)).stop();
 		JsonNode answer = reader.views("node").get(3);

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 import io.netty.pkitesting.X509Bundle;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -40,23 +40,19 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @ExtendWith(OutputCaptureExtension.class)
 class CertificateCallersTests {
 
-	private final NodesExtension applications = new NodesExtension();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private final TestCertificates certificates = new TestCertificates();
 
 	@TempDir
 	private Path folder;
 
-	@AfterEach
-	void stop() {
-		this.applications.close();
-	}
-
 	private ConfigurableApplicationContext start(Class<?> application, X509Bundle certificate, String... arguments) {
 		List<String> all = new ArrayList<>(this.certificates.arguments(this.folder, certificate));
 		all.add("--rpcnet.server.ssl.enabled=true");
 		all.addAll(List.of(arguments));
-		return this.applications.start(application, all.toArray(String[]::new));
+		return this.nodes.start(application, all.toArray(String[]::new));
 	}
 
 	@Test
@@ -64,7 +60,7 @@ class CertificateCallersTests {
 		ConfigurableApplicationContext server = start(ServerApplication.class, this.certificates.node("server"),
 				"--rpcnet.security.identities.[spiffe://example.com/director/*]=compute:execute",
 				"--rpcnet.security.identities.[*.worker.example.com]=compute:watch");
-		this.applications.join("server", server, Map.of(), "certified.Compute");
+		this.nodes.join("server", server, Map.of(), "certified.Compute");
 		assertThat(execute(this.certificates.named("spiffe://example.com/director/1")))
 			.isEqualTo("spiffe://example.com/director/1");
 		X509Bundle worker = this.certificates.named("one.worker.example.com");
@@ -77,7 +73,7 @@ class CertificateCallersTests {
 	void starStandsForEveryCertificate() throws Exception {
 		ConfigurableApplicationContext server = start(ServerApplication.class, this.certificates.node("server"),
 				"--rpcnet.security.identities.[*]=compute:execute");
-		this.applications.join("server", server, Map.of(), "certified.Compute");
+		this.nodes.join("server", server, Map.of(), "certified.Compute");
 		assertThat(execute(this.certificates.node("anybody"))).isEqualTo("localhost");
 	}
 
@@ -93,7 +89,7 @@ class CertificateCallersTests {
 	@Test
 	void withoutAnySettingMethodSecurityKnowsTheCertificate() throws Exception {
 		ConfigurableApplicationContext server = start(GuardedApplication.class, this.certificates.node("server"));
-		this.applications.join("server", server, Map.of(), "certified.Guarded");
+		this.nodes.join("server", server, Map.of(), "certified.Guarded");
 		Guarded guarded = start(ClientApplication.class, this.certificates.named("till.example.com"))
 			.getBean(Guarded.class);
 		assertThat(guarded.name()).isEqualTo("till.example.com");
@@ -113,10 +109,9 @@ class CertificateCallersTests {
 	private String closeInDevelopment(String label, String setting) {
 		String[] arguments = { "--rpcnet.server.ssl.enabled=true", "--rpcnet.dev.enabled=true",
 				"--rpcnet.dev.directory=" + this.folder.resolve("dev"), setting };
-		this.applications.membership().nodes().all().forEach(this.applications.membership()::leave);
-		this.applications.join(label, this.applications.start(GuardedApplication.class, arguments), Map.of(),
-				"certified.Guarded");
-		return this.applications.start(ClientApplication.class, arguments).getBean(Guarded.class).close();
+		this.nodes.membership().nodes().all().forEach(this.nodes.membership()::leave);
+		this.nodes.join(label, this.nodes.start(GuardedApplication.class, arguments), Map.of(), "certified.Guarded");
+		return this.nodes.start(ClientApplication.class, arguments).getBean(Guarded.class).close();
 	}
 
 	private String execute(X509Bundle certificate) throws Exception {

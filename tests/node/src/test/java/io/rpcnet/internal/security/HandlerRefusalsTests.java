@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -49,7 +50,8 @@ class HandlerRefusalsTests {
 
 	private static TestIssuer issuer;
 
-	private static NodesExtension applications;
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private static ConfigurableApplicationContext server;
 
@@ -58,16 +60,14 @@ class HandlerRefusalsTests {
 	@BeforeAll
 	static void start() {
 		issuer = new TestIssuer();
-		applications = new NodesExtension();
-		applications.join("vault", applications.start(VaultApplication.class), Map.of(), "refusing.Vault");
-		server = applications.start(ShopApplication.class, issuer.settings());
+		nodes.join("vault", nodes.start(VaultApplication.class), Map.of(), "refusing.Vault");
+		server = nodes.start(ShopApplication.class, issuer.settings());
 		caller = RawCaller.connect(server, issuer.token("user"));
 	}
 
 	@AfterAll
 	static void stop() {
 		caller.close();
-		applications.close();
 		issuer.close();
 	}
 

@@ -217,9 +217,9 @@ class BuiltInServicesTests {
 
 	@Test
 	void typedClientCallsBuiltInServices() {
-		try (NodesExtension applications = new NodesExtension()) {
-			applications.join("one", server, Map.of(), "shop.Orders");
-			RpcClientFactory clients = applications.start(WithoutService.class).getBean(RpcClientFactory.class);
+		try (NodesExtension callers = NodesExtension.withFixedMembership()) {
+			callers.join("one", server, Map.of(), "shop.Orders");
+			RpcClientFactory clients = callers.start(WithoutService.class).getBean(RpcClientFactory.class);
 			assertThat(clients.create(Health.class).ready().block()).isEqualTo(new Health.Readiness(true, 1, 1));
 			assertThat(clients.create(Catalog.class).services().contracts()).hasSize(4);
 		}

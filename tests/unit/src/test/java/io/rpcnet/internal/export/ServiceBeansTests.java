@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.CustomScopeConfigurer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -38,6 +39,9 @@ import static org.mockito.Mockito.mock;
 @ExtendWith(OutputCaptureExtension.class)
 class ServiceBeansTests {
 
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withFixedMembership();
+
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(
 				AutoConfigurations.of(RpcServiceAutoConfiguration.class, HiddenServicesAutoConfiguration.class))
@@ -45,14 +49,12 @@ class ServiceBeansTests {
 
 	@Test
 	void whenServiceHasAScopedProxyThenEachCallReachesTheBeanOfTheScope() {
-		try (NodesExtension applications = new NodesExtension()) {
-			ConfigurableApplicationContext server = applications.start(Scoped.class);
-			applications.join("one", server, Map.of(), "beans.Counter");
-			Counter counter = server.getBean(RpcClientFactory.class).create(Counter.class);
-			assertThat(List.of(counter.next(), counter.next())).containsExactly(1, 2);
-			server.getBeanFactory().destroyScopedBean("scopedTarget.counter");
-			assertThat(counter.next()).isOne();
-		}
+		ConfigurableApplicationContext server = this.nodes.start(Scoped.class);
+		this.nodes.join("one", server, Map.of(), "beans.Counter");
+		Counter counter = server.getBean(RpcClientFactory.class).create(Counter.class);
+		assertThat(List.of(counter.next(), counter.next())).containsExactly(1, 2);
+		server.getBeanFactory().destroyScopedBean("scopedTarget.counter");
+		assertThat(counter.next()).isOne();
 	}
 
 	@Test
