@@ -9,12 +9,10 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -42,16 +40,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class ClusterIntegrationTests {
 
-	private final List<ConfigurableApplicationContext> running = new ArrayList<>();
-
 	// The first node creates the keys for all
 	@TempDir
 	private static Path folder;
 
-	@AfterEach
-	void stopAll() {
-		this.running.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls();
 
 	@Test
 	void workersThatStartLaterAreFoundAndShareTheCalls() {
@@ -129,10 +123,7 @@ class ClusterIntegrationTests {
 		arguments.add("--spring.config.location=classpath:/integration/" + configuration + "/");
 		arguments.add("--integration.certificates=" + folder.resolve("certificates"));
 		arguments.add("--rpcnet.node.label=" + label);
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.run(arguments.toArray(String[]::new));
-		this.running.add(context);
-		return context;
+		return this.nodes.start(application, arguments.toArray(String[]::new));
 	}
 
 	private static int freePort() throws Exception {

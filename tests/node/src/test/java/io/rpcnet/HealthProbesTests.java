@@ -7,9 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 import io.rsocket.RSocket;
@@ -18,13 +16,12 @@ import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.transport.netty.client.TcpClientTransport;
 import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -40,18 +37,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for liveness and readiness probes over HTTP, as Kubernetes sends them. */
 class HealthProbesTests {
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withGossip()
+		.webServer()
+		.properties("management.endpoint.health.show-details=always", "spring.main.banner-mode=off");
+
 	private static final HttpClient http = HttpClient.newHttpClient();
 
 	private static ConfigurableApplicationContext worker;
 
 	@BeforeAll
 	static void startWorker() {
-		worker = run();
-	}
-
-	@AfterAll
-	static void stopWorker() {
-		worker.close();
+		worker = nodes.start(Application.class);
 	}
 
 	@Test
@@ -71,13 +68,13 @@ class HealthProbesTests {
 
 	@Test
 	void directorIsReadyOnceAWorkerIsThere() {
-		try (ConfigurableApplicationContext director = run("--rpcnet.node.role=director")) {
+		try (ConfigurableApplicationContext director = nodes.start(Application.class, "--rpcnet.node.role=director")) {
 			assertThat(get(director, "/actuator/health/readiness")).startsWith("503");
 			assertThat(get(director, "/actuator/health/rpcnetCluster")).startsWith("503")
 				.contains("OUT_OF_SERVICE", "rpcnet.cluster.readiness.min-workers");
 			assertThat(get(director, "/actuator/health/liveness")).startsWith("200");
 			String seed = "127.0.0.1:" + director.getEnvironment().getRequiredProperty("local.rpcnet.cluster.port");
-			try (ConfigurableApplicationContext joining = run("--rpcnet.node.role=worker",
+			try (ConfigurableApplicationContext joining = nodes.start(Application.class, "--rpcnet.node.role=worker",
 					"--rpcnet.cluster.startup=fail-fast", "--rpcnet.cluster.seeds=" + seed)) {
 				assertThat(joining.isRunning()).isTrue();
 				Awaitility.await()
@@ -92,7 +89,7 @@ class HealthProbesTests {
 			"--rpcnet.cluster.readiness.required-contracts=nobody",
 			"--rpcnet.cluster.readiness.required-contracts=greeter", "--rpcnet.cluster.enabled=false" })
 	void healthOverRSocketAgrees(String setting) {
-		try (ConfigurableApplicationContext node = run(setting)) {
+		try (ConfigurableApplicationContext node = nodes.start(Application.class, setting)) {
 			boolean ready = get(node, "/actuator/health/readiness").startsWith("200");
 			assertThat(readyOverRSocket(node)).isEqualTo(ready);
 			node.getBean(ClusterReadiness.class).setAccepting(false);
@@ -142,7 +139,7 @@ class HealthProbesTests {
 
 	@Test
 	void nodeWithoutAClusterIsJudgedByItself() {
-		try (ConfigurableApplicationContext node = run("--rpcnet.cluster.enabled=false",
+		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.cluster.enabled=false",
 				"--rpcnet.cluster.readiness.min-workers=2")) {
 			assertThat(get(node, "/actuator/health/readiness")).startsWith("503");
 			assertThat(get(node, "/actuator/health/rpcnetCluster")).contains("Available workers: 1");
@@ -163,8 +160,8 @@ class HealthProbesTests {
 
 	@Test
 	void separateManagementPortAnswersAndSoDoTheAdditionalPaths() {
-		try (ConfigurableApplicationContext node = run("--management.server.port=0", "--rpcnet.node.role=director",
-				"--management.endpoint.health.probes.add-additional-paths=true")) {
+		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--management.server.port=0",
+				"--rpcnet.node.role=director", "--management.endpoint.health.probes.add-additional-paths=true")) {
 			int management = node.getEnvironment().getRequiredProperty("local.management.port", Integer.class);
 			assertThat(get(management, "/actuator/health/readiness")).startsWith("503");
 			assertThat(get(management, "/actuator/health/liveness")).startsWith("200");
@@ -178,14 +175,14 @@ class HealthProbesTests {
 			"rpcnet.server.enabled=false", "management.health.defaults.enabled=false",
 			"management.endpoint.health.group.readiness.show-details=never", "spring.main.lazy-initialization=true" })
 	void switchingAPartOffDoesNotBreakTheStart(String setting) {
-		try (ConfigurableApplicationContext node = run("--" + setting)) {
+		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--" + setting)) {
 			assertThat(node.isRunning()).isTrue();
 		}
 	}
 
 	@Test
 	void whatIsSwitchedOffIsInNoGroup() {
-		try (ConfigurableApplicationContext node = run("--rpcnet.node.role=director",
+		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.node.role=director",
 				"--management.health.rpcnet-cluster.enabled=false")) {
 			assertThat(get(node, "/actuator/health/readiness")).startsWith("200");
 			assertThat(get(node, "/actuator/health/rpcnetCluster")).startsWith("404");
@@ -194,7 +191,8 @@ class HealthProbesTests {
 
 	@Test
 	void withoutProbesThereAreNoGroups() {
-		try (ConfigurableApplicationContext node = run("--management.endpoint.health.probes.enabled=false")) {
+		try (ConfigurableApplicationContext node = nodes.start(Application.class,
+				"--management.endpoint.health.probes.enabled=false")) {
 			assertThat(node.getBean(HealthEndpointGroups.class).getNames()).isEmpty();
 			assertThat(get(node, "/actuator/health/liveness")).startsWith("404");
 			assertThat(get(node, "/actuator/health")).startsWith("200").contains("\"rpcnet\"", "\"rpcnetCluster\"");
@@ -203,7 +201,7 @@ class HealthProbesTests {
 
 	@Test
 	void whatTheApplicationSaysOfAGroupWins() {
-		try (ConfigurableApplicationContext node = run("--rpcnet.node.role=director",
+		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.node.role=director",
 				"--management.endpoint.health.group.readiness.include=readinessState",
 				"--management.endpoint.health.group.liveness.exclude=rpcnet")) {
 			assertThat(get(node, "/actuator/health/readiness")).startsWith("200");
@@ -214,20 +212,11 @@ class HealthProbesTests {
 
 	@Test
 	void otherGroupsOfTheApplicationStayAsTheyAre() {
-		try (ConfigurableApplicationContext node = run("--management.endpoint.health.group.mine.include=ping")) {
+		try (ConfigurableApplicationContext node = nodes.start(Application.class,
+				"--management.endpoint.health.group.mine.include=ping")) {
 			assertThat(get(node, "/actuator/health/mine")).startsWith("200");
 			assertThat(members(node, "mine")).containsExactly("ping");
 		}
-	}
-
-	private static ConfigurableApplicationContext run(String... arguments) {
-		List<String> all = new ArrayList<>(List.of("--server.port=0", "--rpcnet.server.port=0",
-				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.enabled=false", "--rpcnet.cluster.port=0",
-				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.ssl.enabled=false",
-				"--management.endpoint.health.show-details=always"));
-		all.addAll(List.of(arguments));
-		return new SpringApplicationBuilder(Application.class).properties(Map.of("spring.main.banner-mode", "off"))
-			.run(all.toArray(String[]::new));
 	}
 
 	private static String get(ConfigurableApplicationContext application, String path) {

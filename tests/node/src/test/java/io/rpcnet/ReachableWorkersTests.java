@@ -1,16 +1,13 @@
 package io.rpcnet;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -29,21 +26,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class ReachableWorkersTests {
 
-	private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
-
-	@AfterEach
-	void stop() {
-		this.nodes.forEach(ConfigurableApplicationContext::close);
-	}
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withGossip()
+		.webServer()
+		.properties("management.endpoint.health.show-details=always",
+				"management.endpoints.web.exposure.include=health,rpcnet");
 
 	@Test
 	void whenAWorkerIsSeenButNotConnectedThenItsCallerIsNotReadyAndSaysWhy(CapturedOutput output) throws Exception {
 		try (Relay relay = new Relay()) {
-			ConfigurableApplicationContext worker = start(Worker.class, "--rpcnet.node.role=worker",
+			ConfigurableApplicationContext worker = this.nodes.start(Worker.class, "--rpcnet.node.role=worker",
 					"--rpcnet.node.label=till-worker", "--rpcnet.server.advertised-port=" + relay.port());
 			relay.leadTo(port(worker, "rpcnet.server"));
-			ConfigurableApplicationContext director = start(Director.class, "--rpcnet.node.role=director",
-					"--rpcnet.cluster.readiness.damping=0s", seed(worker));
+			ConfigurableApplicationContext director = this.nodes.start(Director.class, "--rpcnet.node.role=director",
+					"--rpcnet.cluster.readiness.damping=0s", NodesExtension.seed(worker));
 			assertThat(director.getBean(Left.class).name().block()).isEqualTo("left");
 			awaitHealth(director, "UP");
 			assertThat(healthyWorkers(director)).isOne();
@@ -69,16 +65,17 @@ class ReachableWorkersTests {
 	@Test
 	void whenAWorkerCrashesThenItIsNamedUntilOneWithItsLabelJoins() throws Exception {
 		String[] label = { "--rpcnet.node.role=worker", "--rpcnet.node.label=till-worker" };
-		ConfigurableApplicationContext director = start(Director.class, "--rpcnet.node.role=director",
+		ConfigurableApplicationContext director = this.nodes.start(Director.class, "--rpcnet.node.role=director",
 				"--rpcnet.cluster.enabled=true");
-		ConfigurableApplicationContext worker = start(Worker.class, label[0], label[1], seed(director));
+		ConfigurableApplicationContext worker = this.nodes.start(Worker.class, label[0], label[1],
+				NodesExtension.seed(director));
 		String id = worker.getBean(ClusterMembership.class).self().id();
 		awaitHealth(director, "UP");
 		assertThat(get(director, "rpcnet/cluster")).doesNotContain("\"failed\"");
 		// Without telling the other nodes
 		((AutoCloseable) worker.getBean(ClusterMembership.class)).close();
 		awaitCluster(director, "\"failed\":[{\"id\":\"" + id + "\",\"label\":\"till-worker\",\"role\":\"worker\"");
-		start(Worker.class, label[0], label[1], seed(director));
+		this.nodes.start(Worker.class, label[0], label[1], NodesExtension.seed(director));
 		Awaitility.await().until(() -> !get(director, "rpcnet/cluster").contains("\"failed\""));
 	}
 
@@ -90,9 +87,10 @@ class ReachableWorkersTests {
 	void directorsThatNeedEachOtherBecomeReady() {
 		String[] needs = { "--rpcnet.node.role=director", "--rpcnet.cluster.readiness.min-workers=0",
 				"--rpcnet.cluster.readiness.required-contracts=test.Left,test.Right" };
-		ConfigurableApplicationContext left = start(LeftDirector.class, needs);
+		ConfigurableApplicationContext left = this.nodes.start(LeftDirector.class, needs);
 		assertThat(get(left, "health/readiness")).contains("OUT_OF_SERVICE");
-		ConfigurableApplicationContext right = start(RightDirector.class, needs[0], needs[1], needs[2], seed(left));
+		ConfigurableApplicationContext right = this.nodes.start(RightDirector.class, needs[0], needs[1], needs[2],
+				NodesExtension.seed(left));
 		awaitHealth(left, "UP");
 		awaitHealth(right, "UP");
 		assertThat(left.getBean(Right.class).name().block()).isEqualTo("right");
@@ -121,22 +119,6 @@ class ReachableWorkersTests {
 
 	private static int port(ConfigurableApplicationContext node, String listener) {
 		return node.getEnvironment().getRequiredProperty("local." + listener + ".port", Integer.class);
-	}
-
-	private static String seed(ConfigurableApplicationContext node) {
-		return "--rpcnet.cluster.seeds=127.0.0.1:" + port(node, "rpcnet.cluster");
-	}
-
-	private ConfigurableApplicationContext start(Class<?> application, String... arguments) {
-		List<String> all = new ArrayList<>(List.of("--server.port=0", "--server.address=127.0.0.1",
-				"--rpcnet.server.port=0", "--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.enabled=false",
-				"--rpcnet.cluster.port=0", "--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.ssl.enabled=false",
-				"--management.endpoint.health.show-details=always",
-				"--management.endpoints.web.exposure.include=health,rpcnet"));
-		all.addAll(List.of(arguments));
-		ConfigurableApplicationContext node = new SpringApplicationBuilder(application).run(all.toArray(String[]::new));
-		this.nodes.add(0, node);
-		return node;
 	}
 
 	@RpcContract(name = "test.Left")

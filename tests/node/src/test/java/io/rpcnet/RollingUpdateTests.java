@@ -2,10 +2,8 @@ package io.rpcnet;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,14 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.Disposable;
@@ -48,7 +44,8 @@ class RollingUpdateTests {
 
 	private static final AtomicInteger noted = new AtomicInteger();
 
-	private final Deque<ConfigurableApplicationContext> running = new ArrayDeque<>();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls();
 
 	private final List<String> failures = new CopyOnWriteArrayList<>();
 
@@ -57,11 +54,6 @@ class RollingUpdateTests {
 	// The first node creates the keys for all
 	@TempDir
 	private static Path folder;
-
-	@AfterEach
-	void stop() {
-		this.running.forEach(ConfigurableApplicationContext::close);
-	}
 
 	@Test
 	void noCallFailsWhileOneWorkerHasItsMethodAndAllShareThemAfterwards() {
@@ -126,10 +118,7 @@ class RollingUpdateTests {
 		arguments.add("--spring.config.location=classpath:/integration/" + configuration + "/");
 		arguments.add("--integration.certificates=" + folder.resolve("certificates"));
 		arguments.add("--rpcnet.node.label=" + label);
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.run(arguments.toArray(String[]::new));
-		this.running.push(context);
-		return context;
+		return this.nodes.start(application, arguments.toArray(String[]::new));
 	}
 
 	@RpcContract(name = "rolling.Orders")

@@ -1,7 +1,6 @@
 package io.rpcnet.soak;
 
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
@@ -69,9 +67,6 @@ class MixedLoadTests {
 
 	private final Map<Outcome, LongAdder> outcomes = new EnumMap<>(Outcome.class);
 
-	@TempDir
-	private Path directory;
-
 	private final ListAppender<ILoggingEvent> dropped = new ListAppender<>();
 
 	private Remote remote;
@@ -84,7 +79,7 @@ class MixedLoadTests {
 		((Logger) LoggerFactory.getLogger(Operators.class)).addAppender(this.dropped);
 		Stream.of(Outcome.values()).forEach((outcome) -> this.outcomes.put(outcome, new LongAdder()));
 		String[] certificate = Stream
-			.concat(Stream.of(new TestCertificates().write(this.directory, "node")),
+			.concat(Stream.of(new TestCertificates().write(this.nodes.newDirectory(), "node")),
 					Stream.of("rpcnet.server.ssl.enabled=true", "rpcnet.server.ssl.bundle=node"))
 			.map((property) -> "--" + property)
 			.toArray(String[]::new);

@@ -14,17 +14,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeState;
@@ -41,15 +40,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ClusterDrainTests {
 
-	private final List<ConfigurableApplicationContext> running = new ArrayList<>();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls();
 
-	@TempDir
-	private Path folder;
-
-	@AfterEach
-	void stopAll() {
-		this.running.forEach(ConfigurableApplicationContext::close);
-	}
+	private final Path folder = this.nodes.newDirectory();
 
 	@Test
 	void drainIsGossipedAndTakenBack() {
@@ -160,10 +154,7 @@ class ClusterDrainTests {
 		arguments.add("--spring.config.location=classpath:/integration/" + configuration + "/");
 		arguments.add("--integration.certificates=" + this.folder.resolve("certificates"));
 		arguments.add("--rpcnet.node.label=" + label);
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(application).web(web)
-			.run(arguments.toArray(String[]::new));
-		this.running.add(context);
-		return context;
+		return this.nodes.start(application, (builder) -> builder.web(web), arguments.toArray(String[]::new));
 	}
 
 	@Import(Page.class)

@@ -1,20 +1,15 @@
 package io.rpcnet.security;
 
-import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 
 import io.netty.pkitesting.X509Bundle;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -22,6 +17,7 @@ import org.springframework.security.oauth2.jose.jws.SignatureAlgorithm;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
@@ -34,12 +30,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class BoundTokensTests {
 
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls()
+		.properties("rpcnet.server.ssl.client-auth=want", "rpcnet.cluster.enabled=false");
+
 	private final TestIssuer issuer = new TestIssuer();
 
 	private final TestCertificates certificates = new TestCertificates();
-
-	@TempDir
-	private Path folder;
 
 	@AfterEach
 	void stop() {
@@ -47,14 +44,8 @@ class BoundTokensTests {
 	}
 
 	private ConfigurableApplicationContext start(Class<?> application) {
-		List<String> settings = new ArrayList<>(List.of(this.issuer.settings()));
-		for (String setting : this.certificates.write(this.folder, "server")) {
-			settings.add("--" + setting);
-		}
-		return new SpringApplicationBuilder(application, VaultService.class).web(WebApplicationType.NONE)
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.bundle=server",
-					"rpcnet.server.ssl.client-auth=want", "rpcnet.cluster.enabled=false")
-			.run(settings.toArray(String[]::new));
+		return this.nodes.start(application, this.nodes.certificate(this.certificates, this.certificates.node("server"))
+			.andThen((builder) -> builder.sources(VaultService.class)), this.issuer.settings());
 	}
 
 	@ParameterizedTest

@@ -1,6 +1,5 @@
 package io.rpcnet.security;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -52,9 +50,6 @@ class ForwardedCallerTests {
 
 	private TestIssuer issuer;
 
-	@TempDir
-	private Path folder;
-
 	@BeforeEach
 	void startIssuer() {
 		this.issuer = new TestIssuer();
@@ -73,7 +68,7 @@ class ForwardedCallerTests {
 
 	private ConfigurableApplicationContext start(NodesExtension nodes, Class<?> application, X509Bundle certificate,
 			String... arguments) {
-		List<String> all = new ArrayList<>(this.certificates.arguments(this.folder, certificate));
+		List<String> all = new ArrayList<>(this.certificates.arguments(nodes.newDirectory(), certificate));
 		all.add("--rpcnet.server.ssl.enabled=true");
 		all.addAll(List.of(arguments));
 		return nodes.start(application, all.toArray(String[]::new));

@@ -15,17 +15,17 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
@@ -38,6 +38,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class IssuerTests {
 
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.standalone();
+
 	private final TestIssuer issuer = new TestIssuer();
 
 	@TempDir
@@ -49,10 +52,7 @@ class IssuerTests {
 	}
 
 	private ConfigurableApplicationContext start(String... settings) {
-		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false")
-			.run((settings.length > 0) ? settings : this.issuer.settings());
+		return this.nodes.start(Application.class, (settings.length > 0) ? settings : this.issuer.settings());
 	}
 
 	@Test
@@ -118,15 +118,14 @@ class IssuerTests {
 
 	@Test
 	void whenTheTokenExpiresOnALivingConnectionThenTheNextCallIsRefused() {
-		try (ConfigurableApplicationContext server = start()) {
-			Date end = Date.from(Instant.now().plusSeconds(2));
-			String token = this.issuer.token((claims) -> claims.expirationTime(end).claim("permissions", "time"));
-			try (RawCaller caller = RawCaller.connect(server, token)) {
-				assertThat(caller.call("issuer.Clock.time", null, "")).isEqualTo("1");
-				Awaitility.await().until(() -> caller.call("issuer.Clock.time", null, "").equals("UNAUTHENTICATED"));
-				assertThat(Instant.now()).isAfter(end.toInstant().minusSeconds(1));
-				assertThat(caller.call("issuer.Clock.time", this.issuer.token("time"), "")).isEqualTo("1");
-			}
+		ConfigurableApplicationContext server = start();
+		Date end = Date.from(Instant.now().plusSeconds(2));
+		String token = this.issuer.token((claims) -> claims.expirationTime(end).claim("permissions", "time"));
+		try (RawCaller caller = RawCaller.connect(server, token)) {
+			assertThat(caller.call("issuer.Clock.time", null, "")).isEqualTo("1");
+			Awaitility.await().until(() -> caller.call("issuer.Clock.time", null, "").equals("UNAUTHENTICATED"));
+			assertThat(Instant.now()).isAfter(end.toInstant().minusSeconds(1));
+			assertThat(caller.call("issuer.Clock.time", this.issuer.token("time"), "")).isEqualTo("1");
 		}
 	}
 

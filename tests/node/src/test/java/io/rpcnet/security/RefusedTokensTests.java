@@ -17,16 +17,16 @@ import com.nimbusds.jose.jwk.OctetSequenceKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
@@ -42,6 +42,9 @@ class RefusedTokensTests {
 	/** Whoever reads it says INVALID_ARGUMENT. */
 	private static final String UNREADABLE = "{";
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone();
+
 	private static final AtomicInteger entered = new AtomicInteger();
 
 	private static TestIssuer issuer;
@@ -51,15 +54,11 @@ class RefusedTokensTests {
 	@BeforeAll
 	static void start() {
 		issuer = new TestIssuer();
-		server = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false")
-			.run(issuer.settings());
+		server = nodes.start(Application.class, issuer.settings());
 	}
 
 	@AfterAll
 	static void stop() {
-		server.close();
 		issuer.close();
 	}
 

@@ -20,15 +20,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.core.io.DefaultResourceLoader;
+
+import io.rpcnet.NodesExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,6 +54,9 @@ class RulePlacesTests {
 	/** The places for a rule, the nearest first. */
 	private static final List<String> ORDER = List.of(OF_METHOD, "method of the class", "method of the contract",
 			OF_CONTRACT, "class", "contract", "parent of the contract");
+
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone();
 
 	private static TestIssuer issuer;
 
@@ -98,21 +102,16 @@ class RulePlacesTests {
 			settings.addAll(cell.settings());
 		});
 		List<Class<?>> services = CompiledClasses.load(sources, folder, "$Service");
-		List<Class<?>> applications = new ArrayList<>(services);
-		applications.add(Application.class);
-		server = new SpringApplicationBuilder(applications.toArray(Class<?>[]::new)).web(WebApplicationType.NONE)
+		server = nodes.start(Application.class, (builder) -> builder.sources(services.toArray(Class<?>[]::new))
 			.resourceLoader(new DefaultResourceLoader(services.get(0).getClassLoader()))
-			.initializers((context) -> context.getBeanFactory().registerScope("thread", new SimpleThreadScope()))
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false")
-			.run(settings.toArray(String[]::new));
+			.initializers((context) -> context.getBeanFactory().registerScope("thread", new SimpleThreadScope())),
+				settings.toArray(String[]::new));
 		caller = RawCaller.connect(server, null);
 	}
 
 	@AfterAll
 	static void stop() {
 		caller.close();
-		server.close();
 		issuer.close();
 	}
 

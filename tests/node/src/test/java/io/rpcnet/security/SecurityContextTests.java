@@ -4,13 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -20,6 +18,7 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.service.RpcServerInterceptor;
@@ -34,29 +33,19 @@ class SecurityContextTests {
 
 	private static final List<String> SHAPES = List.of("value", "future", "mono", "optional", "many", "channel");
 
+	// All calls share one handler thread and the event loop of their connection
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone()
+		.properties("rpcnet.server.handlers.max-threads=1");
+
 	private static ConfigurableApplicationContext plain;
 
 	private static ConfigurableApplicationContext intercepted;
 
 	@BeforeAll
 	static void start() {
-		plain = start(Application.class);
-		intercepted = start(Application.class, Interceptor.class);
-	}
-
-	private static ConfigurableApplicationContext start(Class<?>... application) {
-		// Calls share the one thread for those that block, and the event loop of the
-		// connection
-		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false", "rpcnet.server.handlers.max-threads=1")
-			.run();
-	}
-
-	@AfterAll
-	static void stop() {
-		intercepted.close();
-		plain.close();
+		plain = nodes.start(Application.class);
+		intercepted = nodes.start(Application.class, (builder) -> builder.sources(Interceptor.class));
 	}
 
 	@ParameterizedTest

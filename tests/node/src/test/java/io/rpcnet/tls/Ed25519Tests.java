@@ -1,20 +1,17 @@
 package io.rpcnet.tls;
 
-import java.nio.file.Path;
-
 import io.netty.handler.ssl.OpenSsl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.WebApplicationType;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
@@ -28,31 +25,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class Ed25519Tests {
 
-	private final TestCertificates authority = new TestCertificates();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls().properties("rpcnet.client.wait-for-worker=1m");
 
-	@TempDir
-	private Path folder;
+	private final TestCertificates authority = new TestCertificates();
 
 	@Test
 	void whenBoringSslIsThereThenNodesUseTheTlsOfTheJdkAndSaySoOnce(CapturedOutput output) {
 		assertThat(OpenSsl.isAvailable()).isTrue();
-		try (ConfigurableApplicationContext server = start(Server.class, "rpcnet.node.role=worker")) {
-			assertThat(output).containsOnlyOnce("SSL bundle 'node' has Ed25519 keys");
-			String port = server.getEnvironment().getProperty("local.rpcnet.cluster.port");
-			try (ConfigurableApplicationContext client = start(Client.class,
-					"rpcnet.cluster.seeds=127.0.0.1:" + port)) {
-				assertThat(client.getBean(Echo.class).echo("a")).isEqualTo("a");
-			}
-		}
+		ConfigurableApplicationContext server = start(Server.class, "--rpcnet.node.role=worker");
+		assertThat(output).containsOnlyOnce("SSL bundle 'node' has Ed25519 keys");
+		ConfigurableApplicationContext client = start(Client.class, NodesExtension.seed(server));
+		assertThat(client.getBean(Echo.class).echo("a")).isEqualTo("a");
 	}
 
-	private ConfigurableApplicationContext start(Class<?> application, String setting) {
-		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.properties(this.authority.write(this.folder, "node", this.authority.ed25519("node")))
-			.properties("rpcnet.server.ssl.bundle=node", "rpcnet.server.address=127.0.0.1", "rpcnet.server.port=0",
-					"rpcnet.cluster.address=127.0.0.1", "rpcnet.cluster.port=0", "rpcnet.client.wait-for-worker=1m",
-					setting)
-			.run();
+	private ConfigurableApplicationContext start(Class<?> application, String argument) {
+		return this.nodes.start(application, this.nodes.certificate(this.authority, this.authority.ed25519("node")),
+				argument);
 	}
 
 	@RpcContract(name = "ed25519.Echo")

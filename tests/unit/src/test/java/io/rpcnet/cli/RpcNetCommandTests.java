@@ -21,17 +21,16 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
@@ -44,6 +43,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * issuer of tokens.
  */
 class RpcNetCommandTests {
+
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withTls();
 
 	private static final TestCertificates certificates = new TestCertificates();
 
@@ -60,17 +62,11 @@ class RpcNetCommandTests {
 		String key = Base64.getMimeEncoder().encodeToString(issuer.toRSAPublicKey().getEncoded());
 		Path publicKey = Files.writeString(directory.resolve("issuer.pem"),
 				"-----BEGIN PUBLIC KEY-----\n%s\n-----END PUBLIC KEY-----\n".formatted(key));
-		node = new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
-			.properties(certificates.write(directory, "node"))
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.bundle=node",
-					"rpcnet.cluster.enabled=false", "rpcnet.security.identities[localhost]=rpcnet:read, rpcnet:control",
-					"spring.security.oauth2.resourceserver.jwt.public-key-location=" + publicKey.toUri())
-			.run();
-	}
-
-	@AfterAll
-	static void stop() {
-		node.close();
+		node = nodes.start(Shop.class,
+				(builder) -> builder.properties(certificates.write(directory, "node"))
+					.properties("rpcnet.server.ssl.bundle=node", "rpcnet.cluster.enabled=false",
+							"rpcnet.security.identities[localhost]=rpcnet:read, rpcnet:control",
+							"spring.security.oauth2.resourceserver.jwt.public-key-location=" + publicKey.toUri()));
 	}
 
 	private static CommandRun run(String... arguments) {

@@ -2,17 +2,16 @@ package io.rpcnet.client;
 
 import java.time.Duration;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.WebApplicationType;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 
@@ -21,19 +20,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for calls that beans make while they are created. */
 class EarlyCallsTests {
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withGossip();
+
 	private static ConfigurableApplicationContext application;
 
 	@BeforeAll
 	static void start() {
-		application = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.run("--rpcnet.server.ssl.enabled=false", "--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0",
-					"--rpcnet.cluster.ssl.enabled=false", "--rpcnet.cluster.address=127.0.0.1",
-					"--rpcnet.cluster.port=0", "--rpcnet.client.wait-for-worker=1m", "--rpcnet.client.timeout=1m");
-	}
-
-	@AfterAll
-	static void stop() {
-		application.close();
+		application = nodes.start(Application.class, "--rpcnet.client.wait-for-worker=1m",
+				"--rpcnet.client.timeout=1m");
 	}
 
 	@Test

@@ -20,10 +20,9 @@ import io.rsocket.util.DefaultPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.reactivestreams.Publisher;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -34,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.cbor.CBORMapper;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.transport.RpcServer;
@@ -48,6 +48,9 @@ class WireFormatTests {
 
 	private static final String COMPOSITE = "message/x.rsocket.composite-metadata.v0";
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone();
+
 	private static final CBORMapper cbor = new CBORMapper();
 
 	private static ConfigurableApplicationContext server;
@@ -56,16 +59,13 @@ class WireFormatTests {
 
 	@BeforeAll
 	static void start() {
-		server = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.run("--rpcnet.server.port=0", "--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.enabled=false",
-					"--rpcnet.cluster.enabled=false");
+		server = nodes.start(Application.class);
 		client = connect("application/cbor").block(Duration.ofMinutes(1));
 	}
 
 	@AfterAll
 	static void stop() {
 		client.dispose();
-		server.close();
 	}
 
 	private static Mono<RSocket> connect(String dataMimeType) {

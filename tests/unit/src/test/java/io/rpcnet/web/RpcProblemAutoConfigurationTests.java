@@ -6,14 +6,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -23,6 +22,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -39,22 +39,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class RpcProblemAutoConfigurationTests {
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withGossip().webServer();
+
 	private static ConfigurableApplicationContext shop;
 
 	private final HttpClient http = HttpClient.newHttpClient();
 
 	@BeforeAll
 	static void start() {
-		shop = new SpringApplicationBuilder(Shop.class)
-			.properties("server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.port=0",
-					"rpcnet.server.ssl.enabled=false", "rpcnet.cluster.address=127.0.0.1", "rpcnet.cluster.port=0",
-					"rpcnet.cluster.ssl.enabled=false")
-			.run();
-	}
-
-	@AfterAll
-	static void stop() {
-		shop.close();
+		shop = nodes.start(Shop.class);
 	}
 
 	@ParameterizedTest

@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -18,16 +16,15 @@ import io.rsocket.frame.RequestResponseFrameCodec;
 import io.rsocket.util.ByteBufPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
@@ -47,10 +44,10 @@ class HostileDirectorTests {
 
 	private static final int MOST_SENT = 2000;
 
-	private static final TestCertificates certificates = new TestCertificates();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withTls();
 
-	@TempDir
-	private static Path directory;
+	private static final TestCertificates certificates = new TestCertificates();
 
 	private static ServerSocket director;
 
@@ -63,17 +60,13 @@ class HostileDirectorTests {
 			.getServerSocketFactory()
 			.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
 		director.setSoTimeout(60_000);
-		worker = new SpringApplicationBuilder(Worker.class).web(WebApplicationType.NONE)
-			.run(Stream
-				.concat(certificates.arguments(directory, certificates.node("node")).stream(),
-						Stream.of("--rpcnet.server.max-payload-size=64KB",
-								"--rpcnet.node.attach-to=127.0.0.1:" + director.getLocalPort()))
-				.toArray(String[]::new));
+		worker = nodes.start(Worker.class, nodes.certificate(certificates, certificates.node("node")),
+				"--rpcnet.server.max-payload-size=64KB",
+				"--rpcnet.node.attach-to=127.0.0.1:" + director.getLocalPort());
 	}
 
 	@AfterAll
 	static void stop() throws IOException {
-		worker.close();
 		director.close();
 	}
 

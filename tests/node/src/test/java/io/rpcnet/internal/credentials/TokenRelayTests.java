@@ -4,7 +4,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.security.Principal;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -75,8 +73,10 @@ class TokenRelayTests {
 	private int port;
 
 	@BeforeAll
-	void start(@TempDir Path folder) {
-		this.tls = Stream.of(new TestCertificates().write(folder, "node")).map("--"::concat).toArray(String[]::new);
+	void start() {
+		this.tls = Stream.of(new TestCertificates().write(this.nodes.newDirectory(), "node"))
+			.map("--"::concat)
+			.toArray(String[]::new);
 		this.nodes.join("server", start(ServerApplication.class), Map.of(), "relay.Names");
 		ConfigurableApplicationContext gateway = start(GatewayApplication.class, "--rpcnet.client.token.relay=true",
 				"--spring.main.web-application-type=servlet", "--server.port=0", "--server.address=127.0.0.1");

@@ -22,14 +22,12 @@ import javax.management.ReflectionException;
 import io.netty.pkitesting.X509Bundle;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -42,6 +40,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
@@ -59,6 +58,9 @@ class RpcEndpointTests {
 
 	private static final String STORE_PASSWORD = "the-password-of-the-store";
 
+	@RegisterExtension
+	private static final NodesExtension sharedNodes = NodesExtension.withTls().webServer();
+
 	private static final TestCertificates certificates = new TestCertificates();
 
 	private static final List<String> secrets = new ArrayList<>(List.of(STORE_PASSWORD));
@@ -71,27 +73,17 @@ class RpcEndpointTests {
 
 	private static ConfigurableApplicationContext till;
 
-	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls().webServer();
 
 	@BeforeAll
 	static void startShared() throws Exception {
-		shop = run(Shop.class, "shop", "--rpcnet.node.role=worker", "--rpcnet.node.zone=zone-a",
+		shop = run(sharedNodes, Shop.class, "shop", "--rpcnet.node.role=worker", "--rpcnet.node.zone=zone-a",
 				"--rpcnet.node.region=eu", "--rpcnet.node.tags.gpu=true", "--rpcnet.cluster.namespace=",
 				"--spring.application.version=1.2.3");
-		till = run(Caller.class, "till", toCall(shop));
+		till = run(sharedNodes, Caller.class, "till", toCall(shop));
 		assertThat(till.getBean(Orders.class)).isNotNull();
 		Awaitility.await().untilAsserted(() -> assertThat(get(till, "/cluster").get("members")).hasSize(2));
-	}
-
-	@AfterAll
-	static void stopShared() {
-		till.close();
-		shop.close();
-	}
-
-	@AfterEach
-	void stop() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
 	}
 
 	@Test
@@ -284,29 +276,24 @@ class RpcEndpointTests {
 
 	private ConfigurableApplicationContext start(Class<?> application, String label, String... arguments)
 			throws Exception {
-		ConfigurableApplicationContext context = run(application, label, arguments);
-		this.contexts.add(0, context);
-		return context;
+		return run(this.nodes, application, label, arguments);
 	}
 
-	private static ConfigurableApplicationContext run(Class<?> application, String label, String... arguments)
-			throws Exception {
-		String[] defaults = { "--rpcnet.node.label=" + label, "--rpcnet.server.port=0",
-				"--rpcnet.server.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.cluster.address=127.0.0.1",
-				"--rpcnet.server.ssl.bundle=node", "--spring.ssl.bundle.jks.node.keystore.location=" + keyStore(label),
+	private static ConfigurableApplicationContext run(NodesExtension nodes, Class<?> application, String label,
+			String... arguments) throws Exception {
+		String[] defaults = { "--rpcnet.node.label=" + label, "--rpcnet.server.ssl.bundle=node",
+				"--spring.ssl.bundle.jks.node.keystore.location=" + keyStore(label),
 				"--spring.ssl.bundle.jks.node.keystore.password=" + STORE_PASSWORD,
 				"--spring.ssl.bundle.jks.node.truststore.location=" + trustStore(),
-				"--spring.ssl.bundle.jks.node.truststore.password=" + STORE_PASSWORD, "--server.port=0",
-				"--server.address=127.0.0.1", "--management.endpoints.web.exposure.include=rpcnet",
+				"--spring.ssl.bundle.jks.node.truststore.password=" + STORE_PASSWORD,
+				"--management.endpoints.web.exposure.include=rpcnet",
 				"--management.endpoints.jmx.exposure.include=rpcnet", "--spring.jmx.enabled=true",
 				"--spring.jmx.default-domain=" + label, "--spring.application.admin.enabled=false" };
-		return new SpringApplicationBuilder(application)
-			.run(Stream.of(defaults, arguments).flatMap(Stream::of).toArray(String[]::new));
+		return nodes.start(application, Stream.of(defaults, arguments).flatMap(Stream::of).toArray(String[]::new));
 	}
 
 	private static String[] toCall(ConfigurableApplicationContext seed) {
-		return new String[] { "--rpcnet.node.role=client",
-				"--rpcnet.cluster.seeds=127.0.0.1:" + seed.getEnvironment().getProperty("local.rpcnet.cluster.port") };
+		return new String[] { "--rpcnet.node.role=client", NodesExtension.seed(seed) };
 	}
 
 	private static String keyStore(String name) throws Exception {

@@ -7,12 +7,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
-import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,9 +19,10 @@ import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.boot.actuate.audit.AuditEventRepository;
 import org.springframework.boot.actuate.audit.InMemoryAuditEventRepository;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+
+import io.rpcnet.NodesExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,6 +38,12 @@ class RpcWebEndpointTests {
 
 	private static final String RESUMED = "{\"changed\":false,\"drain\":\"ACTIVE\"}";
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withGossip()
+		.webServer()
+		.properties("rpcnet.server.enabled=true", "rpcnet.node.tags.old=yes",
+				"management.endpoints.web.exposure.include=rpcnet");
+
 	private static final HttpClient client = HttpClient.newHttpClient();
 
 	private static ConfigurableApplicationContext same;
@@ -46,25 +52,10 @@ class RpcWebEndpointTests {
 
 	@BeforeAll
 	static void start() {
-		same = run("--server.forward-headers-strategy=native");
-		separate = run("--management.server.port=0", "--management.server.address=127.0.0.1",
+		same = nodes.start(Node.class, "--server.forward-headers-strategy=native");
+		separate = nodes.start(Node.class, "--management.server.port=0", "--management.server.address=127.0.0.1",
 				"--management.endpoints.web.cors.allowed-origins=https://ops.example.com",
 				"--management.endpoints.web.cors.allowed-methods=GET,POST");
-	}
-
-	private static ConfigurableApplicationContext run(String... arguments) {
-		String[] defaults = { "--server.address=127.0.0.1", "--server.port=0", "--rpcnet.server.enabled=true",
-				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.server.ssl.enabled=false",
-				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.cluster.ssl.enabled=false",
-				"--rpcnet.node.tags.old=yes", "--management.endpoints.web.exposure.include=rpcnet" };
-		return new SpringApplicationBuilder(Node.class)
-			.run(Stream.of(defaults, arguments).flatMap(Stream::of).toArray(String[]::new));
-	}
-
-	@AfterAll
-	static void stop() {
-		same.close();
-		separate.close();
 	}
 
 	private static HttpResponse<String> post(String port, String path, String body, String... headers)

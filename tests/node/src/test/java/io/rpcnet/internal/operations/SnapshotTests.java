@@ -9,20 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.snapshot.SnapshotProperties;
@@ -38,27 +37,17 @@ class SnapshotTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);
 
-	private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withGossip()
+		.properties("rpcnet.cluster.enabled=true", "rpcnet.cluster.snapshot.interval=200ms");
 
 	@TempDir
 	private Path folder;
 
-	@AfterEach
-	void stop() {
-		this.nodes.forEach(ConfigurableApplicationContext::close);
-	}
-
 	private ConfigurableApplicationContext start(String label, int port, String... arguments) {
-		List<String> all = new ArrayList<>(
-				List.of("--rpcnet.cluster.enabled=true", "--rpcnet.cluster.ssl.enabled=false",
-						"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=" + port,
-						"--rpcnet.node.label=" + label, "--rpcnet.cluster.snapshot.interval=200ms"));
-		all.addAll(List.of(arguments));
-		ConfigurableApplicationContext node = new SpringApplicationBuilder(Application.class)
-			.web(WebApplicationType.NONE)
-			.run(all.toArray(String[]::new));
-		this.nodes.add(node);
-		return node;
+		return this.nodes.start(Application.class,
+				(builder) -> builder.properties("rpcnet.node.label=" + label, "rpcnet.cluster.port=" + port),
+				arguments);
 	}
 
 	private ConfigurableApplicationContext startWithFile(String label, int port, String... arguments) {
@@ -78,28 +67,29 @@ class SnapshotTests {
 	@Test
 	void whenNoSeedComesBackThenTheOthersFindEachOther() throws Exception {
 		ConfigurableApplicationContext seed = startWithFile("seed", 0);
-		String seeds = "--rpcnet.cluster.seeds=127.0.0.1:" + port(seed);
+		String seeds = NodesExtension.seed(seed);
 		List<String> labels = List.of("a", "b", "c", "d", "e");
 		List<Integer> ports = new ArrayList<>();
+		List<ConfigurableApplicationContext> members = new ArrayList<>(List.of(seed));
 		for (String label : labels) {
-			ports.add(port(startWithFile(label, 0, seeds)));
+			ConfigurableApplicationContext member = startWithFile(label, 0, seeds);
+			members.add(member);
+			ports.add(port(member));
 		}
-		Awaitility.await().atMost(MINUTE).until(() -> this.nodes.stream().allMatch((node) -> labels(node).size() == 6));
+		Awaitility.await().atMost(MINUTE).until(() -> members.stream().allMatch((node) -> labels(node).size() == 6));
 		Awaitility.await()
 			.atMost(MINUTE)
 			.until(() -> labels.stream().allMatch((label) -> read(label).contains("\"e\"")));
-		for (ConfigurableApplicationContext node : this.nodes) {
+		for (ConfigurableApplicationContext node : members) {
 			// As in a crash, the other nodes are not told
 			((AutoCloseable) node.getBean(ClusterMembership.class)).close();
 			node.close();
 		}
-		this.nodes.clear();
+		members.clear();
 		for (int i = 0; i < labels.size(); i++) {
-			startWithFile(labels.get(i), ports.get(i), seeds);
+			members.add(startWithFile(labels.get(i), ports.get(i), seeds));
 		}
-		Awaitility.await()
-			.atMost(MINUTE)
-			.until(() -> this.nodes.stream().allMatch((node) -> labels(node).equals(labels)));
+		Awaitility.await().atMost(MINUTE).until(() -> members.stream().allMatch((node) -> labels(node).equals(labels)));
 	}
 
 	private String read(String label) {

@@ -8,26 +8,23 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -41,10 +38,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RpcUiEndpointTests {
 
-	private static final HttpClient client = HttpClient.newHttpClient();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withTls().webServer();
 
-	@TempDir
-	private static Path folder;
+	private static final HttpClient client = HttpClient.newHttpClient();
 
 	private static ConfigurableApplicationContext asked;
 
@@ -52,25 +49,11 @@ class RpcUiEndpointTests {
 
 	@BeforeAll
 	static void start() {
-		asked = run("asked", "--management.endpoints.web.exposure.include=*");
-		worker = run("worker", "--management.endpoint.rpcnetui.access=none",
-				"--rpcnet.cluster.seeds=127.0.0.1:" + asked.getEnvironment().getProperty("local.rpcnet.cluster.port"));
+		nodes.properties("rpcnet.dev.enabled=true", "rpcnet.dev.directory=" + nodes.newDirectory());
+		asked = nodes.start(Asked.class, "--rpcnet.node.label=asked", "--management.endpoints.web.exposure.include=*");
+		worker = nodes.start(Worker.class, "--rpcnet.node.label=worker", "--management.endpoint.rpcnetui.access=none",
+				NodesExtension.seed(asked));
 		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(get("cluster")).hasSize(2));
-	}
-
-	private static ConfigurableApplicationContext run(String label, String... arguments) {
-		String[] defaults = { "--rpcnet.dev.enabled=true", "--rpcnet.dev.directory=" + folder,
-				"--rpcnet.node.label=" + label, "--server.address=127.0.0.1", "--server.port=0",
-				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.cluster.address=127.0.0.1",
-				"--rpcnet.cluster.port=0" };
-		return new SpringApplicationBuilder(label.equals("asked") ? Asked.class : Worker.class)
-			.run(Stream.of(defaults, arguments).flatMap(Stream::of).toArray(String[]::new));
-	}
-
-	@AfterAll
-	static void stop() {
-		worker.close();
-		asked.close();
 	}
 
 	private static HttpResponse<String> send(ConfigurableApplicationContext node, String path, Object body,

@@ -10,18 +10,18 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.boot.actuate.audit.AuditEventRepository;
 import org.springframework.boot.actuate.audit.InMemoryAuditEventRepository;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
@@ -38,6 +38,9 @@ class AccessRulesTests {
 
 	private static TestIssuer issuer;
 
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.standalone();
+
 	@BeforeAll
 	static void start() {
 		issuer = new TestIssuer();
@@ -48,19 +51,17 @@ class AccessRulesTests {
 		issuer.close();
 	}
 
-	private static ConfigurableApplicationContext start(Class<?> service, String... settings) {
+	private ConfigurableApplicationContext start(Class<?> service, String... settings) {
 		return run(service, true, settings);
 	}
 
-	private static ConfigurableApplicationContext run(Class<?> service, boolean issued, String... settings) {
+	private ConfigurableApplicationContext run(Class<?> service, boolean issued, String... settings) {
 		List<String> arguments = new ArrayList<>(Arrays.asList(settings));
 		if (issued) {
 			arguments.addAll(List.of(issuer.settings()));
 		}
-		return new SpringApplicationBuilder(Application.class, service).web(WebApplicationType.NONE)
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false")
-			.run(arguments.toArray(String[]::new));
+		return this.nodes.start(Application.class, (builder) -> builder.sources(service),
+				arguments.toArray(String[]::new));
 	}
 
 	private static String call(ConfigurableApplicationContext server, String method, String token) {
@@ -71,73 +72,65 @@ class AccessRulesTests {
 
 	@Test
 	void withoutARuleEverybodyMayCallWhateverHeSends() {
-		try (ConfigurableApplicationContext server = run(OpenService.class, false)) {
-			assertThat(call(server, "Open.free", null)).isEqualTo("1");
-			assertThat(call(server, "Open.free", "garbage")).isEqualTo("1");
-		}
+		ConfigurableApplicationContext server = run(OpenService.class, false);
+		assertThat(call(server, "Open.free", null)).isEqualTo("1");
+		assertThat(call(server, "Open.free", "garbage")).isEqualTo("1");
 	}
 
 	@Test
 	void withoutARuleAndWithAnIssuerBadTokensDoNoHarm() {
-		try (ConfigurableApplicationContext server = start(OpenService.class)) {
-			assertThat(call(server, "Open.free", "garbage")).isEqualTo("1");
-		}
+		ConfigurableApplicationContext server = start(OpenService.class);
+		assertThat(call(server, "Open.free", "garbage")).isEqualTo("1");
 	}
 
 	@Test
 	void nearestRuleCounts() {
-		try (ConfigurableApplicationContext server = start(RuledService.class)) {
-			assertThat(call(server, "Ruled.ofClass", issuer.token("class"))).isEqualTo("1");
-			assertThat(call(server, "Ruled.ofClass", issuer.token("contract"))).isEqualTo("PERMISSION_DENIED");
-			assertThat(call(server, "Ruled.ofMethod", issuer.token("class"))).isEqualTo("PERMISSION_DENIED");
-			assertThat(call(server, "Ruled.ofMethod", issuer.token("a", "c"))).isEqualTo("1");
-			assertThat(call(server, "Ruled.ofMethod", issuer.token("a"))).isEqualTo("PERMISSION_DENIED");
-			assertThat(call(server, "Ruled.ofMethod", issuer.token("b", "c"))).isEqualTo("PERMISSION_DENIED");
-		}
+		ConfigurableApplicationContext server = start(RuledService.class);
+		assertThat(call(server, "Ruled.ofClass", issuer.token("class"))).isEqualTo("1");
+		assertThat(call(server, "Ruled.ofClass", issuer.token("contract"))).isEqualTo("PERMISSION_DENIED");
+		assertThat(call(server, "Ruled.ofMethod", issuer.token("class"))).isEqualTo("PERMISSION_DENIED");
+		assertThat(call(server, "Ruled.ofMethod", issuer.token("a", "c"))).isEqualTo("1");
+		assertThat(call(server, "Ruled.ofMethod", issuer.token("a"))).isEqualTo("PERMISSION_DENIED");
+		assertThat(call(server, "Ruled.ofMethod", issuer.token("b", "c"))).isEqualTo("PERMISSION_DENIED");
 	}
 
 	@Test
 	void settingsStandInPlaceOfAnnotations() {
-		try (ConfigurableApplicationContext server = start(RuledService.class,
+		ConfigurableApplicationContext server = start(RuledService.class,
 				"--rpcnet.security.contracts.[rules.Ruled].permissions=set",
-				"--rpcnet.security.contracts.rulesruled.methods.of-method.permissions=x,y")) {
-			assertThat(call(server, "Ruled.ofClass", issuer.token("set"))).isEqualTo("1");
-			assertThat(call(server, "Ruled.ofClass", issuer.token("class"))).isEqualTo("PERMISSION_DENIED");
-			assertThat(call(server, "Ruled.ofMethod", issuer.token("x", "y"))).isEqualTo("1");
-			assertThat(call(server, "Ruled.ofMethod", issuer.token("x"))).isEqualTo("PERMISSION_DENIED");
-		}
+				"--rpcnet.security.contracts.rulesruled.methods.of-method.permissions=x,y");
+		assertThat(call(server, "Ruled.ofClass", issuer.token("set"))).isEqualTo("1");
+		assertThat(call(server, "Ruled.ofClass", issuer.token("class"))).isEqualTo("PERMISSION_DENIED");
+		assertThat(call(server, "Ruled.ofMethod", issuer.token("x", "y"))).isEqualTo("1");
+		assertThat(call(server, "Ruled.ofMethod", issuer.token("x"))).isEqualTo("PERMISSION_DENIED");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "permit,1,1", "authenticated,UNAUTHENTICATED,1", "deny,PERMISSION_DENIED,PERMISSION_DENIED" })
 	void defaultRuleHoldsForTheRest(String rule, String nobody, String known) {
-		try (ConfigurableApplicationContext server = start(OpenService.class,
-				"--rpcnet.security.default-rule=" + rule)) {
-			assertThat(call(server, "Open.free", null)).isEqualTo(nobody);
-			assertThat(call(server, "Open.free", issuer.token())).isEqualTo(known);
-			try (RawCaller caller = RawCaller.connect(server, null)) {
-				assertThat(caller.call("rpcnet.Health.health", null, "")).contains("\"healthy\":true");
-			}
+		ConfigurableApplicationContext server = start(OpenService.class, "--rpcnet.security.default-rule=" + rule);
+		assertThat(call(server, "Open.free", null)).isEqualTo(nobody);
+		assertThat(call(server, "Open.free", issuer.token())).isEqualTo(known);
+		try (RawCaller caller = RawCaller.connect(server, null)) {
+			assertThat(caller.call("rpcnet.Health.health", null, "")).contains("\"healthy\":true");
 		}
 	}
 
 	@Test
 	void whenAnyMethodHasARuleThenTheOthersWantToKnowWhoCalls() {
-		try (ConfigurableApplicationContext server = start(OpenService.class,
-				"--rpcnet.security.contracts.[rules.Open].methods.kept.permissions=keep")) {
-			assertThat(call(server, "Open.free", null)).isEqualTo("UNAUTHENTICATED");
-			assertThat(call(server, "Open.free", issuer.token())).isEqualTo("1");
-		}
+		ConfigurableApplicationContext server = start(OpenService.class,
+				"--rpcnet.security.contracts.[rules.Open].methods.kept.permissions=keep");
+		assertThat(call(server, "Open.free", null)).isEqualTo("UNAUTHENTICATED");
+		assertThat(call(server, "Open.free", issuer.token())).isEqualTo("1");
 	}
 
 	@Test
 	void whenRulesAreNotEnforcedThenCallsAreLetInAndTold() {
-		try (ConfigurableApplicationContext server = start(RuledService.class, "--rpcnet.security.enforce=false")) {
-			assertThat(call(server, "Ruled.ofClass", issuer.token("other"))).isEqualTo("1");
-			assertThat(call(server, "Ruled.ofClass", "garbage")).isEqualTo("1");
-			assertThat(refusals(server, "permission_denied", "false")).isOne();
-			assertThat(refusals(server, "unauthenticated", "false")).isOne();
-		}
+		ConfigurableApplicationContext server = start(RuledService.class, "--rpcnet.security.enforce=false");
+		assertThat(call(server, "Ruled.ofClass", issuer.token("other"))).isEqualTo("1");
+		assertThat(call(server, "Ruled.ofClass", "garbage")).isEqualTo("1");
+		assertThat(refusals(server, "permission_denied", "false")).isOne();
+		assertThat(refusals(server, "unauthenticated", "false")).isOne();
 	}
 
 	private static double refusals(ConfigurableApplicationContext server, String type, String enforced) {
@@ -150,16 +143,15 @@ class AccessRulesTests {
 
 	@Test
 	void refusalsAreAudited() {
-		try (ConfigurableApplicationContext server = start(RuledService.class)) {
-			assertThat(call(server, "Ruled.ofClass", issuer.token("other"))).isEqualTo("PERMISSION_DENIED");
-			assertThat(refusals(server, "permission_denied", "true")).isOne();
-			AuditEventRepository events = server.getBean(AuditEventRepository.class);
-			Awaitility.await().until(() -> !events.find("alice", null, "RPC_CALL_REFUSED").isEmpty());
-			AuditEvent event = events.find("alice", null, "RPC_CALL_REFUSED").get(0);
-			assertThat(event.getData()).containsEntry("route", "rules.Ruled.ofClass")
-				.containsEntry("status", "PERMISSION_DENIED")
-				.containsEntry("enforced", true);
-		}
+		ConfigurableApplicationContext server = start(RuledService.class);
+		assertThat(call(server, "Ruled.ofClass", issuer.token("other"))).isEqualTo("PERMISSION_DENIED");
+		assertThat(refusals(server, "permission_denied", "true")).isOne();
+		AuditEventRepository events = server.getBean(AuditEventRepository.class);
+		Awaitility.await().until(() -> !events.find("alice", null, "RPC_CALL_REFUSED").isEmpty());
+		AuditEvent event = events.find("alice", null, "RPC_CALL_REFUSED").get(0);
+		assertThat(event.getData()).containsEntry("route", "rules.Ruled.ofClass")
+			.containsEntry("status", "PERMISSION_DENIED")
+			.containsEntry("enforced", true);
 	}
 
 	@Test

@@ -6,11 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.authentication.BadCredentialsException;
@@ -22,6 +21,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
@@ -35,6 +35,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CallerTests {
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone()
+		.properties("rpcnet.server.handlers.max-threads=1");
+
 	private static TestIssuer issuer;
 
 	private static ConfigurableApplicationContext server;
@@ -44,17 +48,13 @@ class CallerTests {
 	@BeforeAll
 	static void start() {
 		issuer = new TestIssuer();
-		server = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false", "rpcnet.server.handlers.max-threads=1")
-			.run(issuer.settings());
+		server = nodes.start(Application.class, issuer.settings());
 		caller = RawCaller.connect(server, null);
 	}
 
 	@AfterAll
 	static void stop() {
 		caller.close();
-		server.close();
 		issuer.close();
 	}
 

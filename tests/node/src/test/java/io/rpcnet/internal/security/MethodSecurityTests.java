@@ -5,11 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -22,6 +21,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.security.RawCaller;
@@ -34,6 +34,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class MethodSecurityTests {
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone();
+
 	private static TestIssuer issuer;
 
 	private static ConfigurableApplicationContext imperative;
@@ -43,25 +46,12 @@ class MethodSecurityTests {
 	@BeforeAll
 	static void start() {
 		issuer = new TestIssuer();
-		imperative = start(Imperative.class);
-		reactive = start(Reactive.class);
-	}
-
-	private static ConfigurableApplicationContext start(Class<?> application) {
-		return start(application, issuer.settings());
-	}
-
-	private static ConfigurableApplicationContext start(Class<?> application, String... arguments) {
-		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false")
-			.run(arguments);
+		imperative = nodes.start(Imperative.class, issuer.settings());
+		reactive = nodes.start(Reactive.class, issuer.settings());
 	}
 
 	@AfterAll
 	static void stop() {
-		reactive.close();
-		imperative.close();
 		issuer.close();
 	}
 
@@ -79,7 +69,7 @@ class MethodSecurityTests {
 
 	@Test
 	void whenTheApplicationHasADecoderThenExpressionsKnowItsTokensWithoutAnySetting() {
-		try (ConfigurableApplicationContext server = start(Decoding.class, new String[0]);
+		try (ConfigurableApplicationContext server = nodes.start(Decoding.class);
 				RawCaller caller = RawCaller.connect(server, null)) {
 			assertThat(caller.call("guarded.Guarded.value", "admin", "1")).isEqualTo("1");
 			assertThat(caller.call("guarded.Guarded.value", "user", "1")).isEqualTo("PERMISSION_DENIED");
@@ -89,7 +79,7 @@ class MethodSecurityTests {
 
 	@Test
 	void whenDecodersAreForWebPagesThenTheApplicationStartsAndNobodyIsKnown() {
-		try (ConfigurableApplicationContext server = start(DecodingTwice.class, new String[0]);
+		try (ConfigurableApplicationContext server = nodes.start(DecodingTwice.class);
 				RawCaller caller = RawCaller.connect(server, null)) {
 			assertThat(caller.call("guarded.Guarded.value", "admin", "1")).isEqualTo("UNAUTHENTICATED");
 		}

@@ -14,13 +14,11 @@ import javax.net.ssl.SSLSocket;
 
 import io.netty.pkitesting.X509Bundle;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleRegistry;
@@ -30,6 +28,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.tls.RpcCertificates;
@@ -44,10 +43,13 @@ import static org.assertj.core.api.Assertions.assertThatException;
  */
 class BundleUpdatesTests {
 
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls()
+		.properties("rpcnet.server.ssl.bundle=node", "rpcnet.server.enabled=true");
+
 	private final TestCertificates authority = new TestCertificates();
 
-	@TempDir
-	private Path files;
+	private final Path files = this.nodes.newDirectory();
 
 	private ConfigurableApplicationContext application;
 
@@ -61,17 +63,10 @@ class BundleUpdatesTests {
 	}
 
 	private void start(WebApplicationType type, String... settings) {
-		this.application = new SpringApplicationBuilder(Application.class).web(type)
-			.properties("rpcnet.server.address=127.0.0.1", "rpcnet.server.port=0", "rpcnet.cluster.address=127.0.0.1",
-					"rpcnet.cluster.port=0", "rpcnet.server.ssl.bundle=node", "rpcnet.server.enabled=true")
-			.properties(settings)
-			.properties(this.authority.write(this.files, "node"))
-			.run();
-	}
-
-	@AfterEach
-	void stop() {
-		this.application.close();
+		this.application = this.nodes.start(Application.class,
+				(builder) -> builder.web(type)
+					.properties(settings)
+					.properties(this.authority.write(this.files, "node")));
 	}
 
 	@Test

@@ -1,16 +1,15 @@
 package io.rpcnet.docs.rest;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.WebApplicationType;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.client.HttpClientErrorException;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.docs.rest.Prices.Price;
@@ -23,28 +22,20 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class MovedFromRestTests {
 
+	@RegisterExtension
+	private static final NodesExtension servers = NodesExtension.standalone().webServer();
+
 	private static ConfigurableApplicationContext before;
 
 	private static ConfigurableApplicationContext both;
 
+	@RegisterExtension
+	private final NodesExtension callers = NodesExtension.standalone();
+
 	@BeforeAll
 	static void start() {
-		before = start(Before.class, WebApplicationType.SERVLET);
-		both = start(Both.class, WebApplicationType.SERVLET);
-	}
-
-	@AfterAll
-	static void stop() {
-		before.close();
-		both.close();
-	}
-
-	private static ConfigurableApplicationContext start(Class<?> type, WebApplicationType web, String... settings) {
-		return new SpringApplicationBuilder(type).web(web)
-			.properties("server.port=0", "server.address=127.0.0.1", "rpcnet.server.port=0",
-					"rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false")
-			.run(settings);
+		before = servers.start(Before.class);
+		both = servers.start(Both.class);
 	}
 
 	@Test
@@ -72,15 +63,14 @@ class MovedFromRestTests {
 		}
 	}
 
-	private static ConfigurableApplicationContext overHttp(ConfigurableApplicationContext server) {
-		return start(Caller.class, WebApplicationType.NONE, "--prices.over=http",
+	private ConfigurableApplicationContext overHttp(ConfigurableApplicationContext server) {
+		return this.callers.start(Caller.class, "--prices.over=http",
 				"--prices.url=http://127.0.0.1:" + server.getEnvironment().getProperty("local.server.port"));
 	}
 
-	private static ConfigurableApplicationContext overRpc() {
-		return start(Caller.class, WebApplicationType.NONE,
-				"--rpcnet.client.contracts.[shop.Prices].addresses=127.0.0.1:"
-						+ both.getEnvironment().getProperty("local.rpcnet.server.port"));
+	private ConfigurableApplicationContext overRpc() {
+		return this.callers.start(Caller.class, "--rpcnet.client.contracts.[shop.Prices].addresses=127.0.0.1:"
+				+ both.getEnvironment().getProperty("local.rpcnet.server.port"));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -1,21 +1,17 @@
 package io.rpcnet.internal.balancer;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcException;
 import io.rpcnet.TestCertificates;
 
@@ -28,10 +24,10 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class CalledServerTests {
 
-	private static final TestCertificates authority = new TestCertificates();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withTls();
 
-	@TempDir
-	private static Path folder;
+	private static final TestCertificates authority = new TestCertificates();
 
 	private static ConfigurableApplicationContext server;
 
@@ -41,13 +37,9 @@ class CalledServerTests {
 	}
 
 	private static ConfigurableApplicationContext startServer() throws Exception {
-		return run(FixedAddressTests.ServerApplication.class, "server", "--test.name=shop",
-				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.cluster.enabled=false");
-	}
-
-	@AfterAll
-	static void stop() {
-		server.close();
+		return nodes.start(FixedAddressTests.ServerApplication.class,
+				nodes.certificate(authority, authority.named("shop.example.com")), "--test.name=shop",
+				"--rpcnet.cluster.enabled=false");
 	}
 
 	@Test
@@ -77,8 +69,7 @@ class CalledServerTests {
 	@Test
 	void whenItsClockIsBehindThenBothSidesSayToCompareTheClocks(CapturedOutput output) throws Exception {
 		List<String> arguments = new ArrayList<>(List.of("--rpcnet.client.ssl.bundle=later"));
-		for (String property : authority.write(Files.createTempDirectory(folder, "later"), "later",
-				authority.notYetValid("client"))) {
+		for (String property : authority.write(nodes.newDirectory(), "later", authority.notYetValid("client"))) {
 			arguments.add("--" + property);
 		}
 		// The shared one may have warned of another client a moment ago
@@ -100,25 +91,14 @@ class CalledServerTests {
 		List<String> all = new ArrayList<>(List.of(arguments));
 		all.add("--rpcnet.client.contracts.test-named.addresses=127.0.0.1:" + port(called));
 		all.add("--rpcnet.client.contracts.test-named.wait-for-worker=5s");
-		try (ConfigurableApplicationContext client = run(FixedAddressTests.ClientApplication.class, "client",
-				all.toArray(String[]::new))) {
+		try (ConfigurableApplicationContext client = nodes.start(FixedAddressTests.ClientApplication.class,
+				nodes.certificate(authority, authority.named("shop.example.com")), all.toArray(String[]::new))) {
 			return client.getBean(FixedAddressTests.Named.class).name().block(SOON);
 		}
 	}
 
 	private static String port(ConfigurableApplicationContext called) {
 		return called.getEnvironment().getProperty("local.rpcnet.server.port");
-	}
-
-	private static ConfigurableApplicationContext run(Class<?> application, String bundle, String... arguments)
-			throws Exception {
-		List<String> all = new ArrayList<>(List.of(arguments));
-		all.add("--rpcnet.server.ssl.bundle=" + bundle);
-		for (String property : authority.write(Files.createTempDirectory(folder, bundle), bundle,
-				authority.named("shop.example.com"))) {
-			all.add("--" + property);
-		}
-		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE).run(all.toArray(String[]::new));
 	}
 
 }

@@ -1,30 +1,24 @@
 package io.rpcnet.internal.balancer;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 import jakarta.annotation.PostConstruct;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.SpringBootConfiguration;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -43,21 +37,16 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class NoNodeDiagnosisTests {
 
-	private static final TestCertificates authority = new TestCertificates();
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withTls();
 
-	@TempDir
-	private static Path folder;
+	private static final TestCertificates authority = new TestCertificates();
 
 	private static ConfigurableApplicationContext server;
 
 	@BeforeAll
 	static void start() {
 		server = run(Server.class, authority, "server");
-	}
-
-	@AfterAll
-	static void stop() {
-		server.close();
 	}
 
 	@Test
@@ -106,7 +95,7 @@ class NoNodeDiagnosisTests {
 		try (ConfigurableApplicationContext seed = run(Server.class, authority, "server")) {
 			List<String> arguments = new ArrayList<>(List
 				.of("--rpcnet.cluster.seeds=127.0.0.1:" + port(seed, "cluster"), "--rpcnet.cluster.ssl.bundle=later"));
-			for (String property : authority.write(directory(), "later", authority.notYetValid("client"))) {
+			for (String property : authority.write(nodes.newDirectory(), "later", authority.notYetValid("client"))) {
 				arguments.add("--" + property);
 			}
 			assertThat(failure(authority, arguments.toArray(String[]::new))).contains("not valid yet",
@@ -163,22 +152,7 @@ class NoNodeDiagnosisTests {
 
 	private static ConfigurableApplicationContext run(Class<?> application, TestCertificates issuer,
 			String... arguments) {
-		List<String> all = new ArrayList<>(List.of(arguments));
-		all.addAll(List.of("--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0",
-				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.server.ssl.bundle=node"));
-		for (String property : issuer.write(directory(), "node")) {
-			all.add("--" + property);
-		}
-		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE).run(all.toArray(String[]::new));
-	}
-
-	private static Path directory() {
-		try {
-			return Files.createTempDirectory(folder, "node");
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return nodes.start(application, nodes.certificate(issuer, issuer.node("node")), arguments);
 	}
 
 	private static String seed() {

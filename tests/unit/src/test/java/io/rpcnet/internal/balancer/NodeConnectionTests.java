@@ -26,10 +26,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Configuration;
@@ -40,6 +39,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.test.StepVerifier;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
@@ -76,6 +76,9 @@ class NodeConnectionTests {
 	/** For calls that find no node. */
 	private static final Duration HASTE = Duration.ofMillis(500);
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone();
+
 	private static final List<Worker> workers = new ArrayList<>();
 
 	private static EventLoops loops;
@@ -99,7 +102,6 @@ class NodeConnectionTests {
 
 	@AfterAll
 	static void stop() {
-		workers.forEach(Worker::close);
 		loops.close();
 	}
 
@@ -407,9 +409,7 @@ class NodeConnectionTests {
 
 		private Worker(String name) {
 			this.name = name;
-			this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-				.run("--test.name=" + name, "--rpcnet.server.port=" + this.port, "--rpcnet.server.address=127.0.0.1",
-						"--rpcnet.server.ssl.enabled=false", "--rpcnet.cluster.enabled=false");
+			this.context = nodes.start(Application.class, "--test.name=" + name, "--rpcnet.server.port=" + this.port);
 		}
 
 		private Node node() {
@@ -437,10 +437,6 @@ class NodeConnectionTests {
 
 		private Lifecycle listener() {
 			return (Lifecycle) this.context.getBean(RpcServer.class);
-		}
-
-		private void close() {
-			this.context.close();
 		}
 
 	}

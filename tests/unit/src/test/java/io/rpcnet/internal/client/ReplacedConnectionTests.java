@@ -13,9 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.WebApplicationType;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -23,6 +22,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
+import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.FixedMembership;
@@ -45,6 +45,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReplacedConnectionTests {
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone();
+
 	private static EventLoops loops;
 
 	private static ConfigurableApplicationContext worker;
@@ -58,14 +61,11 @@ class ReplacedConnectionTests {
 	@BeforeAll
 	static void start() {
 		loops = new EventLoops("test-client", 2);
-		worker = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.run("--rpcnet.server.port=0", "--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.enabled=false",
-					"--rpcnet.cluster.enabled=false", "--rpcnet.server.max-connection-age=100ms");
+		worker = nodes.start(Application.class, "--rpcnet.server.max-connection-age=100ms");
 	}
 
 	@AfterAll
 	static void stop() {
-		worker.close();
 		loops.close();
 	}
 

@@ -20,11 +20,10 @@ import io.rsocket.util.DefaultPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -54,6 +53,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 class BuiltInServicesTests {
 
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withGossip();
+
 	private static final CBORMapper cbor = new CBORMapper();
 
 	private static ConfigurableApplicationContext server;
@@ -62,21 +64,13 @@ class BuiltInServicesTests {
 
 	@BeforeAll
 	static void start() {
-		server = run(WithService.class, "--rpcnet.cluster.enabled=false", "--spring.application.version=1.2.3");
+		server = nodes.start(WithService.class, "--rpcnet.cluster.enabled=false", "--spring.application.version=1.2.3");
 		client = connect(server);
 	}
 
 	@AfterAll
 	static void stop() {
 		client.dispose();
-		server.close();
-	}
-
-	private static ConfigurableApplicationContext run(Class<?> application, String... settings) {
-		return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-			.properties("rpcnet.server.port=0", "rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.port=0", "rpcnet.cluster.address=127.0.0.1", "rpcnet.cluster.ssl.enabled=false")
-			.run(settings);
 	}
 
 	private static RSocket connect(ConfigurableApplicationContext server) {
@@ -121,7 +115,7 @@ class BuiltInServicesTests {
 	}
 
 	private static void assertReady(String expected, Class<?> application, String... settings) {
-		try (ConfigurableApplicationContext other = run(application, settings)) {
+		try (ConfigurableApplicationContext other = nodes.start(application, settings)) {
 			RSocket connection = connect(other);
 			assertThat(call(connection, "rpcnet.Health.ready")).isEqualTo(json(expected));
 			connection.dispose();
@@ -130,7 +124,7 @@ class BuiltInServicesTests {
 
 	@Test
 	void versionThatNobodySaidIsUnknown() {
-		try (ConfigurableApplicationContext other = run(WithoutService.class, "--rpcnet.server.enabled=true",
+		try (ConfigurableApplicationContext other = nodes.start(WithoutService.class, "--rpcnet.server.enabled=true",
 				"--rpcnet.cluster.enabled=false", "--spring.application.version=")) {
 			RSocket connection = connect(other);
 			assertThat(call(connection, "rpcnet.Health.health").get("version").asString()).isEqualTo("unknown");
@@ -140,7 +134,7 @@ class BuiltInServicesTests {
 
 	@Test
 	void otherNodesDoNotLearnOfBuiltInServices() {
-		try (ConfigurableApplicationContext member = run(WithService.class)) {
+		try (ConfigurableApplicationContext member = nodes.start(WithService.class)) {
 			assertThat(member.getBean(ClusterMembership.class).self().contracts())
 				.containsExactly(new NodeContract("shop.Orders", 2));
 		}
@@ -148,7 +142,7 @@ class BuiltInServicesTests {
 
 	@Test
 	void builtInServicesStartNoListener() {
-		try (ConfigurableApplicationContext other = run(WithoutService.class)) {
+		try (ConfigurableApplicationContext other = nodes.start(WithoutService.class)) {
 			assertThat(other.getBeansOfType(RpcServer.class)).isEmpty();
 		}
 	}
@@ -228,7 +222,7 @@ class BuiltInServicesTests {
 	@ParameterizedTest
 	@ValueSource(classes = { Reserved.class, ReservedInCapitals.class })
 	void reservedNameFailsStart(Class<?> service) {
-		assertThatThrownBy(() -> run(WithoutService.class, "--rpcnet.cluster.enabled=false",
+		assertThatThrownBy(() -> nodes.start(WithoutService.class, "--rpcnet.cluster.enabled=false",
 				"--spring.main.sources=" + service.getName()))
 			.satisfies((ex) -> assertThat(
 					((FailureAnalyzedException) NestedExceptionUtils.getMostSpecificCause(ex)).analysis()
