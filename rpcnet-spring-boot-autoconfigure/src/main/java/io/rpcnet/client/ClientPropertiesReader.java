@@ -2,7 +2,6 @@ package io.rpcnet.client;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -60,7 +59,7 @@ record ClientPropertiesReader(RpcClientProperties properties) {
 	 * makes
 	 */
 	RpcConnectionFactory connectionFactory(ClientSettings settings, Supplier<EventLoops> loops,
-			@Nullable TlsContext tls, BooleanSupplier countsItself) {
+			@Nullable TlsContext tls, boolean countsItself) {
 		return new RpcConnectionFactory(loops, () -> tls, settings.dataMimeType(),
 				ContractSettingsReader.positive(this.properties.keepaliveInterval(),
 						"rpcnet.client.keepalive-interval"),

@@ -76,7 +76,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		boolean encrypted = reader.isEncrypted(server) && !shared.areInMemory();
 		return (region) -> {
 			RpcConnectionFactory factory = reader.connectionFactory(this.settings, () -> shared,
-					encrypted ? tls(region, reader, tlsContexts) : null, () -> false);
+					encrypted ? tls(region, reader, tlsContexts) : null, false);
 			DirectorNodes directors = new DirectorNodes(
 					ContractSettingsReader.addresses(region.directors(), region.key() + ".directors"), region.name(),
 					LoadBalancingSelector.waitTime(this.settings.waitForWorker()));

@@ -97,8 +97,7 @@ public final class RpcClientAutoConfiguration {
 		ClientPropertiesReader reader = new ClientPropertiesReader(properties);
 		boolean encrypted = reader.isEncrypted(server) && !loops.getObject().areInMemory();
 		return reader.connectionFactory(settings, loops::getObject,
-				encrypted ? reader.tls("The RPC client", tlsContexts) : null,
-				SingletonSupplier.of(() -> isMemberWithListener(properties, beans))::obtain);
+				encrypted ? reader.tls("The RPC client", tlsContexts) : null, isMemberWithListener(properties, beans));
 	}
 
 	// Only nodes of the same cluster can ask this one for the calls that it makes

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.connection;
 
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -36,11 +35,10 @@ import io.rpcnet.internal.wire.OwnedPayload;
  * @param keepaliveMaxLifetime how long a server may be silent before its connection is
  * closed
  * @param limits the limits of what servers may send
- * @param countsItself returns whether this node is a member that can be asked for the
- * calls that it makes
+ * @param countsItself whether other members can query this node for the calls it makes
  */
 public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullable TlsContext> tls, String dataMimeType,
-		Duration keepaliveInterval, Duration keepaliveMaxLifetime, FrameLimits limits, BooleanSupplier countsItself) {
+		Duration keepaliveInterval, Duration keepaliveMaxLifetime, FrameLimits limits, boolean countsItself) {
 
 	/** How long a server has sent nothing when {@link #watchSilence} calls it silent. */
 	public static final Duration SILENCE = SilenceWatch.SILENCE;
@@ -55,8 +53,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullable TlsContext> tls, String dataMimeType,
 			Duration keepaliveInterval, Duration keepaliveMaxLifetime, int maxPayloadSize) {
-		this(loops, tls, dataMimeType, keepaliveInterval, keepaliveMaxLifetime, clientLimits(maxPayloadSize),
-				() -> false);
+		this(loops, tls, dataMimeType, keepaliveInterval, keepaliveMaxLifetime, clientLimits(maxPayloadSize), false);
 	}
 
 	/**
@@ -138,7 +135,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	private Mono<RSocket> setUp(FrameConnection channel, String dataMimeType, ByteBuf entries,
 			@Nullable BearerToken token) {
 		ByteBuf metadata = DrainNotice.encodeRequest().writeBytes(entries);
-		if (this.countsItself.getAsBoolean()) {
+		if (this.countsItself) {
 			MetadataEntry.writeHeader(metadata, CallMetadata.MEMBER_MIME_TYPE, 0);
 		}
 		if (token != null) {
