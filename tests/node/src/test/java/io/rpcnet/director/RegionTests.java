@@ -241,10 +241,11 @@ class RegionTests {
 			Place place = clientOf(director);
 			assertThat(place.name()).isEqualTo("west-1");
 			link.freeze();
-			// Nobody knows whether this one is executed, but the next one is not sent
+			// The region may have executed this call
 			assertThat(failure(place)).isEqualTo(RpcStatus.ABORTED);
+			// The other connections to the region are probed on their own timers
+			Awaitility.await().until(() -> !director.getBean(OtherRegions.class).areConnected());
 			assertThat(failure(place)).isEqualTo(RpcStatus.UNAVAILABLE);
-			assertThat(director.getBean(OtherRegions.class).areConnected()).isFalse();
 			link.thaw();
 			awaitRegion(director);
 			assertThat(place.name()).isEqualTo("west-1");
