@@ -65,6 +65,8 @@
 		<blockhound.version>1.0.16.RELEASE</blockhound.version>
 		<checkstyle.version>12.3.1</checkstyle.version>
 		<error-prone.version>2.42.0</error-prone.version>
+		<japicmp.version>0.27.0</japicmp.version>
+		<jaxb-api.version>2.3.1</jaxb-api.version>
 		<jazzer.version>0.30.0</jazzer.version>
 		<json-schema-validator.version>3.0.9</json-schema-validator.version>
 		<jsr305.version>3.0.2</jsr305.version>
@@ -128,6 +130,8 @@
 	                           real spans, as an application exports them
 	archunit (tests)           the layer rules
 	blockhound (optional, tests)  an event loop that blocks fails its test, here and where users run it
+	japicmp (tests, profile released)  compares the public API with the released one
+	jaxb-api (tests, compiling only)  the annotations on japicmp's classes; javac warns without them
 	jazzer (tests, profile fuzz)  makes inputs by the code that they reach
 	json-schema-validator (tests)  the catalogue's schemas fit what the mapper writes, by another's reading
 	spring-security-config (tests)  @PreAuthorize on services
@@ -210,6 +214,11 @@
 						<artifactId>jackson-dataformat-yaml</artifactId>
 					</exclusion>
 				</exclusions>
+			</dependency>
+			<dependency>
+				<groupId>com.github.siom79.japicmp</groupId>
+				<artifactId>japicmp</artifactId>
+				<version>${japicmp.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.tngtech.archunit</groupId>
@@ -456,7 +465,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- The samples of an earlier commit in one cluster with today's, in place of the other tests. -->
+			<!-- Compatibility with the API, the programs and the nodes of the released commit, in place of the other tests. -->
 			<id>released</id>
 			<properties>
 				<test.groups>released</test.groups>

@@ -35,6 +35,17 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>com.github.siom79.japicmp</groupId>
+			<artifactId>japicmp</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>javax.xml.bind</groupId>
+			<artifactId>jaxb-api</artifactId>
+			<version>${jaxb-api.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>io.fabric8</groupId>
 			<artifactId>kubernetes-client-api</artifactId>
 			<scope>test</scope>
@@ -81,6 +92,17 @@
 					<artifactId>rpcnet-docs</artifactId>
 					<version>${project.version}</version>
 					<type>pom</type>
+					<scope>test</scope>
+				</dependency>
+			</dependencies>
+		</profile>
+		<profile>
+			<!-- The API of the test module is also compared with the released one. -->
+			<id>released</id>
+			<dependencies>
+				<dependency>
+					<groupId>io.rpcnet</groupId>
+					<artifactId>rpcnet-spring-boot-test</artifactId>
 					<scope>test</scope>
 				</dependency>
 			</dependencies>

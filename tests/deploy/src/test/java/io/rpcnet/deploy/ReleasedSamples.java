@@ -10,19 +10,22 @@ import io.rpcnet.deploy.Script.Result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The samples of an earlier commit, which {@code -Dreleased=COMMIT} chooses.
+ * The samples and the library of an earlier commit, which {@code -Dreleased=COMMIT}
+ * chooses.
  */
 final class ReleasedSamples {
 
-	private static final String COMMIT = System.getProperty("released", "f0914135");
+	private static final String COMMIT = System.getProperty("released", "9200900a");
 
 	private static final String BUILD = """
 			set -e
 			rm -rf "$1.part"
 			mkdir -p "$1.part"
 			git -C ../.. archive "$2" | tar -x -C "$1.part"
+			modules=sample-director,sample-worker
+			[ ! -d "$1.part/rpcnet-spring-boot-test" ] || modules=$modules,rpcnet-spring-boot-test
 			"$1.part/mvnw" -f "$1.part/pom.xml" -B -ntp -q -Dquick -Dmaven.test.skip=true -Dmaven.repo.local="$3" \\
-				-pl sample-director,sample-worker -am package 2>&1
+				-pl $modules -am package 2>&1
 			mv "$1.part" "$1"
 			""";
 

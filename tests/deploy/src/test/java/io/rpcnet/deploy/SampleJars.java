@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Finds the executable jars that a build has made of the samples.
+ * Finds the jars of the samples and other modules in a build.
  */
 final class SampleJars {
 
@@ -23,16 +23,23 @@ final class SampleJars {
 
 	/**
 	 * Return the jar of any build.
-	 * @param project the folder in which the samples were built
+	 * @param project the directory in which the samples were built
 	 * @param role {@code director} or {@code worker}
 	 */
 	static Path in(Path project, String role) throws IOException {
-		String sample = "sample-" + role;
-		Path target = project.resolve(sample).resolve("target");
+		return ofModule(project, "sample-" + role);
+	}
+
+	/**
+	 * Return the main jar of any module.
+	 * @param project the directory in which the module was built
+	 */
+	static Path ofModule(Path project, String module) throws IOException {
+		Path target = project.resolve(module).resolve("target");
 		try (Stream<Path> files = Files.list(target)) {
-			return files.filter((file) -> file.getFileName().toString().matches(sample + "-[0-9.]+(-SNAPSHOT)?\\.jar"))
+			return files.filter((file) -> file.getFileName().toString().matches(module + "-[0-9.]+(-SNAPSHOT)?\\.jar"))
 				.findFirst()
-				.orElseThrow(() -> new IOException("No jar of the sample is in " + target));
+				.orElseThrow(() -> new IOException("No jar of " + module + " is in " + target));
 		}
 	}
 

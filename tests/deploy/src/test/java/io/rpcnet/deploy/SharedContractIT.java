@@ -9,12 +9,14 @@ import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compiles a contract as a team does that shares it with another: with the small jar
- * alone.
+ * Compiles a contract as a team does that shares it with another team: with a single jar.
  */
 class SharedContractIT {
 
@@ -34,19 +36,28 @@ class SharedContractIT {
 			}
 			""";
 
-	@Test
-	void contractNeedsNoOtherJar(@TempDir Path directory) throws Exception {
+	@ParameterizedTest
+	@CsvSource({ "rpcnet-api, rpcnet-api-[0-9.]+(-SNAPSHOT)?.jar",
+			"rpcnet-spring-boot-autoconfigure, .*-contracts.jar" })
+	void contractNeedsNoOtherJar(String module, String name, @TempDir Path directory) throws Exception {
 		Path source = Files.writeString(directory.resolve("Orders.java"), CONTRACT);
 		int result = ToolProvider.getSystemJavaCompiler()
-			.run(null, null, null, "-proc:none", "-d", directory.toString(), "-cp", jar().toString(),
+			.run(null, null, null, "-proc:none", "-d", directory.toString(), "-cp", jar(module, name).toString(),
 					source.toString());
 		assertThat(result).isZero();
 		assertThat(directory.resolve("Orders.class")).isRegularFile();
 	}
 
-	private static Path jar() throws Exception {
-		try (Stream<Path> files = Files.list(Path.of("../../rpcnet-spring-boot-autoconfigure/target"))) {
-			List<Path> jars = files.filter((file) -> file.toString().endsWith("-contracts.jar")).toList();
+	@Test
+	void allDependenciesOfTheApiAreOptional() throws Exception {
+		String pom = Files.readString(Path.of("../../rpcnet-api/pom.xml"));
+		assertThat(StringUtils.countOccurrencesOf(pom, "<optional>true</optional>")).isPositive()
+			.isEqualTo(StringUtils.countOccurrencesOf(pom, "<dependency>"));
+	}
+
+	private static Path jar(String module, String name) throws Exception {
+		try (Stream<Path> files = Files.list(Path.of("../..", module, "target"))) {
+			List<Path> jars = files.filter((file) -> file.getFileName().toString().matches(name)).toList();
 			assertThat(jars).hasSize(1);
 			return jars.get(0);
 		}
