@@ -158,7 +158,8 @@ class NodeServiceTests {
 				NodesExtension.seed(director));
 		Awaitility.await().until(() -> reader.views("node").size() == 4);
 		((Lifecycle) deaf.getBean(RpcServer.class)).stop();
-		JsonNode answer = reader.views("node").get(3);
+		// An open connection may still respond while it closes
+		JsonNode answer = Awaitility.await().until(() -> reader.views("node").get(3), (view) -> view.has("status"));
 		deaf.close();
 		assertThat(answer.at("/node/label").asString()).isEqualTo("worker-3");
 		assertThat(answer.get("status").asString()).isEqualTo("UNAVAILABLE");
