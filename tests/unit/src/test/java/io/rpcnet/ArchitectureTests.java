@@ -125,6 +125,18 @@ class ArchitectureTests {
 	}
 
 	@Test
+	void autoConfigurationUsesOnlyPublicMembersOfTheApi() {
+		assertThat(classes.that(areIn(AUTOCONFIGURE))
+			.stream()
+			.flatMap((type) -> type.getAccessesFromSelf().stream())
+			.flatMap((access) -> access.getTarget().resolveMember().stream())
+			.filter((member) -> areIn(API).test(member.getOwner())))
+			.as("package-private access fails if the two jars have different class loaders")
+			.isNotEmpty()
+			.allMatch((member) -> member.getModifiers().contains(JavaModifier.PUBLIC));
+	}
+
+	@Test
 	void eachInternalPackageIsInOneModule() {
 		assertThat(classes.that(JavaClass.Predicates.resideInAPackage(INTERNAL + "."))
 			.stream()
