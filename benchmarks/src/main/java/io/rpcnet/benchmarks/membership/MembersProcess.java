@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -116,7 +117,7 @@ public final class MembersProcess {
 	/** Kill the youngest member, and return after how many seconds all others know. */
 	private static double kill() throws Exception {
 		String label = List.copyOf(members.keySet()).get(members.size() - 1);
-		ConfigurableApplicationContext member = members.remove(label);
+		ConfigurableApplicationContext member = Objects.requireNonNull(members.remove(label));
 		killed.add(label);
 		long begin = System.nanoTime();
 		// Closes its connections without a goodbye, as the end of a process does
