@@ -36,7 +36,7 @@ public final class InternalRpcContext {
 	public static RpcContext incoming(CallLabels labels, String requestId, Map<String, String> metadata,
 			SocketAddress peer, @Nullable CallIdentity identity, boolean limited, long deadlineNanos) {
 		return new RpcContext(requestId, Map.of(), Map.copyOf(metadata), null, peer, labels, identity, limited,
-				deadlineNanos, null, null);
+				deadlineNanos, null, null, false);
 	}
 
 	/**
@@ -75,6 +75,14 @@ public final class InternalRpcContext {
 	 */
 	public static void liftDeadline(RpcContext call) {
 		call.answered();
+	}
+
+	/**
+	 * Mark an incoming call as cancelled.
+	 * @param call the context of the call
+	 */
+	public static void cancel(RpcContext call) {
+		call.cancel();
 	}
 
 	/**

@@ -15,7 +15,8 @@ import reactor.util.context.ContextView;
 /**
  * The context of a call: request id, deadline, tags and metadata. A method of a contract
  * may have one parameter of this type, which is not sent as an argument. Immutable,
- * except that an incoming call has no deadline any more once it is answered.
+ * except that an incoming call can be {@link #isCancelled() cancelled}, and has no
+ * deadline any more once it is answered.
  * <p>
  * On the server it describes the call being handled. A handler gets it as a parameter,
  * from the Reactor context ({@link #from}) or from its thread ({@link #current}).
@@ -54,16 +55,21 @@ public final class RpcContext {
 	/** The call that was being handled when this context became current. */
 	private final @Nullable RpcContext handled;
 
-	/** The incoming call whose deadline this context has, unless it is that call. */
-	private final @Nullable RpcContext limiting;
+	/** The incoming call that this context was derived from with {@link #mutate()}. */
+	private final @Nullable RpcContext origin;
+
+	/** Whether the deadline is that of {@link #origin}. */
+	private final boolean inheritsDeadline;
 
 	/** Whether the incoming call was answered, so that nobody waits for it any more. */
 	private volatile boolean answered;
 
+	private volatile boolean cancelled;
+
 	RpcContext(@Nullable String requestId, Map<String, String> tags, Map<String, String> metadata,
 			@Nullable String affinity, @Nullable SocketAddress peer, @Nullable CallLabels labels,
 			@Nullable CallIdentity identity, boolean limited, long deadlineNanos, @Nullable RpcContext handled,
-			@Nullable RpcContext limiting) {
+			@Nullable RpcContext origin, boolean inheritsDeadline) {
 		this.requestId = requestId;
 		this.tags = tags;
 		this.metadata = metadata;
@@ -74,7 +80,8 @@ public final class RpcContext {
 		this.limited = limited;
 		this.deadlineNanos = deadlineNanos;
 		this.handled = handled;
-		this.limiting = limiting;
+		this.origin = origin;
+		this.inheritsDeadline = inheritsDeadline;
 	}
 
 	/**
@@ -121,7 +128,8 @@ public final class RpcContext {
 		builder.identity = this.identity;
 		builder.limited = this.limited;
 		builder.deadlineNanos = this.deadlineNanos;
-		builder.limiting = (this.limiting == null && this.peer != null) ? this : this.limiting;
+		builder.origin = (this.origin == null && this.peer != null) ? this : this.origin;
+		builder.inheritsDeadline = this.origin == null || this.inheritsDeadline;
 		return builder;
 	}
 
@@ -195,7 +203,7 @@ public final class RpcContext {
 
 	private RpcContext during(RpcContext handled) {
 		return new RpcContext(this.requestId, this.tags, this.metadata, this.affinity, null, null, null, this.limited,
-				this.deadlineNanos, handled, this.limiting);
+				this.deadlineNanos, handled, this.origin, this.inheritsDeadline);
 	}
 
 	static void restore(@Nullable RpcContext context) {
@@ -217,8 +225,13 @@ public final class RpcContext {
 		this.answered = true;
 	}
 
+	void cancel() {
+		this.cancelled = true;
+	}
+
 	private boolean isLimited() {
-		return this.limited && !this.answered && (this.limiting == null || !this.limiting.answered);
+		return this.limited && !this.answered
+				&& !(this.inheritsDeadline && this.origin != null && this.origin.answered);
 	}
 
 	boolean isLimitedTo(long nanos) {
@@ -320,6 +333,22 @@ public final class RpcContext {
 		return isLimited() && this.deadlineNanos - System.nanoTime() <= 0;
 	}
 
+	/**
+	 * Return whether the call being handled has ended without a response from its
+	 * handler: the caller has cancelled it, the deadline has passed, the connection is
+	 * lost, or a drain has timed out. A long-running handler that is not interrupted
+	 * should check this wherever it can stop safely.
+	 * @return whether the call was cancelled; false if this context belongs to no
+	 * incoming call
+	 */
+	public boolean isCancelled() {
+		RpcContext incoming = (this.origin != null) ? this.origin : handled(this);
+		if (incoming != this) {
+			return incoming != null && incoming.isCancelled();
+		}
+		return this.cancelled || isExpired();
+	}
+
 	@Override
 	public String toString() {
 		return "RpcContext[requestId=%s, tags=%s, metadata=%s, peer=%s, remaining=%s]".formatted(this.requestId,
@@ -356,7 +385,9 @@ public final class RpcContext {
 
 		private long deadlineNanos;
 
-		private @Nullable RpcContext limiting;
+		private @Nullable RpcContext origin;
+
+		private boolean inheritsDeadline;
 
 		private Builder() {
 		}
@@ -430,7 +461,7 @@ public final class RpcContext {
 		Builder deadline(long nanos) {
 			this.limited = true;
 			this.deadlineNanos = nanos;
-			this.limiting = null;
+			this.inheritsDeadline = false;
 			return this;
 		}
 
@@ -440,7 +471,8 @@ public final class RpcContext {
 		 */
 		public RpcContext build() {
 			return new RpcContext(this.requestId, Map.copyOf(this.tags), Map.copyOf(this.metadata), this.affinity,
-					this.peer, this.labels, this.identity, this.limited, this.deadlineNanos, null, this.limiting);
+					this.peer, this.labels, this.identity, this.limited, this.deadlineNanos, null, this.origin,
+					this.inheritsDeadline);
 		}
 
 	}

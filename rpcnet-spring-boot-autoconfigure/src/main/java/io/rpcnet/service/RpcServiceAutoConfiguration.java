@@ -4,7 +4,6 @@ import java.time.Duration;
 
 import io.micrometer.context.ContextRegistry;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -53,6 +52,7 @@ import io.rpcnet.internal.security.RefusedCallListener;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.FailureMapper;
 import io.rpcnet.internal.server.HandlerSchedulers;
+import io.rpcnet.internal.server.InterruptPolicy;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.internal.server.RequestLimits;
 import io.rpcnet.internal.server.RouteTable;
@@ -137,8 +137,10 @@ public final class RpcServiceAutoConfiguration {
 			ObjectProvider<RpcExceptionMapper> mappers, ObjectProvider<CallTracer> tracers,
 			ObjectProvider<ClusterMembership> membership, NodeProperties node, ObjectProvider<AccessRules> rules,
 			ObjectProvider<CallGate> gate, ObjectProvider<RefusedCallListener> refusals,
-			ObjectProvider<RouteForwarder> forwarder, Environment environment, BeanFactory beans, Callers callers) {
+			ObjectProvider<RouteForwarder> forwarder, Environment environment, ConfigurableListableBeanFactory beans,
+			Callers callers, HandlerProperties handlers) {
 		rules.ifAvailable(routes::protect);
+		routes.apply(InterruptPolicy.read(handlers, environment, beans, routes.contracts()));
 		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
 				new FailureMapper(mappers.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),

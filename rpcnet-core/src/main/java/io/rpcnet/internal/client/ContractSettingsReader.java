@@ -75,8 +75,9 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 			@Nullable Object keys) {
 		RpcClientProperties.Contract set = this.contracts.getOrDefault(RelaxedName.of(name).letters(), NOTHING);
 		String path = ConfigurableNames.key(CONTRACTS, key);
-		requireSettings(keys, RpcClientProperties.Contract.class, path, "a contract");
-		requireSettings(retry(keys), RpcClientProperties.ContractRetry.class, path + ".retry", "retries");
+		ConfigurableNames.requireComponents(keys, RpcClientProperties.Contract.class, path, "a contract");
+		ConfigurableNames.requireComponents(retry(keys), RpcClientProperties.ContractRetry.class, path + ".retry",
+				"retries");
 		requireNoTagsOfAddresses(set, path);
 		return new ContractSettings(common.timeout(),
 				(set.timeout() != null) ? positive(set.timeout(), path + ".timeout") : null,
@@ -98,9 +99,10 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 				"");
 		known.namesByKey(keys.keySet()).forEach((key, name) -> {
 			String methodPath = ConfigurableNames.key(path, key);
-			requireSettings(keys.get(key), RpcClientProperties.Method.class, methodPath, "a method");
-			requireSettings(retry(keys.get(key)), RpcClientProperties.MethodRetry.class, methodPath + ".retry",
-					"retries of a method");
+			ConfigurableNames.requireComponents(keys.get(key), RpcClientProperties.Method.class, methodPath,
+					"a method");
+			ConfigurableNames.requireComponents(retry(keys.get(key)), RpcClientProperties.MethodRetry.class,
+					methodPath + ".retry", "retries of a method");
 			RpcClientProperties.Method method = set.get(RelaxedName.of(name).letters());
 			if (method != null) {
 				methods.put(name, checked(method, declared.get(name), methodPath));
@@ -124,16 +126,6 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 
 	private static @Nullable Object retry(@Nullable Object keys) {
 		return (keys instanceof Map<?, ?> set) ? set.get("retry") : null;
-	}
-
-	private static void requireSettings(@Nullable Object keys, Class<? extends Record> settings, String path,
-			String what) {
-		// An unknown key would have no effect. Usually it is the rest of a name that was
-		// split at a dot or an underscore
-		if (keys instanceof Map<?, ?> set) {
-			ConfigurableNames.of(settings, path, "settings of " + what)
-				.namesByKey(set.keySet().stream().map(String::valueOf).toList());
-		}
 	}
 
 	private static void requireNoTagsOfAddresses(RpcClientProperties.Contract set, String path) {

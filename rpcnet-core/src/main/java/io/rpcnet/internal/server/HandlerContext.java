@@ -1,15 +1,18 @@
 package io.rpcnet.internal.server;
 
+import java.util.function.Consumer;
+
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.DerivedContext;
+import io.rpcnet.internal.call.DroppedErrors;
 
 /**
- * The Reactor context of a handler. To the subscriber's context it adds the values of
- * {@link ServerFailures#logDroppedErrors}, {@link RpcContext}, {@link CallSpan} and
+ * The Reactor context of a handler. To the subscriber's context it adds a hook for errors
+ * after the end of the call, and the values of {@link RpcContext}, {@link CallSpan} and
  * {@code CallerContexts}, most of them only when first read.
  */
 final class HandlerContext extends DerivedContext {
@@ -32,8 +35,8 @@ final class HandlerContext extends DerivedContext {
 	protected Context whole() {
 		Context known = this.whole;
 		if (known == null) {
-			known = this.call
-				.putSecurityInto(this.call.context().putInto(ServerFailures.logDroppedErrors(this.caller)));
+			Consumer<Throwable> late = (failure) -> ServerFailures.logLate(this.call, failure);
+			known = this.call.putSecurityInto(this.call.context().putInto(this.caller.put(DroppedErrors.KEY, late)));
 			if (this.span != null) {
 				known = this.span.putInto(known);
 			}

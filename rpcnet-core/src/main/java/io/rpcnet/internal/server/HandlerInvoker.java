@@ -1,7 +1,6 @@
 package io.rpcnet.internal.server;
 
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 import io.micrometer.context.ContextSnapshot;
@@ -9,10 +8,8 @@ import io.micrometer.context.ContextSnapshotFactory;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
-import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.MonoSink;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
@@ -24,15 +21,21 @@ import io.rpcnet.internal.wire.BorrowedPayload;
  * Invokes the handler of a call on the right thread, with the context of the call.
  * <p>
  * Reactive and suspending methods run on the event loop, or on one of Reactor's parallel
- * threads if the payload is large. All other methods run on the handler scheduler, where
- * cancelling the call interrupts the thread. Both kinds see the thread-locals that belong
- * to the Reactor context.
+ * threads if the payload is large. All other methods run on the handler scheduler, each
+ * as a {@link HandlerTask}. Both kinds see the thread-locals that belong to the Reactor
+ * context.
  */
 final class HandlerInvoker {
 
 	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().build();
 
 	private HandlerInvoker() {
+	}
+
+	/** Return whether the handler of a method runs on the handler scheduler. */
+	static boolean mayBlock(ContractMethod method) {
+		ResultStyle style = method.result().style();
+		return style == ResultStyle.FUTURE || style == ResultStyle.PLAIN;
 	}
 
 	/**
@@ -46,7 +49,7 @@ final class HandlerInvoker {
 			invokeReactive(call, CallArguments.read(call, payload), subscriber);
 			return;
 		}
-		if (result.style() == ResultStyle.FUTURE || result.style() == ResultStyle.PLAIN) {
+		if (mayBlock(call.serviceMethod().contractMethod())) {
 			// Another thread reads the arguments, when the buffer may hold another frame
 			BorrowedPayload.keep(payload);
 		}
@@ -112,34 +115,8 @@ final class HandlerInvoker {
 	}
 
 	private static Mono<Object> blockingResult(ServerCall call, Supplier<@Nullable Object[]> arguments) {
-		return Mono.deferContextual((context) -> Mono
-			.create((sink) -> sink.onCancel(schedule(call, () -> runBlocking(call, arguments, context, sink)))));
-	}
-
-	// Only a rejection by this scheduler proves that the handler has not run. The handler
-	// itself may get the same exception from other pools
-	private static Disposable schedule(ServerCall call, Runnable handler) {
-		try {
-			return call.serviceMethod().scheduler().schedule(handler);
-		}
-		catch (RejectedExecutionException ex) {
-			call.recordHandlerRejected();
-			throw ex;
-		}
-	}
-
-	private static void runBlocking(ServerCall call, Supplier<@Nullable Object[]> arguments, ContextView context,
-			MonoSink<Object> sink) {
-		call.recordHandlerStarted();
-		try {
-			sink.success(invokeBlocking(call, arguments.get(), context));
-		}
-		catch (Throwable ex) {
-			// The handler of an abandoned call fails because its thread was interrupted
-			if (!call.isAbandoned()) {
-				sink.error(ex);
-			}
-		}
+		return Mono.create((sink) -> HandlerTask.schedule(call,
+				() -> invokeBlocking(call, arguments.get(), sink.contextView()), sink));
 	}
 
 	// Without interceptors, the Reactor context holds no other values with thread-locals

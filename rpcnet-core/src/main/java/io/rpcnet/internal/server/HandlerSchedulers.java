@@ -11,7 +11,7 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Creates the schedulers of handlers that may block. Cancelling a task interrupts its
- * thread.
+ * thread. Disposing a scheduler interrupts no task.
  */
 public final class HandlerSchedulers {
 
@@ -27,7 +27,7 @@ public final class HandlerSchedulers {
 	}
 
 	public static Scheduler bounded(int threads, int queueCapacity) {
-		return Schedulers.newBoundedElastic(threads, queueCapacity, NAME, IDLE_SECONDS, true);
+		return new HandlerPool(Schedulers.newBoundedElastic(threads, queueCapacity, NAME, IDLE_SECONDS, true));
 	}
 
 	private static ExecutorService executor(TaskExecutor threads) {

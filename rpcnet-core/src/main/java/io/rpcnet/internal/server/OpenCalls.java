@@ -1,6 +1,8 @@
 package io.rpcnet.internal.server;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -15,6 +17,8 @@ public final class OpenCalls {
 	private final AtomicInteger finished = new AtomicInteger();
 
 	private final Set<ConnectionCalls> connections = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, Integer> cancelledHandlers = new ConcurrentHashMap<>();
 
 	private volatile boolean draining;
 
@@ -35,6 +39,23 @@ public final class OpenCalls {
 	 */
 	public int streams() {
 		return count((call) -> !call.isSingle());
+	}
+
+	/**
+	 * Return the blocking handlers that are still running although their call has ended.
+	 * A handler is added here before its call stops being open.
+	 * @return the number of handlers, by route
+	 */
+	public Map<String, Integer> cancelledHandlers() {
+		return new TreeMap<>(this.cancelledHandlers);
+	}
+
+	void addCancelledHandler(String route) {
+		this.cancelledHandlers.merge(route, 1, Integer::sum);
+	}
+
+	void removeCancelledHandler(String route) {
+		this.cancelledHandlers.computeIfPresent(route, (key, count) -> (count > 1) ? count - 1 : null);
 	}
 
 	/**

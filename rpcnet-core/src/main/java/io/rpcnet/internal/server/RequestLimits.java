@@ -5,6 +5,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
+
 /**
  * Limits how many requests may be open, per connection and in total. Streams and built-in
  * services do not count towards the total.
@@ -28,14 +32,51 @@ public final class RequestLimits {
 		this.open = open;
 	}
 
+	/** Create the limits of a new connection. */
+	Connection connect() {
+		return new Connection(new Slots(this.maxPerConnection), this.concurrent, this.open);
+	}
+
 	/**
-	 * Wrap the responder of a connection, so that it gets only requests within the
-	 * limits.
-	 * @param refusal creates the errors for all others
+	 * The limits of one connection.
+	 *
+	 * @param own the slots of the connection
+	 * @param shared the slots of all connections, or null without such a limit
 	 */
-	RSocket limit(RSocket responder, LimitedRSocket.Refusal refusal) {
-		return new LimitedRSocket(responder, new Slots(this.maxPerConnection), this.concurrent, this.open.connect(),
-				refusal);
+	record Connection(Slots own, @Nullable Slots shared, OpenCalls open) {
+
+		/**
+		 * Wrap the responder of the connection, so that it gets only requests within the
+		 * limits.
+		 * @param refusal creates the errors for all others
+		 */
+		RSocket limit(RSocket responder, LimitedRSocket.Refusal refusal) {
+			return new LimitedRSocket(responder, this.own, this.shared, this.open.connect(), refusal);
+		}
+
+		/**
+		 * Take the slots of a call that is about to free them, for its handler that is
+		 * still running.
+		 * @return frees the slots, to be run once
+		 */
+		Runnable hold(ContractMethod method) {
+			boolean counted = method.interaction() != Interaction.REQUEST_CHANNEL
+					&& !Contract.isBuiltIn(method.route());
+			Slots total = counted ? this.shared : null;
+			this.own.takeBeyondLimit();
+			if (total != null) {
+				total.takeBeyondLimit();
+			}
+			this.open.addCancelledHandler(method.route());
+			return () -> {
+				this.own.giveBack();
+				if (total != null) {
+					total.giveBack();
+				}
+				this.open.removeCancelledHandler(method.route());
+			};
+		}
+
 	}
 
 	/**
@@ -65,6 +106,10 @@ public final class RequestLimits {
 				before = this.taken.get();
 			}
 			return false;
+		}
+
+		void takeBeyondLimit() {
+			this.taken.incrementAndGet();
 		}
 
 		void giveBack() {

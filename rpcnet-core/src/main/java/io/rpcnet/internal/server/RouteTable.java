@@ -219,6 +219,15 @@ public final class RouteTable {
 	}
 
 	/**
+	 * Choose which blocking handlers are interrupted when their call is cancelled.
+	 */
+	public void apply(InterruptPolicy policy) {
+		this.routes.values()
+			.forEach((versions) -> versions
+				.forEach((method) -> method.interruptOnCancel(policy.interrupts(method.contractMethod()))));
+	}
+
+	/**
 	 * Return whether a route leads to a service.
 	 */
 	public boolean leadsTo(Object service) {

@@ -34,8 +34,10 @@ public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits)
 			return Mono.error(refused("Only directors take attached workers: see 'rpcnet.director.attach'."));
 		}
 		String mimeType = setup.dataMimeType().toLowerCase(Locale.ROOT);
-		RpcResponder responder = new RpcResponder(this.runtime, peer, mimeType, token(setup), caller(setup, peer));
-		return Mono.just(this.limits.limit(responder, responder::refuse));
+		RequestLimits.Connection connection = this.limits.connect();
+		RpcResponder responder = new RpcResponder(this.runtime, peer, mimeType, token(setup), caller(setup, peer),
+				connection);
+		return Mono.just(connection.limit(responder, responder::refuse));
 	}
 
 	private Callers.@Nullable Connection caller(ConnectionSetupPayload setup, RpcPeer peer) {

@@ -37,6 +37,8 @@ final class RpcResponder implements RSocket {
 
 	private final Callers.@Nullable Connection caller;
 
+	private final RequestLimits.Connection limits;
+
 	/**
 	 * Create the responder of a connection.
 	 * @param mimeType the format of payloads whose request names none
@@ -44,7 +46,7 @@ final class RpcResponder implements RSocket {
 	 * @param caller counts the calls, or null if they need not be counted
 	 */
 	RpcResponder(ServerRuntime runtime, RpcPeer peer, String mimeType, @Nullable BearerToken token,
-			Callers.@Nullable Connection caller) {
+			Callers.@Nullable Connection caller, RequestLimits.Connection limits) {
 		this.runtime = runtime;
 		this.peer = peer;
 		this.labels = new ConnectionLabels(peer, runtime.label());
@@ -52,10 +54,11 @@ final class RpcResponder implements RSocket {
 		this.forwarder = (runtime.forwarder() != null) ? runtime.forwarder()
 			.open(peer, mimeType, token, runtime.routes()::hasContractOf, this.admission::isOfDirector) : null;
 		this.caller = caller;
+		this.limits = limits;
 	}
 
 	private ServerCall newCall() {
-		return new ServerCall(this.runtime, this.peer, this.labels, this.admission);
+		return new ServerCall(this.runtime, this.peer, this.labels, this.admission, this.limits);
 	}
 
 	/**

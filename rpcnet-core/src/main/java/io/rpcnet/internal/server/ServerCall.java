@@ -44,6 +44,8 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 
 	private final CallAdmission admission;
 
+	private final RequestLimits.Connection limits;
+
 	private @Nullable CallMetadata metadata;
 
 	private @Nullable RpcContext context;
@@ -68,11 +70,13 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 
 	private volatile boolean abandoned;
 
-	ServerCall(ServerRuntime runtime, RpcPeer peer, ConnectionLabels connection, CallAdmission admission) {
+	ServerCall(ServerRuntime runtime, RpcPeer peer, ConnectionLabels connection, CallAdmission admission,
+			RequestLimits.Connection limits) {
 		this.runtime = runtime;
 		this.peer = peer;
 		this.connection = connection;
 		this.admission = admission;
+		this.limits = limits;
 	}
 
 	/**
@@ -310,10 +314,19 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 	}
 
 	/**
-	 * Mark the call as cancelled or timed out, so that its handler's errors are ignored.
+	 * Mark the call as cancelled or timed out.
 	 */
 	void abandon() {
 		this.abandoned = true;
+		InternalRpcContext.cancel(context());
+	}
+
+	/**
+	 * Let the handler count for the limits and the drain after the end of this call.
+	 * @return frees the slots, to be run once when the handler has returned
+	 */
+	Runnable holdSlots() {
+		return this.limits.hold(serviceMethod().contractMethod());
 	}
 
 	private Payload encode(ValueCodec codec, Object value) {

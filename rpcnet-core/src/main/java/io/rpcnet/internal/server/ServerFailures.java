@@ -1,13 +1,19 @@
 package io.rpcnet.internal.server;
 
+import java.io.InterruptedIOException;
+import java.util.concurrent.CancellationException;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import reactor.core.Exceptions;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.RefusedCall;
 import io.rpcnet.internal.security.RefusedCallListener;
@@ -20,6 +26,8 @@ import io.rpcnet.internal.wire.WireErrors;
 final class ServerFailures {
 
 	private static final Logger logger = LoggerFactory.getLogger(ServerCall.class);
+
+	private static final int MAX_CAUSES = 20;
 
 	private ServerFailures() {
 	}
@@ -72,6 +80,38 @@ final class ServerFailures {
 				call.logThrown(ex);
 			}
 		}
+	}
+
+	/**
+	 * Log a failure of a handler whose call has already ended. It is a warning if the
+	 * call was cancelled, unless the failure only reports the cancellation. Never throws.
+	 */
+	@SuppressWarnings("try")
+	static void logLate(ServerCall call, Throwable failure) {
+		try (CallLogScope scope = call.openLogScope()) {
+			Throwable thrown = UserCodeErrors.described(Exceptions.unwrap(failure));
+			logger.atLevel((call.isAbandoned() && !isCancellation(thrown)) ? Level.WARN : Level.DEBUG)
+				.setCause(Printable.thrown(thrown))
+				.log("The handler of '{}' failed after its call had ended, request id {}", Printable.text(call.route()),
+						call.requestId());
+		}
+		catch (Throwable ex) {
+			// A failure to log must not end a thread of the scheduler
+		}
+	}
+
+	// Not ClosedByInterruptException: the channel stays closed for later calls
+	private static boolean isCancellation(Throwable failure) {
+		Throwable cause = failure;
+		for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
+			if (cause instanceof InterruptedException || cause instanceof CancellationException
+					|| cause.getClass() == InterruptedIOException.class
+					|| (cause instanceof RpcException known && known.status() == RpcStatus.CANCELLED)) {
+				return true;
+			}
+			cause = cause.getCause();
+		}
+		return false;
 	}
 
 	/**

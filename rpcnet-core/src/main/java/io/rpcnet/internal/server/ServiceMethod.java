@@ -54,6 +54,8 @@ final class ServiceMethod {
 
 	private volatile @Nullable AccessRule rule;
 
+	private volatile boolean interruptedOnCancel;
+
 	ServiceMethod(ContractMethod method, int version, Object service, List<PayloadCodec> formats, Scheduler handlers,
 			CallMonitor monitor) {
 		this.method = method;
@@ -122,6 +124,15 @@ final class ServiceMethod {
 	/** Return the scheduler on which the method runs if it may block. */
 	Scheduler scheduler() {
 		return this.handlers;
+	}
+
+	void interruptOnCancel(boolean interrupt) {
+		this.interruptedOnCancel = interrupt;
+	}
+
+	/** Return whether cancelling a call interrupts the method if it blocks. */
+	boolean isInterruptedOnCancel() {
+		return this.interruptedOnCancel;
 	}
 
 	/**

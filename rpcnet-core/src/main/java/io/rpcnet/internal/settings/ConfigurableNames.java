@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
@@ -33,6 +34,22 @@ public record ConfigurableNames(String parent, String what, Collection<String> n
 			.sorted()
 			.toList();
 		return new ConfigurableNames(parent, what, names, "");
+	}
+
+	/**
+	 * Reject keys that are not components of a record. Such a key would have no effect.
+	 * Usually it is the rest of a name that was split at a dot or an underscore.
+	 * @param keys the value of the parent key, which is checked if it is a map
+	 * @param type the record
+	 * @param parent the parent key
+	 * @param what what the record configures, for messages
+	 * @throws FailureAnalyzedException if a key is unknown
+	 */
+	public static void requireComponents(@Nullable Object keys, Class<? extends Record> type, String parent,
+			String what) {
+		if (keys instanceof Map<?, ?> set) {
+			of(type, parent, "settings of " + what).namesByKey(set.keySet().stream().map(String::valueOf).toList());
+		}
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +21,9 @@ import io.rpcnet.lifecycle.RpcDrain;
 /**
  * Drains a node in three steps. First it announces that it drains, and reports that it is
  * not ready. When all others have heard, it refuses new calls. It is drained when the
- * running calls have ended or were cut off at their time limit. When the application
- * stops, membership and the listener stop in later phases.
+ * running calls have ended or were cut off at their time limit, and their blocking
+ * handlers have returned. When the application stops, membership and the listener stop in
+ * later phases.
  * <p>
  * The steps run on a thread that ends when idle. This object's lock protects the state,
  * and is not held during slow work.
@@ -36,6 +38,9 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle {
 	 * Assumed at the start, when others may still join. A cluster of ten takes this long.
 	 */
 	private static final Duration USUAL_HEARING_TIME = Duration.ofMillis(1100);
+
+	/** The time to log a warning before Spring continues with the shutdown. */
+	private static final Duration WARNING_TIME = Duration.ofMillis(100);
 
 	private final DrainedNode node;
 
@@ -159,7 +164,8 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle {
 		Run current;
 		synchronized (this) {
 			this.running = false;
-			current = (this.run != null) ? this.run : begin();
+			current = (this.run != null && !this.run.hasLeftHandlers()) ? this.run : begin();
+			current.phaseBegun = System.nanoTime();
 		}
 		current.over.thenRun(callback);
 	}
@@ -181,6 +187,9 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle {
 		private final CompletableFuture<Void> over = new CompletableFuture<>();
 
 		private volatile Duration hearingTime = Duration.ZERO;
+
+		/** When the shutdown phase began, or else this drain. */
+		private volatile long phaseBegun = this.begun;
 
 		private long refusing;
 
@@ -223,7 +232,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle {
 			if (!idle && requestsLate) {
 				this.requests += CoordinatedDrain.this.node.cutRequests();
 			}
-			if (idle || (streamsLate && requestsLate)) {
+			if ((idle || (streamsLate && requestsLate)) && !awaitsHandlers()) {
 				end();
 			}
 			else {
@@ -233,6 +242,31 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle {
 
 		private boolean isLate(Duration limit) {
 			return System.nanoTime() - this.refusing >= limit.toNanos();
+		}
+
+		/**
+		 * Return whether to wait for handlers whose calls were cancelled. The application
+		 * would otherwise close the resources that they use. Spring waits no longer than
+		 * the timeout of a phase, and neither does a drain without a shutdown.
+		 */
+		private boolean awaitsHandlers() {
+			Map<String, Integer> running = CoordinatedDrain.this.node.calls().cancelledHandlers();
+			if (running.isEmpty()) {
+				return false;
+			}
+			Duration left = CoordinatedDrain.this.phaseTimeout.minusNanos(System.nanoTime() - this.phaseBegun);
+			if (left.compareTo(WARNING_TIME) <= 0) {
+				logger.warn(
+						"Draining ends although handlers of cancelled calls are still running: {}. Let them check "
+								+ "RpcContext.isCancelled(), or raise 'spring.lifecycle.timeout-per-shutdown-phase'",
+						running);
+				return false;
+			}
+			return true;
+		}
+
+		private boolean hasLeftHandlers() {
+			return this.over.isDone() && !CoordinatedDrain.this.node.calls().cancelledHandlers().isEmpty();
 		}
 
 		private void end() {

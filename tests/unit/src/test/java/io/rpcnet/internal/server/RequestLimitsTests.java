@@ -49,7 +49,7 @@ class RequestLimitsTests {
 
 	@Test
 	void whenConnectionHasTooManyThenOneMoreIsRefusedUntilOneEnds() {
-		RSocket connection = new RequestLimits(4, null, new OpenCalls()).limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(4, null, new OpenCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request("a.B.c")).subscribe();
 		Disposable stream = connection.requestStream(request("a.B.c")).subscribe();
 		connection.requestChannel(Flux.just(request("a.B.c"))).subscribe();
@@ -71,19 +71,19 @@ class RequestLimitsTests {
 	@Test
 	void otherConnectionsHaveSlotsOfTheirOwn() {
 		RequestLimits limits = new RequestLimits(1, null, new OpenCalls());
-		RSocket connection = limits.limit(this.pending, REFUSAL);
+		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request("a.B.c")).subscribe();
 		assertRefused(connection.requestResponse(request("a.B.c")));
-		limits.limit(this.pending, REFUSAL).requestResponse(request("a.B.c")).subscribe();
+		limits.connect().limit(this.pending, REFUSAL).requestResponse(request("a.B.c")).subscribe();
 		assertThat(this.pending.opened).hasValue(2);
 	}
 
 	@Test
 	void whenAllHaveTooManyThenOneMoreRequestIsRefused() {
 		RequestLimits limits = new RequestLimits(100, 2, new OpenCalls());
-		limits.limit(this.pending, REFUSAL).requestResponse(request("a.B.c")).subscribe();
-		limits.limit(this.pending, REFUSAL).fireAndForget(request("a.B.c")).subscribe();
-		RSocket connection = limits.limit(this.pending, REFUSAL);
+		limits.connect().limit(this.pending, REFUSAL).requestResponse(request("a.B.c")).subscribe();
+		limits.connect().limit(this.pending, REFUSAL).fireAndForget(request("a.B.c")).subscribe();
+		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
 		assertRefused(connection.requestResponse(request("a.B.c")), "'rpcnet.server.max-concurrent-requests'");
 		StepVerifier.create(connection.fireAndForget(request("a.B.c"))).verifyComplete();
 		assertThat(this.pending.opened).hasValue(2);
@@ -94,7 +94,7 @@ class RequestLimitsTests {
 
 	@Test
 	void streamsDoNotCountForAllConnections() {
-		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestStream(request("a.B.c")).subscribe();
 		connection.requestChannel(Flux.just(request("a.B.c"))).subscribe();
 		connection.requestResponse(request("a.B.c")).subscribe();
@@ -105,7 +105,7 @@ class RequestLimitsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "rpcnet.Health.health", "rpcnet.Catalog.services" })
 	void builtInServicesAreAlwaysAnswered(String route) {
-		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request(route)).subscribe();
 		connection.requestResponse(request("a.B.c")).subscribe();
 		connection.requestResponse(request(route)).subscribe();
@@ -115,7 +115,7 @@ class RequestLimitsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "rpcnet.call", "rpcnetwork.A.b", "A.rpcnet.b", "" })
 	void otherServicesWithSuchANameCount(String route) {
-		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request(route)).subscribe();
 		assertRefused(connection.requestResponse(request(route)));
 		assertRefused(connection.requestResponse(DefaultPayload.create("data", "no composite metadata")));
@@ -124,7 +124,7 @@ class RequestLimitsTests {
 
 	@Test
 	void whoeverHasAnAnswerMayCallAgain() {
-		RSocket connection = new RequestLimits(1, 1, new OpenCalls()).limit(new RSocket() {
+		RSocket connection = new RequestLimits(1, 1, new OpenCalls()).connect().limit(new RSocket() {
 
 			@Override
 			public Mono<Payload> requestResponse(Payload payload) {
@@ -139,7 +139,7 @@ class RequestLimitsTests {
 
 	@Test
 	void whenHandlerThrowsThenItsSlotsAreFree() {
-		RSocket connection = new RequestLimits(1, 1, new OpenCalls()).limit(new RSocket() {
+		RSocket connection = new RequestLimits(1, 1, new OpenCalls()).connect().limit(new RSocket() {
 
 			@Override
 			public Mono<Payload> requestResponse(Payload payload) {
@@ -156,7 +156,7 @@ class RequestLimitsTests {
 	void noSlotIsLostOrGivenBackTwiceHoweverCallsEnd() throws Exception {
 		int size = 16;
 		RequestLimits limits = new RequestLimits(size, size, new OpenCalls());
-		RSocket connection = limits.limit(this.pending, REFUSAL);
+		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
 		ExecutorService threads = Executors.newFixedThreadPool(8);
 		for (int round = 0; round < 3000; round++) {
 			race(threads, connection, round);
@@ -178,7 +178,7 @@ class RequestLimitsTests {
 	@Test
 	void callsBeginAndEndBesideStreamsThatStayOpen() {
 		OpenCalls open = new OpenCalls();
-		RSocket connection = new RequestLimits(100, null, open).limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(100, null, open).connect().limit(this.pending, REFUSAL);
 		Flux.range(0, 4).subscribe((call) -> connection.requestResponse(request("a.B.c")).subscribe());
 		Sinks.One<Payload> calls = this.pending.next;
 		this.pending.next = Sinks.one();
@@ -194,7 +194,7 @@ class RequestLimitsTests {
 	@Test
 	void callsThatBeginAtOnceAreAllCounted() throws Exception {
 		OpenCalls open = new OpenCalls();
-		RSocket connection = new RequestLimits(10_000, null, open).limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(10_000, null, open).connect().limit(this.pending, REFUSAL);
 		ExecutorService threads = Executors.newFixedThreadPool(8);
 		for (int i = 0; i < 8; i++) {
 			threads.execute(() -> {

@@ -1,0 +1,132 @@
+package io.rpcnet.internal.server;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.MonoSink;
+
+/**
+ * One invocation of a blocking handler on the handler scheduler. If the call is cancelled
+ * while the task is queued, the handler never starts. If the handler is already running,
+ * it counts for the limits and the drain until it returns.
+ */
+final class HandlerTask extends AtomicInteger implements Runnable {
+
+	private static final int QUEUED = 0;
+
+	private static final int RUNNING = 1;
+
+	private static final int CANCELLED = 2;
+
+	private static final int DONE = 3;
+
+	private final ServerCall call;
+
+	private final Callable<@Nullable Object> handler;
+
+	private final MonoSink<Object> sink;
+
+	/** Frees the slots of a cancelled handler. Published by the change to CANCELLED. */
+	private @Nullable Runnable release;
+
+	private HandlerTask(ServerCall call, Callable<@Nullable Object> handler, MonoSink<Object> sink) {
+		this.call = call;
+		this.handler = handler;
+		this.sink = sink;
+	}
+
+	/**
+	 * Schedule a handler.
+	 * @param sink receives the result, and signals the cancellation
+	 */
+	static void schedule(ServerCall call, Callable<@Nullable Object> handler, MonoSink<Object> sink) {
+		HandlerTask task = new HandlerTask(call, handler, sink);
+		Disposable scheduled = task.submit();
+		sink.onCancel(() -> task.cancel(scheduled));
+	}
+
+	// Only a rejection by this scheduler proves that the handler has not run. The handler
+	// itself may get the same exception from other pools
+	private Disposable submit() {
+		try {
+			return this.call.serviceMethod().scheduler().schedule(this);
+		}
+		catch (RejectedExecutionException ex) {
+			this.call.recordHandlerRejected();
+			throw ex;
+		}
+	}
+
+	// Disposing removes a queued task from the scheduler, and interrupts a running one
+	private void cancel(Disposable scheduled) {
+		if (compareAndSet(QUEUED, DONE)) {
+			scheduled.dispose();
+			return;
+		}
+		// Take the slots first, because the handler may return at any time
+		Runnable held = this.call.holdSlots();
+		this.release = held;
+		if (!compareAndSet(RUNNING, CANCELLED)) {
+			held.run();
+		}
+		else if (this.call.serviceMethod().isInterruptedOnCancel()) {
+			scheduled.dispose();
+		}
+	}
+
+	@Override
+	public void run() {
+		// The timer of the deadline may be late
+		if (this.call.context().isExpired()) {
+			if (compareAndSet(QUEUED, DONE)) {
+				this.sink.error(this.call.deadlineExceeded());
+			}
+		}
+		else if (compareAndSet(QUEUED, RUNNING)) {
+			this.call.recordHandlerStarted();
+			invoke();
+		}
+	}
+
+	private void invoke() {
+		Object result = null;
+		Throwable failure = null;
+		try {
+			result = this.handler.call();
+		}
+		catch (Throwable ex) {
+			failure = ex;
+		}
+		if (!compareAndSet(RUNNING, DONE)) {
+			endCancelled(result, failure);
+		}
+		else if (failure != null) {
+			this.sink.error(failure);
+		}
+		else {
+			this.sink.success(result);
+		}
+	}
+
+	private void endCancelled(@Nullable Object result, @Nullable Throwable failure) {
+		try {
+			if (failure != null) {
+				ServerFailures.logLate(this.call, failure);
+			}
+			else if (result instanceof CompletionStage<?> future) {
+				future.exceptionally((ex) -> {
+					ServerFailures.logLate(this.call, ex);
+					return null;
+				});
+			}
+		}
+		finally {
+			ServerCall.opened(this.release).run();
+		}
+	}
+
+}
