@@ -1,6 +1,7 @@
 package io.rpcnet;
 
 import java.net.SocketAddress;
+import java.util.Collections;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -56,12 +57,30 @@ public record CallLabels(String service, String method, @Nullable String peer, @
 	/**
 	 * Put the keys of a call into this thread's MDC.
 	 * @param requestId the id of the call
-	 * @return the scope, to be closed on the same thread; it restores the MDC
+	 * @return the scope, to be closed on the same thread; it restores the whole MDC
 	 */
 	public RpcContext.Scope log(String requestId) {
-		Map<String, String> before = (MDC.get(REQUEST_ID) != null) ? MDC.getCopyOfContextMap() : null;
+		RpcContext.Scope scope = saveMdc();
 		put(requestId);
-		return (before != null) ? () -> MDC.setContextMap(before) : CallLabels::remove;
+		return scope;
+	}
+
+	/**
+	 * Save this thread's MDC, so that the keys that application code adds do not reach
+	 * later calls.
+	 * @return the scope, to be closed on the same thread; it restores the whole MDC
+	 */
+	public static RpcContext.Scope saveMdc() {
+		Map<String, String> before = MDC.getCopyOfContextMap();
+		return (before != null && !before.isEmpty()) ? () -> MDC.setContextMap(before) : CallLabels::clearMdc;
+	}
+
+	/**
+	 * Remove all keys from this thread's MDC.
+	 */
+	public static void clearMdc() {
+		// Cheaper than MDC.clear(), which removes Logback's thread-locals
+		MDC.setContextMap(Collections.emptyMap());
 	}
 
 	void put(String requestId) {

@@ -12,12 +12,7 @@ final class CallThread implements RpcContext.Scope {
 
 	private @Nullable RpcContext current;
 
-	private @Nullable CallLabels handled;
-
-	private boolean keepsKeys;
-
-	/** The labels whose keys are still in the MDC after their call has ended. */
-	private @Nullable CallLabels kept;
+	private boolean exclusive;
 
 	private CallThread() {
 	}
@@ -35,7 +30,6 @@ final class CallThread implements RpcContext.Scope {
 	 * @param context the context, or null for none
 	 */
 	void bringIn(@Nullable RpcContext context) {
-		removeKept();
 		RpcContext left = RpcContext.handled(this.current);
 		RpcContext entered = RpcContext.handled(context);
 		this.current = context;
@@ -51,49 +45,38 @@ final class CallThread implements RpcContext.Scope {
 	}
 
 	/**
-	 * Set whether the MDC keys stay after {@link #handle}, until the next call replaces
-	 * them.
+	 * Set whether this thread only handles calls, so that there is no MDC to restore
+	 * after each.
 	 */
-	void keepKeys(boolean keeps) {
-		this.keepsKeys = keeps;
-		removeKept();
-	}
-
-	void removeKept() {
-		if (this.kept != null) {
-			this.kept = null;
-			CallLabels.remove();
-		}
+	void setExclusive(boolean exclusive) {
+		this.exclusive = exclusive;
 	}
 
 	/**
 	 * Make the context of an incoming call current.
-	 * @return the scope, which restores the previous context
+	 * @return the scope, which restores the previous context and the whole MDC
 	 */
 	RpcContext.Scope handle(RpcContext call) {
-		CallLabels labels = call.labels();
-		if (!this.keepsKeys || this.current != null || labels == null) {
+		if (this.exclusive && this.current == null && call.labels() != null) {
+			this.current = call;
+			call.putKeys();
+			return this;
+		}
+		if (RpcContext.handled(this.current) == call) {
 			return call.makeCurrent();
 		}
-		if (this.kept != labels) {
-			removeKept();
-		}
-		this.kept = null;
-		this.handled = labels;
-		this.current = call;
-		call.putKeys();
-		return this;
+		RpcContext.Scope mdc = CallLabels.saveMdc();
+		RpcContext.Scope scope = call.makeCurrent();
+		return () -> {
+			scope.close();
+			mdc.close();
+		};
 	}
 
 	@Override
 	public void close() {
 		this.current = null;
-		if (this.keepsKeys) {
-			this.kept = this.handled;
-		}
-		else {
-			CallLabels.remove();
-		}
+		CallLabels.clearMdc();
 	}
 
 }

@@ -89,7 +89,7 @@ public final class InternalRpcContext {
 	 * Make the context of an incoming call current on this thread.
 	 * @param call the context
 	 * @return the scope, to be closed on the same thread; it restores the previous
-	 * context
+	 * context and the whole MDC
 	 */
 	public static RpcContext.Scope enter(RpcContext call) {
 		return CallThread.current().handle(call);
@@ -134,8 +134,9 @@ public final class InternalRpcContext {
 		if (call.labels() == null || RpcContext.handled() != null) {
 			return null;
 		}
+		RpcContext.Scope scope = CallLabels.saveMdc();
 		call.putKeys();
-		return CallLabels::remove;
+		return scope;
 	}
 
 	/**
@@ -148,21 +149,12 @@ public final class InternalRpcContext {
 	}
 
 	/**
-	 * Leave the keys of each call in this thread's MDC until the next call overwrites
-	 * them. This is cheaper on a thread that handles one call after the other.
-	 * @param retain whether to leave the keys; set to false before the thread does
-	 * anything else
+	 * Declare that this thread only handles calls, one after the other. A call then has
+	 * nothing to restore when it ends, which is cheaper.
+	 * @param exclusive whether it does; set to false before the thread does anything else
 	 */
-	public static void retainMdc(boolean retain) {
-		CallThread.current().keepKeys(retain);
-	}
-
-	/**
-	 * Remove the keys that {@link #retainMdc} left in this thread's MDC, so that
-	 * unrelated log lines do not get them.
-	 */
-	public static void clearRetainedMdc() {
-		CallThread.current().removeKept();
+	public static void setExclusive(boolean exclusive) {
+		CallThread.current().setExclusive(exclusive);
 	}
 
 	/**
@@ -182,13 +174,14 @@ public final class InternalRpcContext {
 			task.run();
 			return;
 		}
+		RpcContext.Scope mdc = CallLabels.saveMdc();
 		propagated.set(call);
 		call.putKeys();
 		try {
 			task.run();
 		}
 		finally {
-			CallLabels.remove();
+			mdc.close();
 			propagated.remove();
 		}
 	}

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
-import io.rpcnet.InternalRpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -48,7 +47,6 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		if (trace != null) {
 			return trace;
 		}
-		InternalRpcContext.clearRetainedMdc();
 		RpcServerObservationContext context = new RpcServerObservationContext(method, requestId, CallLabels.peer(peer),
 				caller);
 		Observation observation = Observation.createNotStarted(this.serverConvention, serverDefault, () -> context,

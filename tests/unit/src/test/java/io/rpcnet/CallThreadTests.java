@@ -5,6 +5,8 @@ import java.util.Map;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +23,7 @@ class CallThreadTests {
 	@AfterEach
 	void clear() {
 		RpcContext.restore(null);
-		InternalRpcContext.retainMdc(false);
+		InternalRpcContext.setExclusive(false);
 		MDC.clear();
 	}
 
@@ -41,50 +43,35 @@ class CallThreadTests {
 		assertThat(MDC.getCopyOfContextMap()).containsOnlyKeys("own");
 	}
 
-	@Test
-	void keysThatAreKeptAreThoseOfTheNextCall() {
-		InternalRpcContext.retainMdc(true);
-		InternalRpcContext.enter(this.call).close();
-		assertThat(RpcContext.current()).isNull();
-		try (RpcContext.Scope scope = InternalRpcContext.enter(call("two", "cancel", null))) {
-			assertThat(scope).isNotNull();
-			assertThat(MDC.getCopyOfContextMap()).containsEntry("request_id", "two")
-				.containsEntry("method", "cancel")
-				.doesNotContainKey("worker_id");
-		}
-		InternalRpcContext.retainMdc(false);
-		assertThat(MDC.getCopyOfContextMap()).isEmpty();
-	}
-
-	@Test
-	void keysThatTheHandlerRemovesAreThereForTheNextCall() {
-		InternalRpcContext.retainMdc(true);
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void keysOfAHandlerDoNotReachTheNextCall(boolean exclusive) {
+		InternalRpcContext.setExclusive(exclusive);
 		RpcContext.Scope scope = InternalRpcContext.enter(this.call);
-		MDC.clear();
+		MDC.put("order", "17");
 		scope.close();
-		InternalRpcContext.enter(this.call);
-		assertThat(MDC.getCopyOfContextMap()).hasSize(5);
-	}
-
-	@Test
-	void keysThatAreKeptAreForgottenBeforeAnythingElse() {
-		InternalRpcContext.retainMdc(true);
-		InternalRpcContext.enter(this.call).close();
-		InternalRpcContext.clearRetainedMdc();
 		assertThat(MDC.getCopyOfContextMap()).isEmpty();
-		InternalRpcContext.enter(this.call).close();
-		try (RpcContext.Scope scope = RpcContext.ofTags(Map.of()).makeCurrent()) {
-			assertThat(scope).isNotNull();
-			assertThat(MDC.getCopyOfContextMap()).isEmpty();
-		}
+		InternalRpcContext.enter(call("two", "cancel", null));
+		assertThat(MDC.getCopyOfContextMap()).containsOnlyKeys("request_id", "service", "method", "peer");
 	}
 
 	@Test
-	void keysOfACallAreNotForgottenWhileItIsHandled() {
-		InternalRpcContext.retainMdc(true);
+	void keysOfAHandlerStayAfterANestedScopeOfTheSameCall() {
 		InternalRpcContext.enter(this.call);
-		InternalRpcContext.clearRetainedMdc();
-		assertThat(MDC.getCopyOfContextMap()).hasSize(5);
+		RpcContext.Scope nested = InternalRpcContext.enter(this.call);
+		MDC.put("order", "17");
+		nested.close();
+		assertThat(MDC.getCopyOfContextMap()).containsEntry("order", "17").hasSize(6);
+	}
+
+	@Test
+	void keysOfATaskOfAHandlerDoNotStayOnItsThread() {
+		RpcContext.Scope scope = InternalRpcContext.enter(this.call);
+		Runnable task = InternalRpcContext.propagateMdc(() -> MDC.put("order", "17"));
+		scope.close();
+		MDC.put("own", "kept");
+		task.run();
+		assertThat(MDC.getCopyOfContextMap()).containsOnlyKeys("own");
 	}
 
 }

@@ -76,6 +76,12 @@ public final class ClientInvoker {
 	}
 
 	private static @Nullable Object block(ClientMethod method, Mono<Object> result) {
+		// Reactor would send the request, and only then notice the interrupt
+		if (Thread.currentThread().isInterrupted()) {
+			throw new RpcException(RpcStatus.CANCELLED,
+					"The thread that called '%s' is interrupted: the call was not sent."
+						.formatted(method.contractMethod().route()));
+		}
 		try {
 			return result.block();
 		}

@@ -81,8 +81,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private @Nullable StreamHandler handler;
 
-	/** Whether this thread leaves the MDC keys of a call in place for the next call. */
-	private boolean retainsMdc;
+	/** Whether this thread is declared to do nothing but handle calls. */
+	private boolean exclusive;
 
 	private boolean firstReceived;
 
@@ -140,7 +140,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		try {
 			while (in.isReadable() && !this.broken && this.channel.isOpen()) {
 				if (!tryHandleWhole(in)) {
-					retainMdc(false);
+					setExclusive(false);
 					read(in);
 				}
 			}
@@ -148,7 +148,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		finally {
 			in.release();
 			EventLoops.endRead();
-			retainMdc(false);
+			setExclusive(false);
 		}
 	}
 
@@ -157,7 +157,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		if (handler == null || !this.firstReceived || !this.received.areAllWanted()) {
 			return false;
 		}
-		retainMdc(!this.ofClient);
+		setExclusive(!this.ofClient);
 		try {
 			return this.reader.tryHandle(in, handler);
 		}
@@ -168,10 +168,10 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		}
 	}
 
-	private void retainMdc(boolean retain) {
-		if (this.retainsMdc != retain) {
-			this.retainsMdc = retain;
-			InternalRpcContext.retainMdc(retain);
+	private void setExclusive(boolean exclusive) {
+		if (this.exclusive != exclusive) {
+			this.exclusive = exclusive;
+			InternalRpcContext.setExclusive(exclusive);
 		}
 	}
 

@@ -8,6 +8,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Signal;
 
+import io.rpcnet.CallLabels;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;
@@ -58,6 +59,8 @@ final class RpcResponder implements RSocket {
 	}
 
 	private ServerCall newCall() {
+		// Operators of earlier handlers may have left keys on this event loop
+		CallLabels.clearMdc();
 		return new ServerCall(this.runtime, this.peer, this.labels, this.admission, this.limits);
 	}
 

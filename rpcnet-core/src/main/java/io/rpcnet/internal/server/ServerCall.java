@@ -367,7 +367,6 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 	 * Return a failure with the status that the caller receives, as interceptors see it.
 	 */
 	RpcException mapFailure(Throwable failure) {
-		InternalRpcContext.clearRetainedMdc();
 		return this.runtime.failures().map(failure, this.method, this);
 	}
 

@@ -1,5 +1,6 @@
 package io.rpcnet.service;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.MDC;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -23,6 +25,7 @@ import org.springframework.context.annotation.Configuration;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
@@ -66,6 +69,18 @@ class HandlerThreadsTests {
 		assertThat(remote.blocking().block()).startsWith("rpcnet-handler-");
 		assertThat(remote.async().block()).startsWith("rpcnet-handler-");
 		assertThat(remote.reactive().block()).startsWith("rpcnet-io-");
+	}
+
+	@Test
+	void mdcKeysOfAHandlerDoNotReachLaterCalls() {
+		Remote remote = start("--rpcnet.server.handlers.max-threads=1");
+		for (int i = 0; i < 2; i++) {
+			assertThat(remote.swapKeyBlocking().block()).isEqualTo("null");
+			assertThat(remote.swapKeyReactive().block()).isEqualTo("null");
+			assertThat(remote.swapKeyInOperator().block()).isEqualTo("null");
+			assertThat(remote.swapKeyInChannel(Flux.just(1, 2).delayElements(Duration.ofMillis(1))).blockLast())
+				.isEqualTo("null");
+		}
 	}
 
 	@Test
@@ -142,6 +157,14 @@ class HandlerThreadsTests {
 
 		Mono<Void> waiting();
 
+		Mono<String> swapKeyBlocking();
+
+		Mono<String> swapKeyReactive();
+
+		Mono<String> swapKeyInOperator();
+
+		Flux<String> swapKeyInChannel(Flux<Integer> items);
+
 	}
 
 	@RpcContract(name = "threads.Remote")
@@ -156,6 +179,14 @@ class HandlerThreadsTests {
 		Mono<Void> spinning();
 
 		void waiting() throws InterruptedException;
+
+		String swapKeyBlocking();
+
+		Mono<String> swapKeyReactive();
+
+		Mono<String> swapKeyInOperator();
+
+		Flux<String> swapKeyInChannel(Flux<Integer> items);
 
 	}
 
@@ -203,6 +234,29 @@ class HandlerThreadsTests {
 				interrupted.incrementAndGet();
 				throw ex;
 			}
+		}
+
+		@Override
+		public String swapKeyBlocking() {
+			String before = String.valueOf(MDC.get("order"));
+			MDC.put("order", "17");
+			return before;
+		}
+
+		@Override
+		public Mono<String> swapKeyReactive() {
+			return Mono.just(swapKeyBlocking());
+		}
+
+		@Override
+		public Mono<String> swapKeyInOperator() {
+			return Mono.fromSupplier(this::swapKeyBlocking).subscribeOn(Schedulers.single());
+		}
+
+		@Override
+		public Flux<String> swapKeyInChannel(Flux<Integer> items) {
+			String before = swapKeyBlocking();
+			return items.doOnNext((item) -> swapKeyBlocking()).map((item) -> before);
 		}
 
 		private static String thread() {
