@@ -15,6 +15,7 @@ import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.NodeMonitor;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
@@ -38,10 +39,11 @@ import io.rpcnet.transport.ServerProperties;
  * @param open counts open connections
  * @param monitors provides the monitors of the calls to each node
  * @param balancing how calls are spread over nodes
+ * @param dropped reports one-way calls that are lost with their connection
  */
 record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings settings, ClientTokens tokens,
 		ObjectProvider<EventLoops> loops, OpenConnections open, ObjectProvider<NodeMonitor.Source> monitors,
-		Balancing balancing) {
+		Balancing balancing, DroppedOneWayCalls dropped) {
 
 	/**
 	 * Create the connections of typed clients.
@@ -96,8 +98,11 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		RoutingConnector connector = new RoutingConnector(new MemberConnector(factory, this.tokens.ofConnections()),
 				this.properties.ssl().verifyHostNames(), (nodes instanceof DirectorNodes directors) ? directors : null,
 				attached);
-		return new NodeConnections(nodes, connector::connect, () -> shared, this.open,
-				this.monitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), this.balancing);
+		return new NodeConnections(nodes,
+				(address, mimeType) -> connector.connect(address, mimeType)
+					.doOnNext((socket) -> RpcConnectionFactory.reportUnsent(socket, this.dropped)),
+				() -> shared, this.open, this.monitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE),
+				this.balancing);
 	}
 
 }

@@ -29,6 +29,8 @@ import io.rpcnet.internal.balancer.NodeDiscovery;
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
+import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
@@ -132,8 +134,10 @@ public final class RpcClientAutoConfiguration {
 	@Lazy
 	NodeConnectionsFactory rpcNodeConnectionsFactory(RpcClientProperties properties, ClientSettings settings,
 			ClientTokens tokens, ObjectProvider<EventLoops> loops, OpenConnections open,
-			ObjectProvider<NodeMonitor.Source> monitors, Balancing balancing) {
-		return new NodeConnectionsFactory(properties, settings, tokens, loops, open, monitors, balancing);
+			ObjectProvider<NodeMonitor.Source> monitors, Balancing balancing,
+			ObjectProvider<CallMonitor> callMonitors) {
+		return new NodeConnectionsFactory(properties, settings, tokens, loops, open, monitors, balancing,
+				new DroppedOneWayCalls(Side.CLIENT, CallMonitor.of(callMonitors.orderedStream().toList())));
 	}
 
 	@Bean(name = RpcClientFactoryBean.CONNECTIONS, destroyMethod = "close")

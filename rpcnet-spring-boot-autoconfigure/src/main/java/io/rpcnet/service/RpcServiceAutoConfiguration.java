@@ -29,7 +29,9 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
@@ -146,7 +148,8 @@ public final class RpcServiceAutoConfiguration {
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),
 				CallGateResolver.resolve(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
 				refusals.orderedStream().toList(), forwarder.getIfAvailable(),
-				() -> label(membership.getIfAvailable(), node), callers);
+				() -> label(membership.getIfAvailable(), node), callers,
+				new DroppedOneWayCalls(Side.SERVER, routes.monitor()));
 	}
 
 	private static @Nullable String label(@Nullable ClusterMembership membership, NodeProperties node) {

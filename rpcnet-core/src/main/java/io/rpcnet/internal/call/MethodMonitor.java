@@ -50,6 +50,14 @@ public interface MethodMonitor {
 	}
 
 	/**
+	 * Record that a one-way call does not reach its handler, in addition to the end of
+	 * the call. Does nothing by default.
+	 * @param reason the status that its caller would have received
+	 */
+	default void dropped(RpcStatus reason) {
+	}
+
+	/**
 	 * Record the end of a call.
 	 * @param call the call
 	 * @param failure the status of a failed call, or null if it succeeded

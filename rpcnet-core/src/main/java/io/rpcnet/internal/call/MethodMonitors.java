@@ -53,6 +53,13 @@ final class MethodMonitors implements MethodMonitor {
 	}
 
 	@Override
+	public void dropped(RpcStatus reason) {
+		for (MethodMonitor monitor : this.monitors) {
+			monitor.dropped(reason);
+		}
+	}
+
+	@Override
 	public void ended(MonitoredCall call, @Nullable RpcStatus failure, long nanos) {
 		for (MethodMonitor monitor : this.monitors) {
 			monitor.ended(call, failure, nanos);

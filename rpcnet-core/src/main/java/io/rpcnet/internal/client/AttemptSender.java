@@ -169,16 +169,24 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 			this.attempt.release();
 		}
 		startAttemptTimeout();
-		return (request != null) ? exchange(socket, request)
+		return (request != null) ? exchange(connection, socket, request)
 				: socket.requestChannel(ChannelRequest.payloads(this.call, this.attempt));
 	}
 
-	private CorePublisher<Payload> exchange(RSocket socket, Payload request) {
+	private CorePublisher<Payload> exchange(NodeConnection connection, RSocket socket, Payload request) {
 		return switch (this.call.clientMethod().contractMethod().interaction()) {
 			case REQUEST_RESPONSE -> socket.requestResponse(request);
-			case FIRE_AND_FORGET -> socket.fireAndForget(request).then(Mono.empty());
+			case FIRE_AND_FORGET -> sendOneWay(connection, socket, request).then(Mono.empty());
 			default -> socket.requestStream(request);
 		};
+	}
+
+	// Another region may have no worker. It can reject only a request with a response,
+	// and
+	// the call then goes to the next region
+	private static Mono<?> sendOneWay(NodeConnection connection, RSocket socket, Payload request) {
+		return (connection.region() != null) ? socket.requestResponse(request).doOnNext(Payload::release)
+				: socket.fireAndForget(request);
 	}
 
 	private void startAttemptTimeout() {

@@ -12,7 +12,9 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.balancer.Attempt;
 import io.rpcnet.internal.balancer.DirectorNodes;
 import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.OwnedPayload;
+import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
  * Encodes the request of a call, and decodes its responses.
@@ -42,7 +44,15 @@ final class ClientPayloads {
 					.metadata()
 					.encode(call.requestId(), call.deadline().remainingMillis(now), call.traceHeader(),
 							(directors != null) ? call.tags() : Map.of(), call.metadata(), attempt.token(),
-							directors != null && directors.region() != null));
+							destination(call, chosen)));
+	}
+
+	private static RouteMetadata.Destination destination(ClientCall call, @Nullable NodeConnection chosen) {
+		if (chosen == null || chosen.region() == null) {
+			return RouteMetadata.Destination.THIS_REGION;
+		}
+		return (call.clientMethod().contractMethod().interaction() == Interaction.FIRE_AND_FORGET)
+				? RouteMetadata.Destination.OTHER_REGION_ONE_WAY : RouteMetadata.Destination.OTHER_REGION;
 	}
 
 	private static ByteBuf encodeArguments(ClientCall call) {

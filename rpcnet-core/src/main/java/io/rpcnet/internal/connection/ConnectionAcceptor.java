@@ -4,6 +4,7 @@ import io.rsocket.ConnectionSetupPayload;
 import io.rsocket.RSocket;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.RpcPeer;
 
 /**
@@ -20,5 +21,14 @@ public interface ConnectionAcceptor {
 	 * its message is sent to the peer
 	 */
 	Mono<RSocket> accept(ConnectionSetupPayload setup, RpcPeer peer);
+
+	/**
+	 * Called on the event loop when a connection drops a fire-and-forget request before
+	 * its responder sees it. Does nothing by default.
+	 * @param peer the other side of the connection
+	 * @param reason the limit that the request exceeds
+	 */
+	default void oneWayDropped(RpcPeer peer, RpcException reason) {
+	}
 
 }

@@ -38,6 +38,7 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits,
 		return Mono
 			.deferContextual((context) -> this.acceptor.accept(setup, context.get(RpcPeer.class)).map((handler) -> {
 				FrameConnection connection = context.get(FrameConnection.class);
+				connection.onOneWayDropped((reason) -> this.acceptor.oneWayDropped(context.get(RpcPeer.class), reason));
 				follow(setup, client, connection);
 				return responder(handler, connection);
 			}));

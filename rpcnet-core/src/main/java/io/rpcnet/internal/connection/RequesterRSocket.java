@@ -1,5 +1,8 @@
 package io.rpcnet.internal.connection;
 
+import java.net.SocketAddress;
+import java.util.function.BiConsumer;
+
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.util.RSocketProxy;
@@ -10,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.PacedFlux;
@@ -51,6 +55,11 @@ final class RequesterRSocket extends RSocketProxy {
 
 	void watchSilence(RpcConnectionFactory.SilenceListener listener) {
 		SilenceWatch.start(this.connection, listener);
+	}
+
+	void onOneWayDropped(BiConsumer<SocketAddress, RpcException> listener) {
+		SocketAddress peer = this.connection.remoteAddress();
+		this.connection.onOneWayDropped((reason) -> listener.accept(peer, reason));
 	}
 
 	void expire() {

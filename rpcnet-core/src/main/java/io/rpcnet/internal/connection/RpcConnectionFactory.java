@@ -13,6 +13,7 @@ import io.rsocket.frame.KeepAliveFrameCodec;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.frame.RequestResponseRequester;
@@ -228,6 +229,17 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	public static void watchSilence(RSocket connection, SilenceListener listener) {
 		if (connection instanceof RequesterRSocket requester) {
 			requester.watchSilence(listener);
+		}
+	}
+
+	/**
+	 * Report the one-way calls that are still unsent when a connection closes.
+	 * @param connection a connection from this factory
+	 * @param dropped receives each call
+	 */
+	public static void reportUnsent(RSocket connection, DroppedOneWayCalls dropped) {
+		if (connection instanceof RequesterRSocket requester) {
+			requester.onOneWayDropped(dropped::report);
 		}
 	}
 

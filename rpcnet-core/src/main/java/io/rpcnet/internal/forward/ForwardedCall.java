@@ -12,6 +12,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
 import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.client.ClientCall;
 import io.rpcnet.internal.client.ClientCallFlux;
@@ -33,7 +34,9 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 
 	@Override
 	public Mono<Payload> requestResponse(Payload payload) {
-		return single(Interaction.REQUEST_RESPONSE, payload);
+		// Another region waits only until its one-way call is passed on
+		return single(this.request.metadata().oneWay() ? Interaction.FIRE_AND_FORGET : Interaction.REQUEST_RESPONSE,
+				payload);
 	}
 
 	private <T> Mono<T> single(Interaction interaction, Payload payload) {
@@ -77,21 +80,34 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 	}
 
 	private void call(Interaction interaction, Object argument, CoreSubscriber<?> actual) {
+		boolean unanswered = interaction == Interaction.FIRE_AND_FORGET && !this.request.metadata().oneWay();
+		ClientMethod method = null;
 		CorePublisher<Object> results;
 		@Nullable CallSpan span;
 		try {
-			ClientMethod method = this.client.method(this.request, interaction);
+			method = this.client.method(this.request, interaction);
 			span = this.client.span(method, this.request);
 			ClientCall call = ClientCall.of(method, new Object[] { argument }, this.request);
-			results = (interaction == Interaction.FIRE_AND_FORGET || interaction == Interaction.REQUEST_RESPONSE)
-					? new ClientCallMono(call) : ClientCallFlux.of(call);
+			results = switch (interaction) {
+				case FIRE_AND_FORGET, REQUEST_RESPONSE ->
+					unanswered ? reportingLoss(new ClientCallMono(call), method) : new ClientCallMono(call);
+				default -> ClientCallFlux.of(call);
+			};
 		}
 		catch (Throwable ex) {
+			if (unanswered) {
+				this.client.reportDropped(method, this.request, ex);
+			}
 			Operators.error(actual, ForwardedAnswers.failure(ex, this.request));
 			return;
 		}
 		results.subscribe((span != null) ? new TracedAnswers(actual, this.request, span)
 				: new ForwardedAnswers(actual, this.request));
+	}
+
+	private Mono<Object> reportingLoss(Mono<Object> oneWay, ClientMethod method) {
+		return oneWay.doOnError((failure) -> this.client.reportDropped(method, this.request, failure))
+			.doOnCancel(() -> this.client.reportDropped(method, this.request, DroppedOneWayCalls.cutOff()));
 	}
 
 }

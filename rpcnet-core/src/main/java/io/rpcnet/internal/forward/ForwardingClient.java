@@ -19,13 +19,17 @@ import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.ForwardedRequest;
+import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.TraceParent;
+import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * Passes requests of other applications on to nodes of the cluster, without reading their
@@ -58,6 +62,8 @@ public final class ForwardingClient {
 
 	private final @Nullable Regions regions;
 
+	private final DroppedOneWayCalls dropped;
+
 	private final Map<Interaction, MethodCodec> codecs = AnyContract.codecs();
 
 	private final Map<NodeContract, ForwardedContract> contracts = new ConcurrentHashMap<>();
@@ -76,6 +82,7 @@ public final class ForwardingClient {
 		this.monitor = monitor;
 		this.tracer = tracer;
 		this.regions = regions;
+		this.dropped = new DroppedOneWayCalls(Side.FORWARD, monitor);
 	}
 
 	/**
@@ -197,6 +204,18 @@ public final class ForwardingClient {
 			return this.tracer.server(method.contractMethod(), request.metadata().requestId(), request.peer(), trace);
 		}
 		return (trace != null) ? new PropagatedSpan(trace) : null;
+	}
+
+	/**
+	 * Report a one-way call that was not passed on.
+	 * @param method the method, or null if the request is malformed
+	 */
+	void reportDropped(@Nullable ClientMethod method, ForwardedRequest request, Throwable failure) {
+		String requestId = request.metadata().requestId();
+		MethodMonitor counted = (method != null) ? method.monitor() : this.monitor.monitor(Side.FORWARD,
+				CallMonitor.UNKNOWN, CallMonitor.UNKNOWN, Interaction.FIRE_AND_FORGET);
+		this.dropped.report(counted, request.metadata().route(), requestId,
+				WireErrors.decode(failure, requestId, false));
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 import javax.net.ssl.SSLException;
@@ -32,6 +33,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.EventLoops;
@@ -81,6 +83,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private @Nullable StreamHandler handler;
 
+	private volatile @Nullable Consumer<RpcException> oneWayListener;
+
 	/** Whether this thread is declared to do nothing but handle calls. */
 	private boolean exclusive;
 
@@ -112,7 +116,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.inbound = new InboundPacer(this, this.streams, memory, this::respond);
 		this.limits = new InboundLimits(this, this.streams, limits, memory);
 		this.reader = new FrameReader(this, limits.maxFrame(), this.limits, this.streams);
-		this.sender = new FrameSender(channel, this.streams, limits, clock, memory, this::listen);
+		this.sender = new FrameSender(channel, this.streams, limits, clock, memory, this::listen,
+				new UnsentOneWayCalls(channel, this::oneWayDropped));
 	}
 
 	/**
@@ -121,6 +126,22 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	public FrameSender sender() {
 		return this.sender;
+	}
+
+	/**
+	 * Set the listener for fire-and-forget requests that this connection drops: received
+	 * ones that exceed a limit, and those that are still unsent when it closes.
+	 * @param listener receives the reason for each request, on the event loop
+	 */
+	public void onOneWayDropped(Consumer<RpcException> listener) {
+		this.oneWayListener = listener;
+	}
+
+	void oneWayDropped(RpcException reason) {
+		Consumer<RpcException> listener = this.oneWayListener;
+		if (listener != null) {
+			listener.accept(reason);
+		}
 	}
 
 	/**

@@ -61,6 +61,8 @@ public final class FrameSender {
 
 	private final ItemPacer items;
 
+	private final UnsentOneWayCalls oneWay;
+
 	private @Nullable ByteBuf batch;
 
 	private boolean reading;
@@ -88,10 +90,12 @@ public final class FrameSender {
 	 * @param memory counts the fragments of responses. Those of requests are counted
 	 * where they come from
 	 * @param listener called when {@link #isBacklogged()} changes
+	 * @param oneWay reports the fire-and-forget requests that are not sent
 	 */
 	FrameSender(Channel channel, StreamTable streams, FrameLimits limits, LongSupplier clock, PayloadMemory memory,
-			Runnable listener) {
+			Runnable listener, UnsentOneWayCalls oneWay) {
 		this.channel = channel;
+		this.oneWay = oneWay;
 		this.streams = streams;
 		this.longestFragment = limits.fragmentSize();
 		this.fragments = new FragmentQueue(limits.areOfClient() ? (bytes) -> {
@@ -185,6 +189,7 @@ public final class FrameSender {
 	 */
 	void append(ByteBuf toSend) {
 		if (!isOpen()) {
+			this.oneWay.discarded(toSend);
 			toSend.release();
 			return;
 		}
@@ -198,7 +203,10 @@ public final class FrameSender {
 		if (FrameHeaderCodec.nativeFrameType(toSend) == FrameType.CANCEL && this.streams.isLocal(streamId)) {
 			drop(streamId);
 		}
-		if (!this.fragments.offer(streamId, toSend)) {
+		if (this.fragments.offer(streamId, toSend)) {
+			this.oneWay.queued(streamId, toSend);
+		}
+		else {
 			write(toSend);
 		}
 	}
@@ -223,6 +231,7 @@ public final class FrameSender {
 	void write(ByteBuf toSend) {
 		this.hasSent = this.hasSent || FrameHeaderCodec.nativeFrameType(toSend) != FrameType.KEEPALIVE;
 		this.streams.sent(toSend);
+		boolean endsOneWay = this.oneWay.endsRequest(toSend);
 		int length = toSend.readableBytes();
 		// A long frame is copied in part: then its header is in one TLS record with the
 		// length, and the receiver can choose how to read the rest
@@ -232,12 +241,17 @@ public final class FrameSender {
 		// For a composite frame this copies each part; writeBytes would create NIO
 		// buffers
 		toSend.readBytes(target, copied);
-		if (copied == length) {
-			toSend.release();
+		if (copied < length) {
+			writeBatch();
+		}
+		if (endsOneWay) {
+			this.oneWay.addToNextWrite();
+		}
+		if (copied < length) {
+			this.channel.write(toSend, this.oneWay.nextWrite());
 		}
 		else {
-			writeBatch();
-			this.channel.write(toSend, this.channel.voidPromise());
+			toSend.release();
 		}
 	}
 
@@ -290,7 +304,7 @@ public final class FrameSender {
 			// Cleared first: a write that fails may close the connection, and so call
 			// back here
 			this.batch = null;
-			this.channel.write(full, this.channel.voidPromise());
+			this.channel.write(full, this.oneWay.nextWrite());
 		}
 	}
 
@@ -431,6 +445,7 @@ public final class FrameSender {
 	 */
 	void close() {
 		this.items.close();
+		this.oneWay.close();
 		this.fragments.clear();
 		if (this.batch != null) {
 			this.batch.release();

@@ -366,6 +366,9 @@ final class InboundLimits {
 		}
 		else {
 			refuseRemote(streamId, opened, error);
+			if (opened == FrameType.REQUEST_FNF) {
+				this.connection.oneWayDropped(failure);
+			}
 		}
 		if (!last) {
 			this.streams.awaitRest(streamId, opened);

@@ -9,8 +9,6 @@ import io.rsocket.RSocket;
 import io.rsocket.util.RSocketProxy;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -27,8 +25,6 @@ import io.rpcnet.internal.wire.NotExecutedException;
  * reads their payload.
  */
 final class LimitedRSocket extends RSocketProxy {
-
-	private static final Logger logger = LoggerFactory.getLogger(LimitedRSocket.class);
 
 	private final Slots own;
 
@@ -65,8 +61,8 @@ final class LimitedRSocket extends RSocketProxy {
 							LimitedRSocket.this.own, needed, LimitedRSocket.this.calls, true));
 				}
 				else {
-					logger.debug("Dropping a fire-and-forget request: {}", failure.getMessage());
-					refuse(payload, failure);
+					LimitedRSocket.this.refusal.drop(payload, failure);
+					payload.release();
 					Operators.complete(actual);
 				}
 			}
@@ -205,6 +201,15 @@ final class LimitedRSocket extends RSocketProxy {
 		 * @return the error that RSocket sends
 		 */
 		Throwable refuse(@Nullable Payload payload, RpcException failure);
+
+		/**
+		 * Refuse a fire-and-forget request. Like any other by default.
+		 * @param payload the request's payload, not released here
+		 * @param failure the reason
+		 */
+		default void drop(Payload payload, RpcException failure) {
+			refuse(payload, failure);
+		}
 
 	}
 

@@ -34,6 +34,8 @@ abstract class MonitoredServerCall implements MonitoredCall {
 
 	private boolean hasItems;
 
+	private boolean argumentsRead;
+
 	/** Null until the call is accepted. */
 	private volatile @Nullable Progress progress;
 
@@ -77,6 +79,11 @@ abstract class MonitoredServerCall implements MonitoredCall {
 		return this.progress == Progress.HANDLER_REJECTED;
 	}
 
+	/** Return whether the handler has been invoked, or is about to be. */
+	final boolean hasReachedHandler() {
+		return this.progress == Progress.HANDLER_STARTED || this.argumentsRead;
+	}
+
 	final void recordSpan(@Nullable CallSpan span) {
 		this.span = span;
 	}
@@ -94,6 +101,10 @@ abstract class MonitoredServerCall implements MonitoredCall {
 
 	final void recordHandlerStarted() {
 		this.progress = Progress.HANDLER_STARTED;
+	}
+
+	final void recordArgumentsRead() {
+		this.argumentsRead = true;
 	}
 
 	final void recordRequest(int bytes) {

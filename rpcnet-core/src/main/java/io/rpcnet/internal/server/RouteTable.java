@@ -242,6 +242,13 @@ public final class RouteTable {
 	}
 
 	/**
+	 * Return the monitor of all calls.
+	 */
+	public CallMonitor monitor() {
+		return this.monitor;
+	}
+
+	/**
 	 * Return the names of the routes, so that decoded requests share their strings.
 	 */
 	RouteNames names() {

@@ -37,7 +37,12 @@ public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits)
 		RequestLimits.Connection connection = this.limits.connect();
 		RpcResponder responder = new RpcResponder(this.runtime, peer, mimeType, token(setup), caller(setup, peer),
 				connection);
-		return Mono.just(connection.limit(responder, responder::refuse));
+		return Mono.just(connection.limit(responder, responder));
+	}
+
+	@Override
+	public void oneWayDropped(RpcPeer peer, RpcException reason) {
+		this.runtime.dropped().report(peer.address(), reason);
 	}
 
 	private Callers.@Nullable Connection caller(ConnectionSetupPayload setup, RpcPeer peer) {

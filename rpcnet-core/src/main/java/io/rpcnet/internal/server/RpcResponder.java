@@ -24,7 +24,7 @@ import io.rpcnet.internal.wire.CallMetadata;
  * request is refused. If the call is cancelled before its thread starts, the garbage
  * collector takes them. Response payloads belong to RSocket.
  */
-final class RpcResponder implements RSocket {
+final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 
 	private final ServerRuntime runtime;
 
@@ -64,17 +64,23 @@ final class RpcResponder implements RSocket {
 		return new ServerCall(this.runtime, this.peer, this.labels, this.admission, this.limits);
 	}
 
-	/**
-	 * Refuse a request after reading no more than its metadata, and return the error to
-	 * send.
-	 * @param payload the request's payload, not released here, or null when it is unknown
-	 */
-	Throwable refuse(@Nullable Payload payload, RpcException failure) {
+	@Override
+	public Throwable refuse(@Nullable Payload payload, RpcException failure) {
+		return ServerFailures.fail(identify(payload), failure);
+	}
+
+	@Override
+	public void drop(Payload payload, RpcException failure) {
+		ServerFailures.failOneWay(identify(payload), failure);
+	}
+
+	/** Create a call that is refused, reading no more than its metadata. */
+	private ServerCall identify(@Nullable Payload payload) {
 		ServerCall call = newCall();
 		if (payload != null) {
 			call.identify(payload);
 		}
-		return ServerFailures.fail(call, failure);
+		return call;
 	}
 
 	@Override

@@ -184,6 +184,11 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 			return ServerFailures.failOneWay(call(), failure);
 		}
 
+		@Override
+		protected void cancelled() {
+			ServerFailures.cancelOneWay(call());
+		}
+
 	}
 
 	/** Passes the handler's result, or its mapped failure, to the interceptors. */

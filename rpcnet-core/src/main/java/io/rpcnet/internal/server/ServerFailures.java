@@ -13,6 +13,7 @@ import reactor.util.context.Context;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.RefusedCall;
@@ -55,9 +56,31 @@ final class ServerFailures {
 	/** End a one-way call with a failure, which is logged instead of sent. */
 	static RpcException failOneWay(ServerCall call, Throwable failure) {
 		RpcException mapped = end(call, failure);
-		logger.debug("One-way call to '{}' failed with {}, request id {}: {}", Printable.text(call.route()),
-				mapped.status(), call.requestId(), Printable.text(mapped.getMessage()));
+		if (!call.hasReachedHandler() || isRejection(mapped)) {
+			reportDropped(call, mapped);
+		}
+		else {
+			logger.debug("One-way call to '{}' failed with {}, request id {}: {}", Printable.text(call.route()),
+					mapped.status(), call.requestId(), Printable.text(mapped.getMessage()));
+		}
 		return mapped;
+	}
+
+	// Validation and method security reject a call inside the proxy of the service
+	private static boolean isRejection(RpcException failure) {
+		return failure.status() == RpcStatus.INVALID_ARGUMENT || AccessFailures.isRefusal(failure);
+	}
+
+	/** End a one-way call that a drain has cut off. */
+	static void cancelOneWay(ServerCall call) {
+		call.recordCancellation();
+		if (!call.hasReachedHandler()) {
+			reportDropped(call, DroppedOneWayCalls.cutOff());
+		}
+	}
+
+	private static void reportDropped(ServerCall call, RpcException reason) {
+		call.runtime().dropped().report(call.monitor(), call.route(), call.requestId(), reason);
 	}
 
 	private static RpcException end(ServerCall call, Throwable failure) {

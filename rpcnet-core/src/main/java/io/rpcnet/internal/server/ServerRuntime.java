@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
@@ -25,11 +26,12 @@ import io.rpcnet.service.RpcServerInterceptor;
  * @param forwarder finds other nodes for calls to contracts of theirs, or null
  * @param label returns the label of this node, or null when it has none
  * @param callers counts the calls of those who connect
+ * @param dropped reports one-way calls that do not reach their handler
  */
 public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interceptors, FailureMapper failures,
 		@Nullable CallTracer tracer, @Nullable CallGate gate, @Nullable CallerContexts contexts,
 		List<RefusedCallListener> refusals, @Nullable RouteForwarder forwarder, Supplier<@Nullable String> label,
-		Callers callers) {
+		Callers callers, DroppedOneWayCalls dropped) {
 
 	public ServerRuntime {
 		interceptors = List.copyOf(interceptors);

@@ -30,6 +30,8 @@ import io.rpcnet.RpcException;
  * has forwarded the call; null otherwise
  * @param fromRegion whether the call comes from a director of another region, and so must
  * not be sent to a third one
+ * @param oneWay whether another region sends a one-way call as a request with a response,
+ * which only confirms that the call was passed on
  * @param repeatable whether the call may be sent to several nodes, although one may have
  * executed it
  * @see RouteMetadata
@@ -38,7 +40,7 @@ import io.rpcnet.RpcException;
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
 		@Nullable Duration remaining, @Nullable TraceParent trace, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, boolean fromRegion,
-		boolean repeatable) {
+		boolean oneWay, boolean repeatable) {
 
 	/**
 	 * The MIME type of composite metadata, the only supported type.
@@ -86,6 +88,8 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 
 	// 5 and 6 are reserved
 	static final int REGION_ITEM = 7;
+
+	static final int ONE_WAY_ITEM = 8;
 
 	/**
 	 * Create a random request id.

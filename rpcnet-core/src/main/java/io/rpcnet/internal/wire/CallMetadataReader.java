@@ -65,6 +65,8 @@ final class CallMetadataReader {
 
 	private boolean fromRegion;
 
+	private boolean oneWay;
+
 	private boolean repeatable;
 
 	CallMetadataReader(byte[] bytes, RouteNames known) {
@@ -80,7 +82,7 @@ final class CallMetadataReader {
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remaining,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.tags, this.entries, this.token, this.caller,
-				this.fromRegion, this.repeatable);
+				this.fromRegion, this.oneWay, this.repeatable);
 	}
 
 	private int entry(int start, int end) {
@@ -220,6 +222,9 @@ final class CallMetadataReader {
 		}
 		else if (type == CallMetadata.REGION_ITEM) {
 			this.fromRegion = true;
+		}
+		else if (type == CallMetadata.ONE_WAY_ITEM) {
+			this.oneWay = true;
 		}
 	}
 

@@ -53,8 +53,9 @@ public record InternalRequest(RouteMetadata route, byte[] data, String requestId
 	}
 
 	private Payload payload() {
-		return OwnedPayload.of(Unpooled.wrappedBuffer(this.data), this.route.encode(this.requestId,
-				this.time.toMillis(), UNTRACED, Map.of(), this.entries, this.token, false));
+		return OwnedPayload.of(Unpooled.wrappedBuffer(this.data),
+				this.route.encode(this.requestId, this.time.toMillis(), UNTRACED, Map.of(), this.entries, this.token,
+						RouteMetadata.Destination.THIS_REGION));
 	}
 
 	private static byte[] data(Payload answer) {

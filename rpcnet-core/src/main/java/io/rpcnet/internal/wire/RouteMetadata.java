@@ -98,7 +98,7 @@ public final class RouteMetadata {
 	 * @return an unpooled heap buffer, owned by the caller
 	 */
 	public ByteBuf encode(String requestId, long remaining, Map<String, String> entries) {
-		return encode(requestId, remaining, null, Map.of(), entries, null, false);
+		return encode(requestId, remaining, null, Map.of(), entries, null, Destination.THIS_REGION);
 	}
 
 	/**
@@ -109,16 +109,15 @@ public final class RouteMetadata {
 	 * @param tags the tags that the called node must have, for directors
 	 * @param entries the application's own entries, text by MIME type
 	 * @param token the token of this request, or null for the connection's
-	 * @param toRegion whether the request goes to a director of another region
+	 * @param destination whether the request goes to a director of another region
 	 * @return an unpooled heap buffer, owned by the caller
 	 */
 	public ByteBuf encode(String requestId, long remaining, @Nullable TraceParent trace, Map<String, String> tags,
-			Map<String, String> entries, @Nullable BearerToken token, boolean toRegion) {
+			Map<String, String> entries, @Nullable BearerToken token, Destination destination) {
 		byte[] required = tags.isEmpty() ? NO_TAGS : tags(tags);
 		int header = ITEM_HEADER_BYTES + requestId.length() + ((remaining != ANY_TIME) ? REMAINING_BYTES : 0)
 				+ ((trace != null) ? TRACE_BYTES : 0)
-				+ ((required.length > 0) ? ITEM_HEADER_BYTES + required.length : 0)
-				+ (toRegion ? ITEM_HEADER_BYTES : 0);
+				+ ((required.length > 0) ? ITEM_HEADER_BYTES + required.length : 0) + destination.items.length;
 		int more = (entries.isEmpty() && token == null) ? 0 : length(entries, token);
 		ByteBuf out = FrameAllocator.INSTANCE
 			.heapBuffer(this.prefix.length + MetadataEntry.LENGTH_BYTES + header + more);
@@ -136,8 +135,8 @@ public final class RouteMetadata {
 		if (required.length > 0) {
 			out.writeByte(CallMetadata.TAGS_ITEM).writeByte(required.length).writeBytes(required);
 		}
-		if (toRegion) {
-			out.writeByte(CallMetadata.REGION_ITEM).writeByte(0);
+		if (destination != Destination.THIS_REGION) {
+			out.writeBytes(destination.items);
 		}
 		entries.forEach((mimeType, text) -> writeEntry(out, mimeType, text));
 		if (token != null) {
@@ -173,6 +172,28 @@ public final class RouteMetadata {
 	private static void writeEntry(ByteBuf out, String mimeType, String text) {
 		byte[] content = text.getBytes(StandardCharsets.UTF_8);
 		MetadataEntry.writeHeader(out, mimeType, content.length).writeBytes(content);
+	}
+
+	/**
+	 * Where a request goes.
+	 */
+	public enum Destination {
+
+		/** To a node of the caller's region. */
+		THIS_REGION(new byte[0]),
+
+		/** To a director of another region. */
+		OTHER_REGION(new byte[] { CallMetadata.REGION_ITEM, 0 }),
+
+		/** To a director of another region, which confirms this one-way call. */
+		OTHER_REGION_ONE_WAY(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0 });
+
+		private final byte[] items;
+
+		Destination(byte[] items) {
+			this.items = items;
+		}
+
 	}
 
 }

@@ -139,6 +139,13 @@ final class MeteredMethod implements MethodMonitor {
 	}
 
 	@Override
+	public void dropped(RpcStatus reason) {
+		counter("rpc.oneway.dropped", "One-way calls that did not reach their handler", "reason",
+				reason.name().toLowerCase(Locale.ROOT))
+			.increment();
+	}
+
+	@Override
 	public void ended(MonitoredCall call, @Nullable RpcStatus failure, long nanos) {
 		this.open.decrement();
 		this.duration.record(nanos, TimeUnit.NANOSECONDS);

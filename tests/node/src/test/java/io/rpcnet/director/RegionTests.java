@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.micrometer.core.instrument.Counter;
@@ -28,6 +29,7 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.FixedMembership;
@@ -175,9 +177,9 @@ class RegionTests {
 	}
 
 	@Test
-	void whenARegionHasNoWorkerThenTheNextOneAnswers() {
+	void whenARegionHasNoWorkerThenTheNextOneGetsCallsWithAndWithoutAResponse() throws Exception {
 		try (NodesExtension south = NodesExtension.withFixedMembership()) {
-			startWorker(south, "south-1");
+			ConfigurableApplicationContext worker = startWorker(south, "south-1");
 			ConfigurableApplicationContext last = startDirector(south);
 			ConfigurableApplicationContext empty = startDirectorOf("region.*", this.west);
 			List<String> regions = new ArrayList<>(List.of(overflowTo(CONTRACT, "west", address(empty))));
@@ -190,7 +192,15 @@ class RegionTests {
 					.all()
 					.stream()
 					.allMatch(OtherRegions.Region::connected));
-			assertThat(clientOf(director).name()).isEqualTo("south-1");
+			Place place = clientOf(director);
+			assertThat(place.name()).isEqualTo("south-1");
+			place.visit();
+			director.getBean(Place.class).visit();
+			// The region confirms one-way calls while their handlers are still running
+			Awaitility.await().atMost(SOON).until(() -> worker.getBean(PlaceService.class).visits.getCount() == 1);
+			Awaitility.await().atMost(SOON).until(() -> counted(director, "rpc.requests", "status", "OK") == 3);
+			worker.getBean(PlaceService.class).visits.countDown();
+			assertThat(counted(director, "rpc.oneway.dropped") + counted(empty, "rpc.oneway.dropped")).isZero();
 		}
 	}
 
@@ -327,6 +337,9 @@ class RegionTests {
 
 		String name();
 
+		@RpcMethod(oneway = true)
+		void visit() throws InterruptedException;
+
 	}
 
 	@RpcContract(name = CONTRACT, version = 2)
@@ -355,6 +368,8 @@ class RegionTests {
 	@RpcService
 	static class PlaceService implements Place {
 
+		private final CountDownLatch visits = new CountDownLatch(3);
+
 		private final String label;
 
 		PlaceService(@Value("${rpcnet.node.label}") String label) {
@@ -364,6 +379,12 @@ class RegionTests {
 		@Override
 		public String name() {
 			return this.label;
+		}
+
+		@Override
+		public void visit() throws InterruptedException {
+			this.visits.countDown();
+			this.visits.await();
 		}
 
 	}

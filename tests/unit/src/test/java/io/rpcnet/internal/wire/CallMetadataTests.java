@@ -42,29 +42,39 @@ class CallMetadataTests {
 	void whatIsWrittenIsRead() {
 		ByteBuf written = new RouteMetadata("a.B.c", 2, "application/json", true).encode("id-1", 1500,
 				Map.of("text/x.tenant", "acme"));
-		assertThat(CallMetadata.decode(written)).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json",
-				Duration.ofMillis(1500), null, Map.of(), Map.of("text/x.tenant", "acme"), null, null, false, true));
+		assertThat(CallMetadata.decode(written))
+			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json", Duration.ofMillis(1500), null, Map.of(),
+					Map.of("text/x.tenant", "acme"), null, null, false, false, true));
 	}
 
 	@Test
 	void tagsForADirectorAreRead() {
 		RouteMetadata route = new RouteMetadata("a.B.c", 0, null);
 		ByteBuf written = route.encode("id-1", RouteMetadata.ANY_TIME, null, Map.of("gpu", "true", "zone", "ü"),
-				Map.of(), null, false);
+				Map.of(), null, RouteMetadata.Destination.THIS_REGION);
 		CallMetadata read = CallMetadata.decode(written);
 		assertThat(read.tags()).isEqualTo(Map.of("gpu", "true", "zone", "ü"));
 		assertThat(read.version()).isZero();
 		assertThatExceptionOfType(RpcException.class)
 			.isThrownBy(() -> route.encode("id-1", RouteMetadata.ANY_TIME, null, Map.of("a", "b".repeat(255)), Map.of(),
-					null, false))
+					null, RouteMetadata.Destination.THIS_REGION))
 			.withMessageContaining("255 bytes");
 	}
 
 	@Test
 	void callToAnotherRegionIsMarked() {
-		ByteBuf written = route.encode("a", RouteMetadata.ANY_TIME, null, Map.of(), Map.of(), null, true);
+		ByteBuf written = route.encode("a", RouteMetadata.ANY_TIME, null, Map.of(), Map.of(), null,
+				RouteMetadata.Destination.OTHER_REGION);
 		assertThat(ByteBufUtil.hexDump(written)).endsWith("020161" + "0700");
 		assertThat(CallMetadata.decode(written).fromRegion()).isTrue();
+	}
+
+	@Test
+	void oneWayCallToAnotherRegionIsMarked() {
+		ByteBuf written = route.encode("a", RouteMetadata.ANY_TIME, null, Map.of(), Map.of(), null,
+				RouteMetadata.Destination.OTHER_REGION_ONE_WAY);
+		assertThat(ByteBufUtil.hexDump(written)).endsWith("0700" + "0800");
+		assertThat(CallMetadata.decode(written).oneWay()).isTrue();
 	}
 
 	@Test
@@ -82,8 +92,8 @@ class CallMetadataTests {
 
 	@Test
 	void whatIsNotSaidIsNotRead() {
-		assertThat(CallMetadata.decode(metadata())).isEqualTo(
-				new CallMetadata("a.B.c", 2, "id-1", null, null, null, Map.of(), Map.of(), null, null, false, false));
+		assertThat(CallMetadata.decode(metadata())).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, null, null,
+				Map.of(), Map.of(), null, null, false, false, false));
 	}
 
 	@Test
@@ -109,7 +119,7 @@ class CallMetadataTests {
 	@Test
 	void anonymousCallIsNoneWithATokenForOthers() {
 		ByteBuf written = route.encode("id-1", RouteMetadata.ANY_TIME, null, Map.of(), Map.of(), BearerToken.NOBODY,
-				false);
+				RouteMetadata.Destination.THIS_REGION);
 		CompositeMetadata.Entry last = new CompositeMetadata(written, false).stream()
 			.reduce((first, second) -> second)
 			.orElseThrow();
@@ -195,7 +205,8 @@ class CallMetadataTests {
 	@Test
 	void traceIsWrittenAndRead() {
 		TraceParent trace = TraceParent.of("0af7651916cd43dd8448eb211c80319c", "b7ad6b7169203331", TraceParent.SAMPLED);
-		ByteBuf written = route.encode("a", RouteMetadata.ANY_TIME, trace, Map.of(), Map.of(), null, false);
+		ByteBuf written = route.encode("a", RouteMetadata.ANY_TIME, trace, Map.of(), Map.of(), null,
+				RouteMetadata.Destination.THIS_REGION);
 		CompositeMetadata.Entry second = new CompositeMetadata(written, false).stream()
 			.skip(1)
 			.findFirst()
@@ -243,7 +254,8 @@ class CallMetadataTests {
 		TraceParent trace = new TraceParent(1, 2, 3, 0);
 		CompositeByteBuf both = composite("message/x.rsocket.tracing-zipkin.v0",
 				TracingMetadataCodec.encode64(ByteBufAllocator.DEFAULT, 8, 9, Flags.SAMPLE));
-		both.addComponent(true, route.encode("a", RouteMetadata.ANY_TIME, trace, Map.of(), Map.of(), null, false));
+		both.addComponent(true, route.encode("a", RouteMetadata.ANY_TIME, trace, Map.of(), Map.of(), null,
+				RouteMetadata.Destination.THIS_REGION));
 		CompositeMetadataCodec.encodeAndAddMetadata(both, ByteBufAllocator.DEFAULT,
 				WellKnownMimeType.MESSAGE_RSOCKET_TRACING_ZIPKIN,
 				TracingMetadataCodec.encode64(ByteBufAllocator.DEFAULT, 8, 9, Flags.SAMPLE));
@@ -273,8 +285,8 @@ class CallMetadataTests {
 	void anyBytesAreReadOrRefusedAsInvalidArgument() {
 		Random random = new Random(42);
 		TraceParent trace = new TraceParent(1, 2, 3, TraceParent.SAMPLED);
-		byte[] whole = ByteBufUtil.getBytes(
-				route.encode("id-1", 1000, trace, Map.of(), Map.of("text/x.tenant", "acme", "x/y", "z"), null, true));
+		byte[] whole = ByteBufUtil.getBytes(route.encode("id-1", 1000, trace, Map.of(),
+				Map.of("text/x.tenant", "acme", "x/y", "z"), null, RouteMetadata.Destination.OTHER_REGION));
 		for (int round = 0; round < 50_000; round++) {
 			byte[] bytes = whole.clone();
 			for (int mutation = random.nextInt(8); mutation >= 0; mutation--) {

@@ -1,0 +1,86 @@
+package io.rpcnet.internal.call;
+
+import java.net.SocketAddress;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.rpcnet.CallLabels;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.log.WarningThrottle;
+
+/**
+ * Reports one-way calls that never reach a handler, because their callers cannot be told.
+ * Counts each call, and warns about each status at a limited rate. Thread-safe.
+ */
+public final class DroppedOneWayCalls {
+
+	private static final Logger logger = LoggerFactory.getLogger(DroppedOneWayCalls.class);
+
+	private final Side side;
+
+	private final CallMonitor monitor;
+
+	private final Map<RpcStatus, WarningThrottle> warnings = new EnumMap<>(RpcStatus.class);
+
+	/**
+	 * Create the reporter of one side.
+	 * @param side the side that drops the calls
+	 * @param monitor counts the calls whose route is not known
+	 */
+	public DroppedOneWayCalls(Side side, CallMonitor monitor) {
+		this.side = side;
+		this.monitor = monitor;
+		for (RpcStatus status : RpcStatus.values()) {
+			this.warnings.put(status, new WarningThrottle(logger));
+		}
+	}
+
+	/**
+	 * Return the reason for a one-way call that is cancelled, which only a drain does.
+	 * @return the reason
+	 */
+	public static RpcException cutOff() {
+		return new RpcException(RpcStatus.CANCELLED,
+				"It was still waiting when 'rpcnet.lifecycle.drain-timeout' passed.");
+	}
+
+	/**
+	 * Report a call whose route was read.
+	 * @param method the monitor of the called method
+	 * @param route the route, which may come from the network
+	 * @param requestId the id of the call
+	 * @param reason why it was dropped
+	 */
+	public void report(MethodMonitor method, String route, String requestId, RpcException reason) {
+		report(method, "to '%s', request id %s".formatted(route, requestId), reason);
+	}
+
+	/**
+	 * Report a call that a connection has dropped without reading its route.
+	 * @param peer the other side of the connection
+	 * @param reason why it was dropped
+	 */
+	public void report(SocketAddress peer, RpcException reason) {
+		report(this.monitor.monitor(this.side, CallMonitor.UNKNOWN, CallMonitor.UNKNOWN, Interaction.FIRE_AND_FORGET),
+				((this.side == Side.SERVER) ? "from " : "to ") + CallLabels.peer(peer), reason);
+	}
+
+	private void report(MethodMonitor method, String call, RpcException reason) {
+		try {
+			method.dropped(reason.status());
+			Objects.requireNonNull(this.warnings.get(reason.status()))
+				.warn("Dropped a one-way call {}: {}", call, reason.status() + ": " + reason.getMessage());
+		}
+		catch (Throwable ex) {
+			// A meter filter of the application must not close the connection
+			UserCodeErrors.log("One-way call " + call, ex);
+		}
+	}
+
+}
