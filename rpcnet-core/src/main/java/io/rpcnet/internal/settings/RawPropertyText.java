@@ -18,14 +18,14 @@ public record RawPropertyText(Environment environment, List<ConfigurationPropert
 
 	/**
 	 * Return the text, or null for a setting outside the prefixes, and for a value that
-	 * is no text.
+	 * is neither a string nor a number.
 	 */
 	@Nullable String get(ConfigurationPropertyName name, BindContext context) {
 		ConfigurationProperty property = context.getConfigurationProperty();
 		return (property != null && property.getName().equals(name)
-				&& property.getValue() instanceof CharSequence written
+				&& (property.getValue() instanceof CharSequence || property.getValue() instanceof Number)
 				&& this.prefixes.stream().anyMatch((prefix) -> prefix.isAncestorOf(name)))
-						? this.environment.resolvePlaceholders(written.toString()) : null;
+						? this.environment.resolvePlaceholders(property.getValue().toString()) : null;
 	}
 
 }

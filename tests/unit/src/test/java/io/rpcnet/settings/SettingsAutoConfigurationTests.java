@@ -1,5 +1,7 @@
 package io.rpcnet.settings;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -12,13 +14,16 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ByteArrayResource;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.client.RpcClientProperties;
@@ -74,6 +79,16 @@ class SettingsAutoConfigurationTests {
 		this.contextRunner.withPropertyValues(key + "=" + value)
 			.run((context) -> assertThat(output).containsOnlyOnce("'%s'".formatted(key))
 				.contains("'%ss'".formatted(value)));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "rpcnet.client.timeout", "rpcnet.client.contracts.orders.timeout" })
+	void timeThatIsANumberInYamlIsToldOf(String key, CapturedOutput output) throws IOException {
+		PropertySource<?> yaml = new YamlPropertySourceLoader()
+			.load("yaml", new ByteArrayResource((key + ": 30").getBytes(StandardCharsets.UTF_8)))
+			.get(0);
+		this.contextRunner.withInitializer((context) -> context.getEnvironment().getPropertySources().addFirst(yaml))
+			.run((context) -> assertThat(output).containsOnlyOnce("'%s' has no unit".formatted(key)));
 	}
 
 	@ParameterizedTest
