@@ -25,7 +25,8 @@ public interface RpcClientFactory {
 	 * {@code rpcnet.client.contracts} sets addresses for the contract, calls go only
 	 * there.
 	 * <p>
-	 * Default methods of the interface run locally.
+	 * Default methods of the interface run locally. The client is not a bean, so
+	 * annotations such as {@code @Cacheable} or {@code @Retryable} have no effect on it.
 	 * @param <T> the contract
 	 * @param contract the contract's interface
 	 * @return the client

@@ -5,6 +5,7 @@ import java.util.List;
 import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -47,6 +48,7 @@ import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.injection.InjectedClient;
 import io.rpcnet.internal.injection.RpcClientFactoryBean;
+import io.rpcnet.internal.injection.TaggedClients;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.NodeBroadcast;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
@@ -189,11 +191,17 @@ public final class RpcClientAutoConfiguration {
 				"An application that declares an RpcClientFactory must also declare an RpcBroadcast");
 	}
 
+	@Bean
+	@Lazy
+	TaggedClients rpcTaggedClients(AutowireCapableBeanFactory beans) {
+		return new TaggedClients(beans);
+	}
+
 	// The expression in @RpcClient refers to the name of this bean
 	@Bean(autowireCandidate = false)
 	@Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)
-	InjectedClient rpcInjectedClient(InjectionPoint point, ConfigurableBeanFactory beans) {
-		return new InjectedClient(point, beans);
+	InjectedClient rpcInjectedClient(InjectionPoint point, ConfigurableBeanFactory beans, TaggedClients tagged) {
+		return new InjectedClient(point, beans, tagged);
 	}
 
 	private static List<String> mimeTypes(ObjectProvider<PayloadCodec> codecs) {

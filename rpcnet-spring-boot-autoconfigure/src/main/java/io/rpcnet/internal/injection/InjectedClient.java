@@ -27,8 +27,9 @@ import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
  *
  * @param point the injection point
  * @param beans contains the client
+ * @param taggedClients contains the client if the injection point has tags
  */
-public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans) {
+public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans, TaggedClients taggedClients) {
 
 	/**
 	 * Find or create the client.
@@ -58,7 +59,7 @@ public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans
 	private Object tagged(Class<?> contract, Map<String, String> tags) {
 		RpcClientFactory factory = this.beans.getBean(RpcClientFactory.class);
 		if (factory instanceof ProxyRpcClientFactory ours) {
-			return ours.create(contract, tags);
+			return this.taggedClients.get(ours, contract, tags);
 		}
 		throw new FailureAnalyzedException(
 				"@RpcClient at %s has tags, which the RpcClientFactory of this application, %s, does not support."

@@ -1,8 +1,10 @@
 package io.rpcnet.internal.injection;
 
+import java.io.Serializable;
 import java.lang.reflect.Method;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.generate.GenerationContext;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.ReflectionHints;
@@ -56,7 +58,14 @@ final class RpcClientAotProcessor implements BeanRegistrationAotProcessor {
 
 		@Override
 		public void applyTo(GenerationContext context, BeanRegistrationCode code) {
-			context.getRuntimeHints().proxies().registerJdkProxy(this.type);
+			// Spring AOP proxies an advised client once more. Depending on
+			// proxyTargetClass, that proxy also has the interface of
+			// java.lang.reflect.Proxy
+			context.getRuntimeHints()
+				.proxies()
+				.registerJdkProxy(this.type)
+				.registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(this.type))
+				.registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(this.type, Serializable.class));
 			ReflectionHints hints = context.getRuntimeHints().reflection();
 			ContractHints.register(Contract.of(this.type), hints);
 			for (Method method : this.type.getMethods()) {

@@ -50,6 +50,7 @@ class AheadOfTimeTests {
 					"orders: Page[content=[Order[customer=Ann, items=[Item[name=tea, amount=3]], state=PAID, payment=Card[number=42]]], total=7]")
 			.contains("items: [Item[name=tea, amount=4], Item[name=cup, amount=8]]")
 			.contains("count: 42")
+			.contains("tagged: 2, advised: true")
 			.contains("'rpcnet.access-log.slow' has no unit, so it is 20 milliseconds.");
 	}
 
@@ -89,7 +90,8 @@ class AheadOfTimeTests {
 						ShopApplication.class.getName()));
 		command.addAll(Arrays.asList(ARGUMENTS));
 		command.addAll(List.of("--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0",
-				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.access-log.slow=20"));
+				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.access-log.slow=20",
+				"--rpcnet.node.tags.zone=a"));
 		Path output = this.directory.resolve("output");
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
 		try {

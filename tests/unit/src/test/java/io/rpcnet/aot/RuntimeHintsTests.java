@@ -2,6 +2,7 @@ package io.rpcnet.aot;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.GenerationContext;
@@ -26,6 +29,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.javapoet.ClassName;
+import org.springframework.resilience.annotation.RetryAnnotationBeanPostProcessor;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -110,6 +115,19 @@ class RuntimeHintsTests {
 			.matches(invocationOf(Drawing.class, "title"));
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void clientCanBeAdvised(boolean proxyTargetClass) {
+		RetryAnnotationBeanPostProcessor retries = new RetryAnnotationBeanPostProcessor();
+		retries.setProxyTargetClass(proxyTargetClass);
+		Object client = Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Drawing.class },
+				(proxy, method, arguments) -> null);
+		Class<?> advised = retries.postProcessAfterInitialization(client, "client").getClass();
+		assertThat(advised).isAssignableTo(Advised.class);
+		assertThat(process(Client.class))
+			.matches(RuntimeHintsPredicates.proxies().forInterfaces(advised.getInterfaces()));
+	}
+
 	@Test
 	void whenBeanIsNoServiceThenItHasNoHints() {
 		assertThat(process(Other.class)).matches(RuntimeHintsPredicates.reflection().onType(Later.class).negate())
@@ -154,6 +172,7 @@ class RuntimeHintsTests {
 
 		Flux<Stroke> draw(Flux<Piece> pieces);
 
+		@Retryable
 		Optional<Found> maybe();
 
 		Mono<ByteBuf> raw(StringValue message);

@@ -5,6 +5,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,13 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.NestedExceptionUtils;
 import reactor.core.publisher.Flux;
@@ -98,6 +103,17 @@ class RpcClientTests {
 				assertThat(tagsOf(tagged, RpcContext.builder().tag("own", "1").build())).isEqualTo(Map.of("own", "1"));
 				assertThat(tagsOf(context.getBean(Greeter.class), null)).isEqualTo(Map.of("gpu", "true"));
 			});
+	}
+
+	@Test
+	void adviceAppliesToAClientWithTags() {
+		this.contextRunner.withUserConfiguration(Caching.class).run((context) -> {
+			Stock tagged = context.getBean(Caching.class).tagged.getObject();
+			tagged.count();
+			tagged.count();
+			assertThat(this.calls).singleElement().extracting(RpcContext::tags).isEqualTo(Map.of("zone", "a"));
+			assertThat(context.getBean(Caching.class).tagged.getObject()).isSameAs(tagged);
+		});
 	}
 
 	@Test
@@ -196,6 +212,13 @@ class RpcClientTests {
 	interface Other {
 
 		Mono<String> call();
+
+	}
+
+	interface Stock {
+
+		@Cacheable("counts")
+		Optional<Integer> count();
 
 	}
 
@@ -359,6 +382,16 @@ class RpcClientTests {
 		public Greeter greeter() {
 			return this.greeter;
 		}
+
+	}
+
+	@EnableCaching
+	@ImportRpcClients(types = Stock.class)
+	@Import(ConcurrentMapCacheManager.class)
+	static class Caching {
+
+		@RpcClient(tags = "zone=a")
+		private ObjectProvider<Stock> tagged;
 
 	}
 

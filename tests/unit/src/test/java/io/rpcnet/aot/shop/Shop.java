@@ -2,6 +2,7 @@ package io.rpcnet.aot.shop;
 
 import java.util.List;
 
+import org.springframework.resilience.annotation.ConcurrencyLimit;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -33,6 +34,7 @@ public final class Shop {
 
 		Flux<Item> items(Flux<Item> wanted);
 
+		@ConcurrencyLimit(10)
 		int count(Item item);
 
 	}

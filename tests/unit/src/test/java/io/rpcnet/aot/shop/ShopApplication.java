@@ -1,5 +1,6 @@
 package io.rpcnet.aot.shop;
 
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.CommandLineRunner;
@@ -10,6 +11,7 @@ import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.resilience.annotation.EnableResilientMethods;
 import reactor.core.publisher.Flux;
 
 import io.rpcnet.RpcService;
@@ -19,6 +21,7 @@ import io.rpcnet.aot.shop.Shop.Orders;
 import io.rpcnet.aot.shop.Shop.Stock;
 import io.rpcnet.aot.shop.Shop.StockService;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcClient;
 
 /**
  * Calls itself over the network, prints the answers and ends.
@@ -27,6 +30,7 @@ import io.rpcnet.client.ImportRpcClients;
 @Configuration(proxyBeanMethods = false)
 @ComponentScan
 @ImportRpcClients
+@EnableResilientMethods
 public class ShopApplication {
 
 	private static final String CLIENT = "rpcClient:io.rpcnet.aot.shop.Shop$";
@@ -44,7 +48,7 @@ public class ShopApplication {
 
 	@Bean
 	CommandLineRunner calls(Counter counter, @Qualifier(CLIENT + "Orders") Orders orders,
-			@Qualifier(CLIENT + "Stock") Stock stock) {
+			@Qualifier(CLIENT + "Stock") Stock stock, @RpcClient(tags = "zone=a") Stock tagged) {
 		return (arguments) -> {
 			System.out.println("local: " + counter.orders().getClass().getSimpleName());
 			System.out.println("client: " + orders + ", " + orders.shortName());
@@ -52,6 +56,8 @@ public class ShopApplication {
 			System.out.println(
 					"items: " + stock.items(Flux.just(new Item("tea", 2), new Item("cup", 4))).collectList().block());
 			System.out.println("count: " + stock.count(new Item("tea", 41)));
+			System.out
+				.println("tagged: " + tagged.count(new Item("tea", 1)) + ", advised: " + AopUtils.isAopProxy(tagged));
 		};
 	}
 
