@@ -39,6 +39,7 @@ import io.rpcnet.internal.export.BuiltInRuntimeHints;
 import io.rpcnet.internal.export.CatalogService;
 import io.rpcnet.internal.export.HealthService;
 import io.rpcnet.internal.export.JsonSchemas;
+import io.rpcnet.internal.export.RetryableContracts;
 import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.log.MdcAccessor;
 import io.rpcnet.internal.operations.NodeControl;
@@ -127,6 +128,11 @@ public final class RpcServiceAutoConfiguration {
 	@Bean
 	RpcServices rpcServices(RouteTable routes) {
 		return new RoutedServices(routes);
+	}
+
+	@Bean
+	RetryableContracts rpcRetryableContracts(RouteTable routes, ConfigurableListableBeanFactory beans) {
+		return new RetryableContracts(routes.contracts(), beans);
 	}
 
 	@Bean

@@ -1,0 +1,72 @@
+package io.rpcnet.internal.export;
+
+import java.lang.reflect.AnnotatedElement;
+import java.util.List;
+import java.util.Map;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+
+/**
+ * Warns about {@code @Retryable} in an exported contract. Spring applies it to the
+ * service as well as to the clients, so that the attempts multiply.
+ *
+ * @param contracts the exported contracts
+ * @param beans the beans of the application
+ */
+public record RetryableContracts(List<Contract> contracts,
+		ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton {
+
+	private static final Logger logger = LoggerFactory.getLogger(RetryableContracts.class);
+
+	/**
+	 * The annotations of Spring Framework and of Spring Retry, and the beans that apply
+	 * them.
+	 */
+	private static final Map<String, String> APPLIED_BY = Map.of("org.springframework.resilience.annotation.Retryable",
+			"org.springframework.resilience.annotation.RetryAnnotationBeanPostProcessor",
+			"org.springframework.retry.annotation.Retryable",
+			"org.springframework.retry.annotation.RetryConfiguration");
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		APPLIED_BY.forEach((annotation, processor) -> {
+			List<String> routes = routesWith(annotation);
+			if (!routes.isEmpty() && hasBean(processor)) {
+				logger.warn("@Retryable in the contract of {} applies to the service as well as to its clients, so "
+						+ "the handler is retried within each retry of a caller. Move @Retryable to the method that "
+						+ "makes the call, or to the service class", routes);
+			}
+		});
+	}
+
+	// On a contract that is a class, the annotation applies to the service alone
+	private List<String> routesWith(String annotation) {
+		return this.contracts.stream()
+			.filter((contract) -> contract.type().isInterface())
+			.flatMap((contract) -> contract.methods()
+				.stream()
+				.filter((method) -> has(contract.type(), annotation) || has(method.javaMethod(), annotation)))
+			.map(ContractMethod::route)
+			.distinct()
+			.toList();
+	}
+
+	private static boolean has(AnnotatedElement element, String annotation) {
+		return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).isPresent(annotation);
+	}
+
+	private boolean hasBean(String type) {
+		ClassLoader loader = this.beans.getBeanClassLoader();
+		return ClassUtils.isPresent(type, loader)
+				&& this.beans.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), false, false).length > 0;
+	}
+
+}

@@ -1,0 +1,83 @@
+package io.rpcnet.internal.export;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
+
+import io.rpcnet.RpcService;
+import io.rpcnet.service.RpcServiceAutoConfiguration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RetryableContracts}.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class RetryableContractsTests {
+
+	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(RpcServiceAutoConfiguration.class))
+		.withUserConfiguration(ShopService.class)
+		.withPropertyValues("rpcnet.server.ssl.enabled=false");
+
+	@Test
+	void warningNamesTheMethodsThatAreRetriedOnBothSides(CapturedOutput output) {
+		this.contextRunner.withUserConfiguration(Retrying.class)
+			.run((context) -> assertThat(output)
+				.containsOnlyOnce("@Retryable in the contract of [Stock.reserve, Orders.place]"));
+	}
+
+	@Test
+	void whenServiceDoesNotApplyRetryableThenNoWarning(CapturedOutput output) {
+		this.contextRunner.run((context) -> {
+			assertThat(context).hasSingleBean(RetryableContracts.class);
+			assertThat(output).doesNotContain("@Retryable");
+		});
+	}
+
+	interface Stock {
+
+		int count();
+
+		@Retryable
+		void reserve();
+
+	}
+
+	@Retryable
+	interface Orders {
+
+		void place();
+
+	}
+
+	@RpcService
+	static class ShopService implements Stock, Orders {
+
+		@Override
+		@Retryable
+		public int count() {
+			return 0;
+		}
+
+		@Override
+		public void reserve() {
+		}
+
+		@Override
+		public void place() {
+		}
+
+	}
+
+	@EnableResilientMethods
+	static class Retrying {
+
+	}
+
+}
