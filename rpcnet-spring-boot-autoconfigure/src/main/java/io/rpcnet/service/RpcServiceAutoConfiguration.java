@@ -62,6 +62,7 @@ import io.rpcnet.internal.server.RouteTable;
 import io.rpcnet.internal.server.RoutedServices;
 import io.rpcnet.internal.server.RpcConnectionAcceptor;
 import io.rpcnet.internal.server.ServerRuntime;
+import io.rpcnet.internal.server.StreamValidation;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
@@ -155,7 +156,7 @@ public final class RpcServiceAutoConfiguration {
 				CallGateResolver.resolve(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
 				refusals.orderedStream().toList(), forwarder.getIfAvailable(),
 				() -> label(membership.getIfAvailable(), node), callers,
-				new DroppedOneWayCalls(Side.SERVER, routes.monitor()));
+				new DroppedOneWayCalls(Side.SERVER, routes.monitor()), new StreamValidation(routes, beans));
 	}
 
 	private static @Nullable String label(@Nullable ClusterMembership membership, NodeProperties node) {

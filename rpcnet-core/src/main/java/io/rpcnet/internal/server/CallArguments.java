@@ -70,8 +70,9 @@ final class CallArguments {
 		ValueCodec codec = call.codec().item();
 		Flux<Payload> items = itemFirst ? payloads : withoutFirst(payloads, !valuesFirst && codec.readsEmpty());
 		ContractMethod.Stream stream = ServerCall.opened(method.stream());
+		Flux<Object> decoded = new HandlerRequestFlux(call, new ServerRequestFlux(call, codec, items));
 		arguments[stream.position()] = stream.adapter()
-			.fromPublisher(new HandlerRequestFlux(call, new ServerRequestFlux(call, codec, items)));
+			.fromPublisher(call.runtime().validation().apply(call.serviceMethod(), decoded));
 		return arguments;
 	}
 

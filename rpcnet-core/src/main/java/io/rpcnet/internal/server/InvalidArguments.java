@@ -88,11 +88,23 @@ final class InvalidArguments {
 	private static final class Constraints {
 
 		private static List<String> describe(Throwable failure, ServiceMethod called) {
+			if (failure instanceof ItemValidator.InvalidItemException item) {
+				return item.getConstraintViolations()
+					.stream()
+					.map((violation) -> describe(item.parameter(), violation))
+					.distinct()
+					.toList();
+			}
 			return (failure instanceof ConstraintViolationException violated) ? violated.getConstraintViolations()
 				.stream()
 				.filter((violation) -> isOfArgument(violation, called))
 				.map(Constraints::describe)
 				.toList() : List.of();
+		}
+
+		private static String describe(String stream, ConstraintViolation<?> violation) {
+			String path = violation.getPropertyPath().toString();
+			return line(path.isEmpty() ? stream : stream + "." + path, violation.getMessage());
 		}
 
 		private static boolean isOfArgument(ConstraintViolation<?> violation, ServiceMethod called) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -231,7 +232,11 @@ public final class RouteTable {
 	 * Return whether a route leads to a service.
 	 */
 	public boolean leadsTo(Object service) {
-		return this.routes.values().stream().flatMap(List::stream).anyMatch((method) -> method.service() == service);
+		return methods().anyMatch((method) -> method.service() == service);
+	}
+
+	Stream<ServiceMethod> methods() {
+		return this.routes.values().stream().flatMap(List::stream);
 	}
 
 	/**

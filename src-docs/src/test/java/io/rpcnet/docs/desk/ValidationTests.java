@@ -1,5 +1,10 @@
 package io.rpcnet.docs.desk;
 
+import java.util.List;
+
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Positive;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
@@ -8,8 +13,13 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.validation.annotation.Validated;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
+import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.docs.desk.Reservations.Wish;
@@ -35,7 +45,20 @@ class ValidationTests {
 					"The handler of 'shop.Reservations.cancel' failed");
 			assertFails(() -> reservations.reserve("ada", new Wish("unwritten", 1)), RpcStatus.INTERNAL,
 					"The handler of 'shop.Reservations.reserve' failed");
+			assertItemsAreValidated(application.getBean(RpcClientFactory.class).create(Deliveries.class));
 		}
+	}
+
+	private static void assertItemsAreValidated(Deliveries deliveries) {
+		Flux<Parcel> parcels = Flux.just(new Parcel(20), new Parcel(0));
+		String invalid = "Invalid arguments: 'parcels.weight' must be greater than 0.";
+		assertThat(deliveries.accept(parcels.take(1)).block()).isOne();
+		assertThat(deliveries.unchecked(parcels).block()).isEqualTo(2);
+		assertFails(deliveries.accept(parcels)::block, RpcStatus.INVALID_ARGUMENT, invalid);
+		assertFails(deliveries.batches(parcels.buffer())::block, RpcStatus.INVALID_ARGUMENT, invalid);
+		assertFails(deliveries.annotatedTwice(parcels)::blockLast, RpcStatus.INVALID_ARGUMENT, invalid);
+		assertFails(deliveries.express(parcels)::block, RpcStatus.INVALID_ARGUMENT,
+				"Invalid arguments: 'parcels.weight' must be less than or equal to 10.");
 	}
 
 	private static ConfigurableApplicationContext start(boolean adapted) {
@@ -52,9 +75,64 @@ class ValidationTests {
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(status));
 	}
 
+	@RpcContract(name = "shop.Deliveries")
+	interface Deliveries {
+
+		Mono<Long> accept(@Valid Flux<Parcel> parcels);
+
+		Mono<Long> unchecked(Flux<Parcel> parcels);
+
+		Mono<Long> batches(@Valid Flux<List<Parcel>> parcels);
+
+		Flux<Parcel> annotatedTwice(@Valid Flux<Parcel> parcels);
+
+		@Validated(Express.class)
+		Mono<Long> express(@Valid Flux<Parcel> parcels);
+
+	}
+
+	interface Express {
+
+	}
+
+	record Parcel(@Positive @Max(value = 10, groups = Express.class) int weight) {
+
+	}
+
+	@RpcService
+	@Validated
+	static class DeliveryService implements Deliveries {
+
+		@Override
+		public Mono<Long> accept(Flux<Parcel> parcels) {
+			return parcels.count();
+		}
+
+		@Override
+		public Mono<Long> unchecked(Flux<Parcel> parcels) {
+			return parcels.count();
+		}
+
+		@Override
+		public Mono<Long> batches(Flux<List<Parcel>> parcels) {
+			return parcels.count();
+		}
+
+		@Override
+		public Flux<Parcel> annotatedTwice(@Valid Flux<Parcel> parcels) {
+			return parcels;
+		}
+
+		@Override
+		public Mono<Long> express(Flux<Parcel> parcels) {
+			return parcels.count();
+		}
+
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import(ReservationService.class)
+	@Import({ ReservationService.class, DeliveryService.class })
 	static class Application {
 
 	}
