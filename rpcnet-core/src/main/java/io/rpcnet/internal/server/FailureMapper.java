@@ -12,6 +12,7 @@ import reactor.core.Exceptions;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.call.WrappedFailures;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.InterruptedCallException;
@@ -39,13 +40,18 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 	RpcException map(Throwable failure, @Nullable ServiceMethod called, MonitoredServerCall call) {
 		Throwable unwrapped = unwrap(failure);
 		Throwable described = UserCodeErrors.described(unwrapped);
-		if (described instanceof RpcException known) {
+		Throwable reason = WrappedFailures.unwrap(described);
+		if (reason instanceof RpcException known) {
 			// Before the call has begun, only this node can have refused it
 			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
 		}
 		// The handler's own scope is closed if it threw, and mappers may log, too
 		try (CallLogScope scope = call.openLogScope()) {
-			return map(unwrapped, described, called, call);
+			RpcException mapped = mapKnown(unwrapped, called, call);
+			if (mapped == null && reason != described) {
+				mapped = mapKnown(reason, called, call);
+			}
+			return (mapped != null) ? mapped : mapUnexpected(described, call);
 		}
 	}
 
@@ -58,23 +64,19 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 		return failure.requestId() != null || failure instanceof NotExecutedException;
 	}
 
-	private RpcException map(Throwable unwrapped, Throwable described, @Nullable ServiceMethod called,
+	private @Nullable RpcException mapKnown(Throwable failure, @Nullable ServiceMethod called,
 			MonitoredServerCall call) {
 		for (RpcExceptionMapper mapper : this.mappers) {
-			RpcException mapped = map(mapper, unwrapped);
+			RpcException mapped = map(mapper, failure);
 			if (mapped != null) {
 				return mapped;
 			}
 		}
-		RpcException invalid = (called != null) ? map((thrown) -> InvalidArguments.map(thrown, called), unwrapped)
-				: null;
-		if (invalid != null) {
-			return invalid;
-		}
-		RpcException refused = map((thrown) -> AccessFailures.map(thrown, call.route()), unwrapped);
-		if (refused != null) {
-			return refused;
-		}
+		RpcException invalid = (called != null) ? map((thrown) -> InvalidArguments.map(thrown, called), failure) : null;
+		return (invalid != null) ? invalid : map((thrown) -> AccessFailures.map(thrown, call.route()), failure);
+	}
+
+	private static RpcException mapUnexpected(Throwable described, MonitoredServerCall call) {
 		RpcException disclosed = WireErrors.disclose(described);
 		if (disclosed.status() == RpcStatus.INTERNAL) {
 			logger.error("Call to '{}' failed with {}, request id {}", Printable.text(call.route()), disclosed.status(),
@@ -123,6 +125,8 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 		}
 	}
 
+	// Removes the wrappers that passing on the handler's result adds. Mappers and the log
+	// get any other wrapper, which the handler itself has thrown
 	private static Throwable unwrap(Throwable failure) {
 		Throwable unwrapped = Exceptions.unwrap(failure);
 		Throwable cause = (unwrapped instanceof CompletionException) ? unwrapped.getCause() : null;

@@ -1,0 +1,64 @@
+package io.rpcnet.internal.call;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.security.PrivilegedActionException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+
+import jakarta.servlet.ServletException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cache.Cache;
+import org.springframework.core.retry.RetryException;
+import reactor.core.Exceptions;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link WrappedFailures}.
+ */
+class WrappedFailuresTests {
+
+	private static final RpcException FAILURE = new RpcException(RpcStatus.NOT_FOUND, "No tea", new Exception());
+
+	@ParameterizedTest
+	@MethodSource
+	void wrappersAreRemoved(Throwable wrapper) {
+		assertThat(WrappedFailures.unwrap(wrapper)).isSameAs(FAILURE);
+		assertThat(WrappedFailures.unwrap(Exceptions.propagate(new ExecutionException(wrapper)))).isSameAs(FAILURE);
+	}
+
+	static Stream<Throwable> wrappersAreRemoved() {
+		return Stream.of(new CompletionException(FAILURE), new ExecutionException(FAILURE),
+				new UndeclaredThrowableException(FAILURE), new InvocationTargetException(FAILURE),
+				new PrivilegedActionException(FAILURE), new RetryException("Exhausted", FAILURE),
+				new Cache.ValueRetrievalException("tea", null, FAILURE), new ServletException(FAILURE),
+				Exceptions.retryExhausted("Exhausted", FAILURE), Exceptions.bubble(FAILURE));
+	}
+
+	@Test
+	void exceptionOfTheApplicationIsNoWrapper() {
+		Exception own = new IllegalStateException("The catalog is incomplete", FAILURE);
+		assertThat(WrappedFailures.unwrap(new ExecutionException(own))).isSameAs(own);
+	}
+
+	@Test
+	void wrapperWithoutCauseStays() {
+		Exception empty = new ExecutionException("Failed", null);
+		assertThat(WrappedFailures.unwrap(empty)).isSameAs(empty);
+	}
+
+	@Test
+	void cycleOfCausesEnds() {
+		ServletException first = new ServletException();
+		first.initCause(new ExecutionException(first));
+		assertThat(WrappedFailures.unwrap(first)).isIn(first, first.getCause());
+	}
+
+}
