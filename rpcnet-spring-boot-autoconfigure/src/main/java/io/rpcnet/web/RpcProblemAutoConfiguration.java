@@ -1,5 +1,6 @@
 package io.rpcnet.web;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -23,7 +24,7 @@ import io.rpcnet.internal.web.ServletFailures;
  *
  * @since 0.1.0
  */
-@AutoConfiguration
+@AutoConfiguration(beforeName = "org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration")
 @ConditionalOnWebApplication
 public final class RpcProblemAutoConfiguration {
 
@@ -58,8 +59,8 @@ public final class RpcProblemAutoConfiguration {
 	static class WebFlux {
 
 		@Bean
-		ReactiveFailures rpcReactiveFailures(Environment environment, ServerCodecConfigurer codecs) {
-			return new ReactiveFailures(failures(environment), codecs.getWriters());
+		ReactiveFailures rpcReactiveFailures(Environment environment, ServerCodecConfigurer codecs, BeanFactory beans) {
+			return new ReactiveFailures(failures(environment), codecs.getWriters(), beans);
 		}
 
 	}

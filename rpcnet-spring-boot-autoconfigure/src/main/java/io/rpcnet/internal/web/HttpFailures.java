@@ -1,19 +1,19 @@
 package io.rpcnet.internal.web;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
-import org.springframework.util.InvalidMimeTypeException;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.call.WrappedFailures;
 import io.rpcnet.internal.log.Printable;
 
 /**
@@ -31,8 +31,7 @@ public record HttpFailures(boolean relaying) {
 	 * @return the exception, or null if there is another reason
 	 */
 	static @Nullable RpcException of(Throwable failure) {
-		Throwable reason = (failure instanceof CompletionException) ? failure.getCause() : failure;
-		return (reason instanceof RpcException call) ? call : null;
+		return (WrappedFailures.unwrap(failure) instanceof RpcException call) ? call : null;
 	}
 
 	/**
@@ -42,15 +41,25 @@ public record HttpFailures(boolean relaying) {
 	Answer answer(RpcException failure, String request) {
 		HttpStatus status = status(failure);
 		ProblemDetail problem = ProblemDetail.forStatus(status);
-		// As for any exception that the application does not handle
-		logger.error("{} is answered with {}", Printable.text(request), status, failure);
+		// A 4xx is the client's mistake, and any client could fill the log with it
+		logger.atLevel(status.is4xxClientError() ? Level.DEBUG : Level.ERROR)
+			.setCause(failure)
+			.log("{} is answered with {}", Printable.text(request), status);
 		if (status.is4xxClientError()) {
 			problem.setDetail(failure.getMessage());
 		}
 		if (failure.requestId() != null) {
 			problem.setProperty("requestId", failure.requestId());
 		}
-		return new Answer(problem, (status == HttpStatus.SERVICE_UNAVAILABLE) ? seconds(failure.retryAfter()) : null);
+		return new Answer(problem, headers(status, failure));
+	}
+
+	private static Map<String, String> headers(HttpStatus status, RpcException failure) {
+		return switch (status) {
+			case UNAUTHORIZED -> Map.of(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
+			case SERVICE_UNAVAILABLE -> Map.of(HttpHeaders.RETRY_AFTER, seconds(failure.retryAfter()));
+			default -> Map.of();
+		};
 	}
 
 	private HttpStatus status(RpcException failure) {
@@ -74,30 +83,12 @@ public record HttpFailures(boolean relaying) {
 	}
 
 	/**
-	 * Return whether a client would rather see a page than a problem in JSON, as browsers
-	 * do.
-	 * @param accept the value of the header {@code Accept}, or null
-	 */
-	static boolean prefersPage(@Nullable String accept) {
-		if (accept == null) {
-			return false;
-		}
-		try {
-			List<MediaType> types = MediaType.parseMediaTypes(accept);
-			return types.stream().anyMatch(MediaType.TEXT_HTML::equalsTypeAndSubtype);
-		}
-		catch (InvalidMimeTypeException ex) {
-			return false;
-		}
-	}
-
-	/**
 	 * The answer to a failed request.
 	 *
 	 * @param problem the status, and the body for programs
-	 * @param retryAfter the value of the header {@code Retry-After}, or null
+	 * @param headers the headers to send, unless the application has set them
 	 */
-	record Answer(ProblemDetail problem, @Nullable String retryAfter) {
+	record Answer(ProblemDetail problem, Map<String, String> headers) {
 
 	}
 

@@ -2,6 +2,7 @@ package io.rpcnet.internal.web;
 
 import java.util.List;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -18,17 +19,35 @@ import io.rpcnet.RpcException;
 
 /**
  * Answers requests to Spring WebFlux whose handler has let an {@link RpcException} pass.
- * Comes right before Spring Boot's own handler, which answers everything.
+ * Comes after the handlers of the application: right before Spring Boot's handler, which
+ * responds to every failure, or last if the application has replaced that handler.
  *
  * @param failures finds the answers
  * @param writers write the body
+ * @param beforeBoot whether Spring Boot's handler follows, which renders the error page
  */
-public record ReactiveFailures(HttpFailures failures,
-		List<HttpMessageWriter<?>> writers) implements WebExceptionHandler, Ordered {
+public record ReactiveFailures(HttpFailures failures, List<HttpMessageWriter<?>> writers,
+		boolean beforeBoot) implements WebExceptionHandler, Ordered {
+
+	private static final String BOOT_BEAN = "errorWebExceptionHandler";
+
+	private static final String BOOT_CLASS = "org.springframework.boot.webflux.autoconfigure.error.DefaultErrorWebExceptionHandler";
+
+	/**
+	 * The order of Spring Boot's handler. Beans with the same order are called in the
+	 * order of their definitions: those of the application, this one, and then Spring
+	 * Boot's.
+	 */
+	private static final int BOOT_ORDER = -1;
+
+	public ReactiveFailures(HttpFailures failures, List<HttpMessageWriter<?>> writers, BeanFactory beans) {
+		this(failures, writers,
+				beans.containsBean(BOOT_BEAN) && beans.getBean(BOOT_BEAN).getClass().getName().equals(BOOT_CLASS));
+	}
 
 	@Override
 	public int getOrder() {
-		return -2;
+		return this.beforeBoot ? BOOT_ORDER : LOWEST_PRECEDENCE;
 	}
 
 	@Override
@@ -40,10 +59,13 @@ public record ReactiveFailures(HttpFailures failures,
 		ServerHttpRequest request = exchange.getRequest();
 		HttpFailures.Answer answer = this.failures.answer(failure,
 				request.getMethod() + " " + request.getURI().getRawPath());
-		if (answer.retryAfter() != null) {
-			exchange.getResponse().getHeaders().set(HttpHeaders.RETRY_AFTER, answer.retryAfter());
-		}
-		if (HttpFailures.prefersPage(request.getHeaders().getFirst(HttpHeaders.ACCEPT))) {
+		HttpHeaders headers = exchange.getResponse().getHeaders();
+		answer.headers().forEach((name, value) -> {
+			if (!headers.containsHeader(name)) {
+				headers.set(name, value);
+			}
+		});
+		if (this.beforeBoot && AcceptHeader.prefersPage(request.getHeaders().getOrEmpty(HttpHeaders.ACCEPT))) {
 			return Mono.error(new ResponseStatusException(answer.problem().getStatus(), null, null));
 		}
 		return ServerResponse.status(answer.problem().getStatus())

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.web;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -45,14 +46,17 @@ public record ServletFailures(HttpFailures failures,
 			return null;
 		}
 		HttpFailures.Answer answer = this.failures.answer(failure, request.getMethod() + " " + request.getRequestURI());
-		if (answer.retryAfter() != null) {
-			response.setHeader(HttpHeaders.RETRY_AFTER, answer.retryAfter());
-		}
+		answer.headers().forEach((name, value) -> {
+			if (!response.containsHeader(name)) {
+				response.setHeader(name, value);
+			}
+		});
 		try {
-			if (HttpFailures.prefersPage(request.getHeader(HttpHeaders.ACCEPT))) {
+			if (AcceptHeader.prefersPage(Collections.list(request.getHeaders(HttpHeaders.ACCEPT)))) {
 				response.sendError(answer.problem().getStatus());
 			}
 			else {
+				releaseWriter(response);
 				ServerResponse.status(answer.problem().getStatus())
 					.contentType(MediaType.APPLICATION_PROBLEM_JSON)
 					.body(answer.problem())
@@ -63,6 +67,25 @@ public record ServletFailures(HttpFailures failures,
 			logger.debug("The client is gone", ex);
 		}
 		return new ModelAndView();
+	}
+
+	// Converters need the output stream. If the handler has taken the writer, only a
+	// reset
+	// makes the stream available, and it also removes the headers, such as those for CORS
+	private static void releaseWriter(HttpServletResponse response) throws IOException {
+		try {
+			response.getOutputStream();
+		}
+		catch (IllegalStateException ex) {
+			HttpHeaders kept = new HttpHeaders();
+			response.getHeaderNames().forEach((name) -> kept.put(name, List.copyOf(response.getHeaders(name))));
+			kept.remove(HttpHeaders.CONTENT_LENGTH);
+			response.reset();
+			kept.forEach((name, values) -> {
+				response.setHeader(name, values.get(0));
+				values.stream().skip(1).forEach((value) -> response.addHeader(name, value));
+			});
+		}
 	}
 
 }

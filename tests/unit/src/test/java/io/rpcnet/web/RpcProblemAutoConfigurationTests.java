@@ -5,22 +5,32 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 
+import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.retry.RetryException;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
@@ -29,8 +39,11 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
+import io.rpcnet.client.RpcClientFactory;
+import io.rpcnet.service.RpcExceptionMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link RpcProblemAutoConfiguration} in a web application with Spring MVC that
@@ -78,9 +91,11 @@ class RpcProblemAutoConfigurationTests {
 		assertThat(get("/local/PERMISSION_DENIED", "*/*").statusCode()).isEqualTo(403);
 	}
 
-	@Test
-	void browserGetsTheErrorPage() throws Exception {
-		HttpResponse<String> response = get("/stock/NOT_FOUND", "text/html,application/xhtml+xml,*/*;q=0.8");
+	@ParameterizedTest
+	@ValueSource(strings = { "text/html,application/xhtml+xml,*/*;q=0.8", "application/json;q=0.5, text/html",
+			"*/*, text/html" })
+	void browserGetsTheErrorPage(String accept) throws Exception {
+		HttpResponse<String> response = get("/stock/NOT_FOUND", accept);
 		assertThat(response.statusCode()).isEqualTo(404);
 		assertThat(response.body()).contains("Whitelabel Error Page");
 	}
@@ -92,8 +107,57 @@ class RpcProblemAutoConfigurationTests {
 
 	@Test
 	void logLeadsToTheLineOfTheCall(CapturedOutput output) throws Exception {
+		get("/stock/ABORTED", "*/*");
+		assertThat(output).containsPattern("ERROR.*GET /stock/ABORTED is answered with 502")
+			.contains("at " + Page.class.getName());
+	}
+
+	@Test
+	void mistakeOfTheClientIsNotLoggedAsAnError(CapturedOutput output) throws Exception {
 		get("/stock/NOT_FOUND", "*/*");
-		assertThat(output).contains("GET /stock/NOT_FOUND is answered with 404", "at " + Page.class.getName());
+		assertThat(output).doesNotContain("is answered with 404", "No tea: NOT_FOUND");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "*/*", "text/html" })
+	void unauthorizedHasAChallenge(String accept) throws Exception {
+		HttpResponse<String> response = get("/local/UNAUTHENTICATED", accept);
+		assertThat(response.statusCode()).isEqualTo(401);
+		assertThat(response.headers().allValues("WWW-Authenticate")).containsExactly("Bearer");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "application/json, text/html;q=0", "text/html;q=0.1, application/json", "text/html;q=0",
+			"text/html;q=0.5, */*", "application/json, text/html", "json", "text/html;q=high",
+			"application/json;charset=utf8mb4", "text/html, image/gif, image/jpeg, */*; q=0.2" })
+	void clientThatDoesNotPreferHtmlGetsTheProblem(String accept) throws Exception {
+		HttpResponse<String> response = get("/stock/NOT_FOUND", accept);
+		assertThat(response.statusCode()).isEqualTo(404);
+		assertThat(response.headers().firstValue("Content-Type")).hasValue("application/problem+json");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/future", "/retried", "/template", "/nested" })
+	void wrappedFailureKeepsItsStatus(String path) throws Exception {
+		HttpResponse<String> response = get(path, "*/*");
+		assertThat(response.statusCode()).isEqualTo(404);
+		assertThat(response.body()).contains("No tea: NOT_FOUND");
+	}
+
+	@Test
+	void mappersGetTheWrapperAndThenItsCause() {
+		Stock stock = shop.getBean(RpcClientFactory.class).create(Stock.class);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> stock.fail("wrapper"))
+			.withMessage("ExecutionException");
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> stock.fail("cause")).withMessage("IOException");
+	}
+
+	@Test
+	void whenHandlerHasTakenTheWriterThenProblemReplacesTheBodyAndHeadersStay() throws Exception {
+		HttpResponse<String> response = get("/writer", "*/*");
+		assertThat(response.statusCode()).isEqualTo(404);
+		assertThat(response.body()).startsWith("{").contains("No tea: NOT_FOUND");
+		assertThat(response.headers().allValues("Shop")).containsExactly("tea", "cups");
 	}
 
 	private HttpResponse<String> get(String path, String accept) throws IOException, InterruptedException {
@@ -107,10 +171,27 @@ class RpcProblemAutoConfigurationTests {
 
 		int count(RpcStatus failure);
 
+		int nested() throws Exception;
+
+		int fail(String mapped) throws Exception;
+
 	}
 
 	@RpcService
 	static class StockService implements Stock {
+
+		@RpcClient
+		private Stock other;
+
+		@Override
+		public int nested() throws Exception {
+			return CompletableFuture.supplyAsync(() -> this.other.count(RpcStatus.NOT_FOUND), Runnable::run).get();
+		}
+
+		@Override
+		public int fail(String mapped) throws Exception {
+			throw new ExecutionException(mapped.equals("wrapper") ? "mapped" : "unmapped", new IOException("mapped"));
+		}
 
 		@Override
 		public int count(RpcStatus failure) {
@@ -128,6 +209,33 @@ class RpcProblemAutoConfigurationTests {
 		@GetMapping("/stock/{failure}")
 		int stock(@PathVariable RpcStatus failure) {
 			return this.stock.count(failure);
+		}
+
+		@GetMapping("/future")
+		int future() throws Exception {
+			return CompletableFuture.supplyAsync(() -> stock(RpcStatus.NOT_FOUND), Runnable::run).get();
+		}
+
+		@GetMapping("/retried")
+		Mono<Integer> retried() {
+			return Mono.fromCallable(() -> stock(RpcStatus.NOT_FOUND)).retryWhen(Retry.max(1));
+		}
+
+		@GetMapping("/template")
+		int template() throws RetryException {
+			return new RetryTemplate(RetryPolicy.withMaxRetries(0)).execute(() -> stock(RpcStatus.NOT_FOUND));
+		}
+
+		@GetMapping("/nested")
+		int nested() throws Exception {
+			return this.stock.nested();
+		}
+
+		@GetMapping("/writer")
+		void writer(HttpServletResponse response) throws IOException {
+			response.addHeader("Shop", "tea");
+			response.addHeader("Shop", "cups");
+			response.getWriter().append("In stock: ").print(stock(RpcStatus.NOT_FOUND));
 		}
 
 		@GetMapping("/local/{failure}")
@@ -156,6 +264,12 @@ class RpcProblemAutoConfigurationTests {
 	@ImportRpcClients(types = Stock.class)
 	@Import({ StockService.class, Page.class, HandledPage.class })
 	static class Shop {
+
+		@Bean
+		RpcExceptionMapper mapper() {
+			return (failure) -> "mapped".equals(failure.getMessage())
+					? new RpcException(RpcStatus.NOT_FOUND, failure.getClass().getSimpleName()) : null;
+		}
 
 	}
 
