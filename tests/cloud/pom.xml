@@ -97,6 +97,16 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-webmvc-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-webflux-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<!-- Tests of the demo, which take longer, begin first because of this. -->
 			<groupId>io.rpcnet</groupId>
 			<artifactId>sample-director</artifactId>
