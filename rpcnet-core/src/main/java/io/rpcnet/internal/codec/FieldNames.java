@@ -2,16 +2,21 @@ package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
+import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.AccessorNamingStrategy;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.DefaultAccessorNamingStrategy;
 
 /**
@@ -31,10 +36,37 @@ final class FieldNames extends DefaultAccessorNamingStrategy.Provider {
 	/**
 	 * Return the field that holds the value of a property, if it belongs to the content
 	 * of an object.
+	 * @param name the name of the property in a payload, which an annotation or a naming
+	 * strategy may have changed
 	 * @return the field, or null if there is none, or a static or transient one
 	 */
-	static @Nullable Field find(Class<?> type, String property) {
-		Field field = ReflectionUtils.findField(type, property);
+	static @Nullable Field ofProperty(BeanDescription owner, String name) {
+		List<BeanPropertyDefinition> properties = owner.findProperties();
+		Stream<String> own = properties.stream()
+			.filter((property) -> property.getName().equals(name))
+			.flatMap(FieldNames::candidates);
+		// A getter may be renamed after its field, unless that field is another property
+		boolean taken = properties.stream().anyMatch((property) -> property.getInternalName().equals(name));
+		return Stream.concat(own, taken ? Stream.empty() : Stream.of(name))
+			.map((candidate) -> find(owner.getBeanClass(), candidate))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
+	}
+
+	// Jackson calls the properties of 'eMail' and 'isOpen' 'EMail' and 'open'
+	private static Stream<String> candidates(BeanPropertyDefinition property) {
+		String name = property.getInternalName();
+		return Stream.of(name, StringUtils.uncapitalize(name),
+				(property.getRawPrimaryType() == boolean.class) ? "is" + StringUtils.capitalize(name) : name);
+	}
+
+	/**
+	 * Return the field with a name, if it belongs to the content of an object.
+	 * @return the field, or null if there is none, or a static or transient one
+	 */
+	static @Nullable Field find(Class<?> type, String name) {
+		Field field = ReflectionUtils.findField(type, name);
 		return (field != null && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) ? field : null;
 	}
 

@@ -43,7 +43,7 @@ final class GetterOnlyCollections extends ValueDeserializerModifier {
 			}
 		});
 		found.forEach((property) -> builder.addOrReplaceProperty(
-				new Property(property, FieldNames.find(builder.getType().getRawClass(), property.getName())), true));
+				new Property(property, FieldNames.ofProperty(description.get(), property.getName())), true));
 		return builder;
 	}
 

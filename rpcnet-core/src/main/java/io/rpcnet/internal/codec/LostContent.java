@@ -14,11 +14,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
@@ -135,21 +137,43 @@ final class LostContent {
 			Map<String, PropertyWriter> unread = new LinkedHashMap<>(written);
 			unread.keySet().removeAll(read.keySet());
 			unread.keySet().removeAll(Objects.requireNonNullElse(description.getIgnoredPropertyNames(), Set.of()));
-			unread.values().forEach((property) -> checkUnread(raw, property, unwritten.values(), reader));
+			unread.values().forEach((property) -> checkUnread(description, property, unwritten.values(), reader));
 			if (unread.isEmpty()) {
-				unwritten.values().forEach((property) -> checkUnwritten(raw, property));
+				unwritten.values().forEach((property) -> checkUnwritten(description, property));
 			}
 		}
 	}
 
-	private static void checkUnwritten(Class<?> type, SettableBeanProperty property) {
-		if (FieldNames.find(type, property.getName()) != null && property.getAnnotation(JsonProperty.class) == null) {
-			warn(type, property.getName(), "it has no getter", "Add one, or make the class a record");
+	private static void checkUnwritten(BeanDescription owner, SettableBeanProperty property) {
+		Field field = FieldNames.ofProperty(owner, property.getName());
+		if (field != null && !isHidden(owner, property, field)) {
+			warn(owner.getBeanClass(), field.getName(), "it has no getter", "Add one, or make the class a record");
 		}
 	}
 
-	private void checkUnread(Class<?> type, PropertyWriter property, Collection<SettableBeanProperty> unwritten,
+	/**
+	 * Return whether an annotation or a module keeps a property from being written.
+	 */
+	private static boolean isHidden(BeanDescription owner, SettableBeanProperty property, Field field) {
+		JsonProperty annotation = property.getAnnotation(JsonProperty.class);
+		return (annotation != null && annotation.access() == JsonProperty.Access.WRITE_ONLY)
+				|| field.isAnnotationPresent(JsonIgnore.class) || hasGetter(field, owner.getBeanClass())
+				|| owner.findProperties()
+					.stream()
+					.anyMatch((each) -> each.getName().equals(property.getName()) && each.couldSerialize());
+	}
+
+	// Jackson does not list a getter that is ignored
+	private static boolean hasGetter(Field field, Class<?> type) {
+		String name = StringUtils.capitalize(field.getName());
+		return ClassUtils.hasMethod(type, "get" + name) || ClassUtils.hasMethod(type, "is" + name)
+				|| (type.isRecord() && ClassUtils.hasMethod(type, field.getName()));
+	}
+
+	private void checkUnread(BeanDescription owner, PropertyWriter property, Collection<SettableBeanProperty> unwritten,
 			BeanDeserializerBase reader) {
+		Class<?> type = owner.getBeanClass();
+		Field field = FieldNames.ofProperty(owner, property.getName());
 		// Without a parameter of the same type, the getter computes its value
 		SettableBeanProperty renamed = unwritten.stream()
 			.filter((parameter) -> parameter.isCreatorProperty()
@@ -160,8 +184,8 @@ final class LostContent {
 			warn(type, property.getName(), "the constructor parameter is called '%s'".formatted(renamed.getName()),
 					"Use the same name, or add @JsonProperty");
 		}
-		else if (isMadeAnew(FieldNames.find(type, property.getName()), reader)) {
-			warn(type, property.getName(), "each new object gets its own value",
+		else if (field != null && isMadeAnew(field, reader)) {
+			warn(type, field.getName(), "each new object gets its own value",
 					"Add it to the constructor, or add a setter");
 		}
 	}
@@ -170,8 +194,8 @@ final class LostContent {
 	 * Return whether the constructor without parameters gives a field another value each
 	 * time, such as a random id. A value that is always the same arrives.
 	 */
-	private boolean isMadeAnew(@Nullable Field field, BeanDeserializerBase reader) {
-		if (field == null || !reader.getValueInstantiator().canCreateUsingDefault()) {
+	private boolean isMadeAnew(Field field, BeanDeserializerBase reader) {
+		if (!reader.getValueInstantiator().canCreateUsingDefault()) {
 			return false;
 		}
 		DeserializationContext context = this.mapper._deserializationContext();

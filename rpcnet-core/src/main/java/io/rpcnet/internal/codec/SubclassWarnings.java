@@ -64,12 +64,12 @@ final class SubclassWarnings extends ValueSerializerModifier {
 	private static Set<String> ownFields(SerializationContext context, Class<?> base, Class<?> actual) {
 		Set<String> own = new TreeSet<>();
 		try {
+			BeanDescription description = context.introspectBeanDescription(context.constructType(actual));
 			Iterator<PropertyWriter> written = context.findRootValueSerializer(actual).properties();
 			while (written.hasNext()) {
-				String name = written.next().getName();
-				Field field = FieldNames.find(actual, name);
+				Field field = FieldNames.ofProperty(description, written.next().getName());
 				if (field != null && !field.getDeclaringClass().isAssignableFrom(base)) {
-					own.add("'" + name + "'");
+					own.add("'" + field.getName() + "'");
 				}
 			}
 		}

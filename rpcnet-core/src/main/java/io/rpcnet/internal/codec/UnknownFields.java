@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ValueDeserializer;
@@ -59,14 +60,15 @@ final class UnknownFields extends DeserializationProblemHandler {
 				|| parser.hasToken(JsonToken.VALUE_NULL) || !names.add(name)) {
 			return false;
 		}
-		if (!isWritten(context, type, name)) {
+		BeanDescription description = context.introspectBeanDescription(context.constructType(type));
+		if (!isWritten(description, name)) {
 			Object contract = context.getAttribute(CONTRACT);
 			logger.info("Payloads of {} have a field '{}' that {} does not know. It is ignored",
 					(contract != null) ? "'" + Printable.text(contract) + "'" : "a call", Printable.text(name),
 					type.getName());
 			return false;
 		}
-		Field field = FieldNames.find(type, name);
+		Field field = FieldNames.ofProperty(description, name);
 		if (field == null || owner == type || !Modifier.isFinal(field.getModifiers())) {
 			return false;
 		}
@@ -74,9 +76,8 @@ final class UnknownFields extends DeserializationProblemHandler {
 		return true;
 	}
 
-	private static boolean isWritten(DeserializationContext context, Class<?> type, String name) {
-		return context.introspectBeanDescription(context.constructType(type))
-			.findProperties()
+	private static boolean isWritten(BeanDescription description, String name) {
+		return description.findProperties()
 			.stream()
 			.filter(BeanPropertyDefinition::couldSerialize)
 			.anyMatch((property) -> property.getName().equals(name));

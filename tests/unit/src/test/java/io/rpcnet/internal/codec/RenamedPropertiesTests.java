@@ -1,0 +1,138 @@
+package io.rpcnet.internal.codec;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.annotation.JsonNaming;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that {@link FieldNames} finds the field of a property that has another name in
+ * payloads.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class RenamedPropertiesTests {
+
+	@ParameterizedTest
+	@EnumSource
+	void collectionsBehindViewsAreFilled(Format format) {
+		Order sent = new Order();
+		sent.orderLines.add("tea");
+		sent.tags.add("gift");
+		sent.notes.add("soon");
+		assertThat(format.roundTrip(Order.class, sent)).usingRecursiveComparison().isEqualTo(sent);
+	}
+
+	@Test
+	void valueThatEachObjectMakesAnewIsNamedAtStartup(CapturedOutput output) {
+		check(Generated.class);
+		assertThat(output).containsOnlyOnce("'orderId'");
+	}
+
+	@Test
+	void valueThatEachObjectMakesAnewIsNamedWhenItArrives(CapturedOutput output) {
+		Format.cbor().value(Generated.class).decode(Format.CBOR.value(Generated.class).encode(new Generated()));
+		assertThat(output).containsOnlyOnce("'orderId'");
+	}
+
+	@Test
+	void propertyWithoutGetterIsNamedUnlessItIsIgnored(CapturedOutput output) {
+		check(Account.class);
+		assertThat(output).containsOnlyOnce("'pageSize'").doesNotContain("'password'");
+	}
+
+	@Test
+	void fieldOfASubclassIsNamed(CapturedOutput output) {
+		Format.cbor().value(Order.class).encode(new RushOrder());
+		assertThat(output).containsOnlyOnce("'dueDay'");
+	}
+
+	private static void check(Class<?> type) {
+		JacksonPayloadCodec cbor = Format.cbor();
+		cbor.value(type);
+		cbor.prepare();
+	}
+
+	@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+	public static class Order {
+
+		private final List<String> orderLines = new ArrayList<>();
+
+		private final List<String> tags = new ArrayList<>();
+
+		private final List<String> notes = new ArrayList<>();
+
+		public List<String> getOrderLines() {
+			return Collections.unmodifiableList(this.orderLines);
+		}
+
+		@JsonProperty("labels")
+		public List<String> getTags() {
+			return List.copyOf(this.tags);
+		}
+
+		@JsonProperty("notes")
+		public List<String> getRemarks() {
+			return List.copyOf(this.notes);
+		}
+
+	}
+
+	public static class RushOrder extends Order {
+
+		public int dueDay;
+
+	}
+
+	public static class Generated {
+
+		private final UUID orderId = UUID.randomUUID();
+
+		@JsonProperty("id")
+		public UUID getOrderId() {
+			return this.orderId;
+		}
+
+	}
+
+	public static class Account {
+
+		private int pageSize;
+
+		private String password;
+
+		@JsonProperty("size")
+		public void setPageSize(int pageSize) {
+			this.pageSize = pageSize;
+		}
+
+		@JsonIgnore
+		public String getPassword() {
+			return this.password;
+		}
+
+		@JsonProperty
+		public void setPassword(String password) {
+			this.password = password;
+		}
+
+		@Override
+		public String toString() {
+			return "Account with pages of " + this.pageSize;
+		}
+
+	}
+
+}
