@@ -76,8 +76,10 @@ final class JacksonMappers {
 
 	private static <M extends ObjectMapper, B extends MapperBuilder<M, B>> B configured(B builder,
 			List<JacksonModule> modules, SimpleModule payloads) {
-		return builder.addModules(modules)
-			.addModule(payloads)
+		// Later modules take precedence, and their modifiers see Jackson's own
+		// serializers
+		return builder.addModule(payloads)
+			.addModules(modules)
 			.annotationIntrospector(new SealedTypeIntrospector())
 			.polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
 			.accessorNaming(new FieldNames())

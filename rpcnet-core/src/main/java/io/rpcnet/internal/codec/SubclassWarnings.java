@@ -17,7 +17,6 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.ser.PropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
@@ -87,31 +86,23 @@ final class SubclassWarnings extends ValueSerializerModifier {
 	 * Takes part when Jackson prepares the serializer of a class for a place. It stays
 	 * only where the object is the whole payload.
 	 */
-	private static final class Serializer extends ValueSerializer<Object> {
-
-		private final ValueSerializer<Object> bean;
+	private static final class Serializer extends WrappingSerializer {
 
 		private final SubclassWarnings warnings;
 
-		@SuppressWarnings("unchecked")
 		private Serializer(ValueSerializer<?> bean, SubclassWarnings warnings) {
-			this.bean = (ValueSerializer<Object>) bean;
+			super(bean);
 			this.warnings = warnings;
 		}
 
 		@Override
-		public Class<?> handledType() {
-			return this.bean.handledType();
-		}
-
-		@Override
-		public void resolve(SerializationContext context) {
-			this.bean.resolve(context);
+		protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> bean) {
+			return new Serializer(bean, this.warnings);
 		}
 
 		@Override
 		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
-			ValueSerializer<?> contextual = this.bean.createContextual(context, property);
+			ValueSerializer<?> contextual = this._delegatee.createContextual(context, property);
 			JavaType declared = DeclaredType.of(context, property);
 			if (declared == null) {
 				return contextual;
@@ -126,13 +117,7 @@ final class SubclassWarnings extends ValueSerializerModifier {
 			if (value.getClass() != handledType()) {
 				this.warnings.check(context, context.constructType(handledType()), value.getClass());
 			}
-			this.bean.serialize(value, generator, context);
-		}
-
-		@Override
-		public void serializeWithType(Object value, JsonGenerator generator, SerializationContext context,
-				TypeSerializer typeName) {
-			this.bean.serializeWithType(value, generator, context, typeName);
+			super.serialize(value, generator, context);
 		}
 
 	}

@@ -2,6 +2,7 @@ package io.rpcnet.internal.codec;
 
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -45,6 +46,15 @@ class SubclassWarningsTests {
 		});
 		Format.cbor().value(Anything.class).encode(new Anything(new Company()));
 		assertThat(output).doesNotContain("is sent where");
+	}
+
+	@Test
+	void shapeOfAPropertyApplies() {
+		assertThat(Format.JSON.tree(Row.class, new Row(new Customer()))).hasToString("{\"customer\":[null]}");
+	}
+
+	record Row(@JsonFormat(shape = JsonFormat.Shape.ARRAY) Customer customer) {
+
 	}
 
 	record Visit(Customer customer, List<Customer> others) {
