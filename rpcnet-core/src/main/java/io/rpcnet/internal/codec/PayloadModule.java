@@ -33,6 +33,8 @@ final class PayloadModule extends SimpleModule {
 		context.addSerializers(new SealedSerializers());
 		context.addDeserializerModifier(new GetterOnlyCollections());
 		context.addSerializerModifier(new SubclassWarnings());
+		LegacyTimeSerializers.addTo(context);
+		context.addDeserializerModifier(new LegacyTimeDeserializers());
 	}
 
 	private static final class Serializer extends StdScalarSerializer<ByteBuf> {
