@@ -29,6 +29,8 @@ final class PayloadModule extends SimpleModule {
 
 	@Override
 	public void setupModule(SetupContext context) {
+		// Modifiers run in reverse order: this one wraps what EnumSetModifier returns
+		OrderedCollections.addTo(context);
 		super.setupModule(context);
 		context.addSerializers(new SealedSerializers());
 		context.addDeserializerModifier(new GetterOnlyCollections());

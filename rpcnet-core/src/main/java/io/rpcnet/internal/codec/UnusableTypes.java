@@ -107,6 +107,9 @@ final class UnusableTypes {
 
 	// A module or an annotation that can create values replaces these deserializers
 	private @Nullable String find(@Nullable ValueDeserializer<?> deserializer, JavaType type) {
+		if (deserializer instanceof OrderedCollections.Deserializer ordered) {
+			return find(ordered.getDelegatee(), type);
+		}
 		if (deserializer instanceof AbstractDeserializer) {
 			return abstractType(type);
 		}

@@ -1,0 +1,153 @@
+package io.rpcnet.internal.codec;
+
+import java.lang.reflect.Type;
+import java.time.DayOfWeek;
+import java.util.AbstractSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.ResolvableType;
+import tools.jackson.databind.annotation.JsonDeserialize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link OrderedCollections} and {@link ArrivalOrder}.
+ */
+class OrderedCollectionsTests {
+
+	private static final List<DayOfWeek> DAYS = List.of(DayOfWeek.SUNDAY, DayOfWeek.MONDAY, DayOfWeek.TUESDAY);
+
+	@ParameterizedTest
+	@ValueSource(classes = { Iterable.class, Collection.class, Set.class, AbstractSet.class, HashSet.class,
+			SortedSet.class, NavigableSet.class, TreeSet.class, ConcurrentSkipListSet.class })
+	void elementsKeepTheirOrder(Class<?> declared) {
+		for (Format format : Format.values()) {
+			assertThat(format.decode(type(declared, Integer.class), "[2, 3, 1]")).hasToString("[2, 3, 1]");
+			assertThat(format.decode(type(declared, DayOfWeek.class), "[\"SUNDAY\", \"MONDAY\", \"TUESDAY\"]"))
+				.hasToString(DAYS.toString());
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Map.class, HashMap.class, SortedMap.class, TreeMap.class, ConcurrentNavigableMap.class })
+	void entriesKeepTheirOrder(Class<?> declared) {
+		for (Format format : Format.values()) {
+			assertThat(format.decode(type(declared, Integer.class, Integer.class), "{\"2\": 0, \"3\": 0, \"1\": 0}"))
+				.hasToString("{2=0, 3=0, 1=0}");
+			assertThat(format.decode(type(declared, DayOfWeek.class, Integer.class), "{\"SUNDAY\": 1, \"MONDAY\": 2}"))
+				.hasToString("{SUNDAY=1, MONDAY=2}");
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void enumsInTheirNaturalOrderArriveInTheirOwnCollections(Format format) {
+		assertThat(format.decode(type(Set.class, DayOfWeek.class), "[]")).isInstanceOf(EnumSet.class);
+		assertThat(format.decode(type(Map.class, DayOfWeek.class, Integer.class), "{\"MONDAY\": 1, \"NEW\": 2}"))
+			.isInstanceOf(EnumMap.class)
+			.hasToString("{MONDAY=1}");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'[1, 3]', '[0, 1, 2, 3]'", "'[3, 1]', '[3, 2, 1, 0]'", "'[3, 1, 4]', '[3, 1, 4, 0, 2]'" })
+	@SuppressWarnings("unchecked")
+	void sortedSetAcceptsMoreElements(String json, String expected) {
+		SortedSet<Integer> set = (SortedSet<Integer>) Format.JSON.decode(type(SortedSet.class, Integer.class), json);
+		set.addAll(List.of(2, 0, 1));
+		assertThat(set).hasToString(expected);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void sortedElementsNeedNoNaturalOrderAndKeepTheirTypeNames(Format format) {
+		SortedSet<Rank> sent = new TreeSet<>(Comparator.comparing(Rank::toString));
+		sent.addAll(List.of(new Rank.Named("b"), new Rank.Named("a")));
+		assertThat(((Ranking) format.roundTrip(Ranking.class, new Ranking(sent))).ranks())
+			.containsExactlyElementsOf(sent);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void annotationsOfThePropertyApply(Format format) {
+		assertThat(((Ranking) format.decode(Ranking.class, "{\"ranks\": null}")).ranks()).isEmpty();
+		assertThat(((Ranking) format.decode(Ranking.class, "{\"ranks\": [null]}")).ranks()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void collectionsWithoutSettersKeepTheirOrder(Format format) {
+		Week sent = new Week();
+		DAYS.forEach((day) -> sent.getHours().put(day, 8));
+		sent.getNumbers().addAll(List.of(2, 3, 1));
+		Week received = (Week) format.roundTrip(Week.class, sent);
+		assertThat(received.getHours().keySet()).containsExactlyElementsOf(DAYS);
+		assertThat(received.getNumbers()).containsExactly(2, 3, 1);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void propertyThatNamesASortedClassIsSorted(Format format) {
+		assertThat(((Sorted) format.decode(Sorted.class, "{\"numbers\": [2, 3, 1]}")).numbers()).containsExactly(1, 2,
+				3);
+	}
+
+	private static Type type(Class<?> raw, Class<?>... arguments) {
+		return ResolvableType.forClassWithGenerics(raw, arguments).getType();
+	}
+
+	sealed interface Rank {
+
+		record Named(String name) implements Rank {
+
+		}
+
+	}
+
+	record Ranking(@JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.SKIP) SortedSet<Rank> ranks) {
+
+	}
+
+	record Sorted(@JsonDeserialize(as = TreeSet.class) SortedSet<Integer> numbers) {
+
+	}
+
+	public static class Week {
+
+		private final Map<DayOfWeek, Integer> hours = new LinkedHashMap<>();
+
+		private final Set<Integer> numbers = new LinkedHashSet<>();
+
+		public Map<DayOfWeek, Integer> getHours() {
+			return this.hours;
+		}
+
+		public Set<Integer> getNumbers() {
+			return this.numbers;
+		}
+
+	}
+
+}
