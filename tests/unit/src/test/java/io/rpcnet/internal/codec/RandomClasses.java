@@ -25,7 +25,14 @@ final class RandomClasses {
 	private static final List<String> TYPES = List.of("boolean", "byte", "short", "char", "int", "long", "float",
 			"double", "Integer", "Boolean", "Double", "String", "BigDecimal", "BigInteger", "UUID", "Instant",
 			"LocalDate", "LocalDateTime", "ZonedDateTime", "Duration", "TimeUnit", "URI", "Locale", "BitSet", "byte[]",
-			"int[]", "String[]", "Optional<String>", "Map<String, Object>", "Object");
+			"int[]", "String[]", "Optional<String>", "Map<String, Object>", "Object", "java.sql.Date", "java.sql.Time",
+			"java.sql.Timestamp", "Calendar");
+
+	private static final List<String> KEYS = List.of("String", "Integer", "TimeUnit", "java.sql.Date", "java.sql.Time",
+			"java.sql.Timestamp");
+
+	private static final List<String> ORDERED = List.of("Iterable<%s>", "Collection<%s>", "Set<%s>", "HashSet<%s>",
+			"SortedSet<%s>", "Map<%s, Integer>", "HashMap<%s, String>", "SortedMap<%s, Long>");
 
 	private static final List<String> NAMES = List.of("count", "name", "aCount", "vRate", "eMail", "URL", "isOpen", "x",
 			"value", "orderId", "get", "class_");
@@ -37,6 +44,7 @@ final class RandomClasses {
 			import java.time.*;
 			import java.util.*;
 			import java.util.concurrent.TimeUnit;
+			import tools.jackson.databind.PropertyNamingStrategies;
 			import tools.jackson.databind.annotation.*;
 
 			public class Shop {
@@ -101,7 +109,7 @@ final class RandomClasses {
 		return switch (this.random.nextInt(10)) {
 			case 0 -> "List<%s>".formatted(boxed);
 			case 1 -> "Map<String, %s>".formatted(boxed);
-			case 2 -> "Set<String>";
+			case 2, 4 -> pick(ORDERED).formatted(pick(KEYS));
 			case 3 -> this.generic.isEmpty() ? type : "%s<%s>".formatted(pick(this.generic), boxed);
 			default -> type;
 		};
@@ -174,6 +182,15 @@ final class RandomClasses {
 			}
 		},
 
+		// Has only types that CBOR can write without Jackson
+		SIMPLE {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return "public record %s(Map<String, Integer> counts, List<Long> ids, Collection<String> tags) { }"
+					.formatted(name);
+			}
+		},
+
 		FIELDS {
 			@Override
 			String write(String name, List<Property> properties, String other) {
@@ -242,6 +259,22 @@ final class RandomClasses {
 							"protected %s() { } public Long getId() { return this.id; }".formatted(name),
 							"public List<%s> getLines() { return Collections.unmodifiableList(this.lines); }"
 								.formatted(other));
+			}
+		},
+
+		NAMING {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return "@JsonNaming(PropertyNamingStrategies.UpperSnakeCaseStrategy.class) "
+						+ ENTITY.write(name, properties, other);
+			}
+		},
+
+		RENAMED {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return ENTITY.write(name, properties, other)
+					.replaceAll("public [^(){}]+ (get|is)(\\w+)\\(\\)", "@JsonProperty(\"the$2\") $0");
 			}
 		},
 

@@ -5,9 +5,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.RandomObjects.Place;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,9 +28,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class WholeContentTests {
 
-	private static final int CLASSES_PER_KIND = 8;
+	private static final int CLASSES_PER_KIND = 7;
 
 	private static final int OBJECTS_PER_CLASS = 5;
+
+	private static final List<String> ZONES = List.of("Europe/Berlin", "UTC", "America/Los_Angeles", "Asia/Kolkata");
+
+	private static final CborPayloadCodec FAST = CborPayloadCodec.of(List::of);
 
 	private final Random random = new Random(40);
 
@@ -38,24 +44,36 @@ class WholeContentTests {
 		JacksonPayloadCodec cbor = Format.cbor();
 		classes.forEach(cbor::value);
 		cbor.prepare();
-		RandomObjects objects = new RandomObjects(this.random, classes, true);
-		assertThat(classes.stream().flatMap((type) -> losses(type, objects, output)).distinct()).isEmpty();
+		assertThat(classes.stream().flatMap((type) -> losses(type, classes, output)).distinct()).isEmpty();
 	}
 
-	private static Stream<String> losses(Class<?> type, RandomObjects objects, CapturedOutput output) {
-		return IntStream.range(0, OBJECTS_PER_CLASS)
-			.mapToObj((index) -> objects.make(type))
-			.flatMap((sent) -> Stream.of(Format.values()).map((format) -> loss(format, type, sent, output)))
-			.filter(Objects::nonNull);
+	private Stream<String> losses(Class<?> type, List<Class<?>> classes, CapturedOutput output) {
+		ValueCodec fast = FAST.value(type);
+		ValueCodec jackson = FAST.jackson().get().ownValue(type);
+		ValueCodec json = Format.JSON.value(type);
+		List<Route> routes = List.of(new Route("CBOR to Jackson", fast, jackson),
+				new Route("CBOR from Jackson", jackson, fast), new Route("JSON", json, json));
+		return this.random.longs(OBJECTS_PER_CLASS).boxed().flatMap((seed) -> {
+			Supplier<Object> object = () -> new RandomObjects(new Random(seed), classes, true).make(type);
+			return routes.stream().map((route) -> loss(route, type, object, output));
+		}).filter(Objects::nonNull);
 	}
 
-	private static @Nullable String loss(Format format, Class<?> type, Object sent, CapturedOutput output) {
+	// The receiver must get the object that it would have created in its own time zone
+	private @Nullable String loss(Route route, Class<?> type, Supplier<Object> object, CapturedOutput output) {
+		int sender = this.random.nextInt(ZONES.size());
 		try {
-			Place lost = RandomObjects.difference(sent, format.roundTrip(type, sent), new Place(type, ""));
-			return (lost == null || isNamed(lost, output)) ? null : format + " loses " + lost;
+			ByteBuf sent = TimeZones.in(ZONES.get(sender), () -> route.sender().encode(object.get()));
+			Place lost = TimeZones.in(ZONES.get((sender + 1) % ZONES.size()), () -> {
+				Object expected = object.get();
+				// Some getters create their list when it is first written
+				route.sender().encode(expected);
+				return RandomObjects.difference(expected, route.receiver().decode(sent), new Place(type, ""));
+			});
+			return (lost == null || isNamed(lost, output)) ? null : route.name() + " loses " + lost;
 		}
 		catch (RuntimeException ex) {
-			return format + " refuses " + type + ": " + ex.getMessage();
+			return route.name() + " refuses " + type + ": " + ex.getMessage();
 		}
 	}
 
@@ -64,6 +82,10 @@ class WholeContentTests {
 			.lines()
 			.anyMatch((line) -> line.contains("WARN") && line.contains(lost.type().getName())
 					&& (lost.field().isEmpty() || line.contains("'" + lost.field() + "'")));
+	}
+
+	private record Route(String name, ValueCodec sender, ValueCodec receiver) {
+
 	}
 
 }
