@@ -223,7 +223,7 @@ final class SignatureReader {
 		Type type = known(candidate, 0);
 		if (type == null) {
 			throw refused("the type of %s is not known: %s".formatted(what, candidate),
-					"Use a concrete type instead of type variables, wildcards and raw types.");
+					"Use a concrete type instead of type variables, raw types and wildcards with 'super'.");
 		}
 		if (isUnsupported(candidate.toClass()) || adapters.getAdapter(candidate.toClass()) != null) {
 			throw refused("%s is itself a %s".formatted(what, candidate.toClass().getSimpleName()),
@@ -235,10 +235,13 @@ final class SignatureReader {
 	/**
 	 * Replace the type variables and wildcards in a type by what the contract makes of
 	 * them, or else by their bounds. The Kotlin compiler, too, turns {@code List<Shape>}
-	 * into {@code List<? extends Shape>}.
+	 * into {@code List<? extends Shape>}, and {@code List<Any>} into {@code List<?>}.
 	 * @return the type, or null if a part of it is not known
 	 */
 	private static @Nullable Type known(ResolvableType candidate, int depth) {
+		if (isUnbounded(candidate.getType())) {
+			return Object.class;
+		}
 		Class<?> raw = candidate.resolve();
 		// The bound of a variable can contain the variable
 		if (raw == null || depth > MAX_DEPTH || (depth > 0 && isLowerBound(candidate.getType()))) {
@@ -252,13 +255,28 @@ final class SignatureReader {
 		ResolvableType[] generics = candidate.getGenerics();
 		ResolvableType[] arguments = new ResolvableType[generics.length];
 		for (int i = 0; i < generics.length; i++) {
-			Type argument = isOfRawType(candidate, generics[i], raw) ? null : known(generics[i], depth + 1);
+			Type argument = isOfRawType(candidate, generics[i], raw) ? null
+					: argument(generics[i], raw.getTypeParameters()[i], depth + 1);
 			if (argument == null) {
 				return null;
 			}
 			arguments[i] = ResolvableType.forType(argument);
 		}
 		return (arguments.length > 0) ? ResolvableType.forClassWithGenerics(raw, arguments).getType() : raw;
+	}
+
+	private static @Nullable Type argument(ResolvableType argument, TypeVariable<?> variable, int depth) {
+		if (!isUnbounded(argument.getType())) {
+			return known(argument, depth);
+		}
+		// A Class<?> would let callers load any class
+		return (variable.getGenericDeclaration() != Class.class)
+				? known(ResolvableType.forType(variable.getBounds()[0]), depth) : null;
+	}
+
+	private static boolean isUnbounded(Type type) {
+		return type instanceof WildcardType wildcard && wildcard.getUpperBounds()[0] == Object.class
+				&& Arrays.stream(wildcard.getLowerBounds()).allMatch(Object.class::equals);
 	}
 
 	// On its own, it is the result of a suspend function: Continuation<? super T>

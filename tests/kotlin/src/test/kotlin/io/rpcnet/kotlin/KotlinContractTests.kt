@@ -47,9 +47,11 @@ class KotlinContractTests {
 	}
 
 	@Test
-	fun flowOfUnknownItemsIsRefused() {
-		assertThatExceptionOfType(FailureAnalyzedException::class.java).isThrownBy { Contract.of(Unknown::class.java) }
-			.withMessageContaining("the type of its result is not known")
+	fun anyAndStarProjectionsAreObjectOrTheBoundOfTheirParameter() {
+		val (record, stream) = Contract.of(Untyped::class.java).methods().sortedBy { it.name() }
+		assertThat(record.values()[0].type()).hasToString("java.util.Map<java.lang.String, java.lang.Object>")
+		assertThat(record.values()[1].type()).hasToString("${Framed::class.java.name}<${Shape::class.java.name}>")
+		assertThat(listOf(record.resultType(), stream.stream()!!.type(), stream.resultType())).containsOnly(Any::class.java)
 	}
 
 	@Test
@@ -113,9 +115,13 @@ class KotlinContractTests {
 
 	}
 
-	interface Unknown {
+	class Framed<T : Shape>(val shape: T)
 
-		fun stream(): Flow<*>
+	interface Untyped {
+
+		suspend fun record(details: Map<String, Any>, framed: Framed<*>): Any
+
+		fun stream(items: Flow<Any>): Flow<*>
 
 	}
 

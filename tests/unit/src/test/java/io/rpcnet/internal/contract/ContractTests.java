@@ -192,6 +192,12 @@ class ContractTests {
 	}
 
 	@Test
+	void wildcardWithALowerBoundOrForAClassIsRefused() {
+		assertRefused(LowerBound.class, "parameter 0", "'super'");
+		assertRefused(AnyClass.class, "parameter 0", "concrete type");
+	}
+
+	@Test
 	void impossibleTimeoutIsRefused() {
 		assertRefused(BadTimeout.class, "'soon'", "500ms");
 	}
@@ -355,6 +361,18 @@ class ContractTests {
 	interface Bounded {
 
 		Flux<? extends Number> call(List<? extends Number> numbers);
+
+	}
+
+	interface LowerBound {
+
+		void call(List<? super Integer> numbers);
+
+	}
+
+	interface AnyClass {
+
+		void call(Class<?> type);
 
 	}
 
