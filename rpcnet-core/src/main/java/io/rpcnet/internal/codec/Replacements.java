@@ -19,21 +19,25 @@ final class Replacements {
 	private static final String SLICE = "org.springframework.data.domain.Slice";
 
 	// By name, as most applications do not have these classes. Subtypes count, too
-	private static final Map<String, String> SPRING = Map.of(SLICE, "a record with the items and their total number",
+	private static final Map<String, String> KNOWN = Map.of(SLICE, "a record with the items and their total number",
 			"org.springframework.data.domain.Pageable", "a record with the page number and the page size",
 			"org.springframework.data.domain.Sort", "a list of the fields to sort by",
 			"org.springframework.util.MultiValueMap", "a Map whose values are lists",
-			"org.springframework.http.HttpHeaders", "a Map whose values are lists");
+			"org.springframework.http.HttpHeaders", "a Map whose values are lists", "kotlin.time.Duration",
+			"java.time.Duration");
+
+	private static final boolean KOTLIN_MODULE_PRESENT = ClassUtils
+		.isPresent("tools.jackson.module.kotlin.KotlinModule", Replacements.class.getClassLoader());
 
 	private Replacements() {
 	}
 
 	/**
-	 * Return what to use instead of a type of Spring that is not meant to be sent, or
-	 * null for any other type.
+	 * Return what to use instead of a type of Spring or Kotlin that is not meant to be
+	 * sent, or null for any other type.
 	 */
 	static @Nullable String known(Class<?> type) {
-		return SPRING.entrySet()
+		return KNOWN.entrySet()
 			.stream()
 			.filter((entry) -> isSubtype(type, entry.getKey()))
 			.findFirst()
@@ -57,10 +61,10 @@ final class Replacements {
 	 * Return what to do about a type that Jackson cannot create.
 	 */
 	static String ofUnmakeable(Class<?> type) {
-		if (KotlinDetector.isKotlinType(type)) {
+		if (KotlinDetector.isKotlinType(type) && !KOTLIN_MODULE_PRESENT) {
 			return "Add the dependency tools.jackson.module:jackson-module-kotlin";
 		}
-		if (hasUnnamedParameters(type)) {
+		if (hasUnnamedParameters(type) && !KotlinDetector.isKotlinType(type)) {
 			return "It was compiled without '-parameters', so the names of its constructor parameters are unknown: add this compiler option, or make it a record";
 		}
 		return hasBuilder(type)
@@ -74,7 +78,8 @@ final class Replacements {
 	 * @param own the advice if the class belongs to the application
 	 */
 	static String ofClass(Class<?> type, String own) {
-		boolean library = Libraries.contain(type) || type.getName().startsWith("org.springframework.");
+		boolean library = Libraries.contain(type) || type.getName().startsWith("org.springframework.")
+				|| type.getName().startsWith("kotlin.");
 		return library ? IN_ITS_PLACE.formatted("a record or a simple value") : own;
 	}
 

@@ -5,9 +5,12 @@ import io.rpcnet.internal.codec.PayloadCodecs
 import io.rpcnet.internal.codec.RandomObjects
 import io.rpcnet.internal.codec.RandomObjects.Place
 import org.assertj.core.api.Assertions.assertThat
+import org.assertj.core.api.Assertions.assertThatException
 import org.junit.jupiter.api.Test
 import java.util.Random
 import java.util.UUID
+import kotlin.time.Duration
+import kotlin.time.Duration.Companion.seconds
 
 /** Tests that objects of Kotlin's kinds of classes arrive whole. Their content is random, but the same in each run. */
 class WholeContentTests {
@@ -25,6 +28,13 @@ class WholeContentTests {
 		assertThat(differences).containsOnlyNulls()
 	}
 
+	@Test
+	fun `a Duration fails with the type to use instead`() {
+		val codec = PayloadCodecs.with(listOf()).first().value(Offer::class.java)
+		assertThatException().isThrownBy { codec.decode(codec.encode(Offer(5.seconds))) }
+			.withMessageContaining("Use java.time.Duration instead")
+	}
+
 	private fun difference(format: PayloadCodec, type: Class<*>): Place? {
 		val sent = objects.make(type)
 		val codec = format.value(type)
@@ -40,6 +50,8 @@ class WholeContentTests {
 	}
 
 	data class Flags(val isOpen: Boolean, var isPaid: Boolean, val open: String)
+
+	data class Offer(val validFor: Duration)
 
 	class Box { lateinit var line: Line }
 
