@@ -19,8 +19,10 @@ record ArgumentComparison(String method, PayloadComparison request, ContractChan
 				this.changes.add(place(known, i) + " was removed", PayloadComparison.LOST, this.method);
 			}
 			else if (i >= known.size()) {
-				addIfRequired(current.get(i), place(current, i) + " is new and never null",
-						"calls of %s without it fail");
+				if (!current.get(i).has("hasDefault")) {
+					addIfRequired(current.get(i), place(current, i) + " is new and never null",
+							"calls of %s without it fail");
+				}
 			}
 			else {
 				if (!known.get(i).has("nonNull")) {

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.RpcMethod;
 import io.rpcnet.internal.codec.PayloadCodecs;
@@ -119,6 +121,16 @@ class ContractComparisonTests {
 				"Shop v1: the argument 'note' of 'change' is new and never null, so calls of 'change' without it fail.",
 				"Shop v1: 'cancel' takes one argument instead of no argument, so calls of 'cancel' fail.",
 				"Shop v1: 'print' takes 2 arguments instead of one argument, so calls of 'print' fail.");
+	}
+
+	@Test
+	void newArgumentWithADefaultValueInKotlinBreaksNothing() {
+		ObjectNode now = this.schemas.describe(Contract.of(RequestNeedsMore.class));
+		ObjectNode before = now.deepCopy();
+		ArrayNode arguments = before.withArray("/methods/change/arguments");
+		arguments.remove(arguments.size() - 1);
+		((ObjectNode) now.at("/methods/change/arguments/" + arguments.size())).put("hasDefault", true);
+		assertThat(ContractComparison.changes(Map.of("Shop v1", before), Map.of("Shop v1", now))).isEmpty();
 	}
 
 	@Test

@@ -17,6 +17,7 @@ import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.KotlinDefaults;
 
 /**
  * Registers what a native image needs for a contract: its methods, and the types of its
@@ -39,6 +40,10 @@ public final class ContractHints {
 		Set<Type> bound = new LinkedHashSet<>();
 		for (ContractMethod method : contract.methods()) {
 			hints.registerMethod(method.javaMethod(), ExecutableMode.INVOKE);
+			Method defaults = KotlinDefaults.find(method.javaMethod());
+			if (defaults != null) {
+				hints.registerMethod(defaults, ExecutableMode.INVOKE);
+			}
 			for (Type payload : payloads(method)) {
 				if (PayloadCodecs.isMessage(payload)) {
 					registerMessage((Class<?>) payload, hints);

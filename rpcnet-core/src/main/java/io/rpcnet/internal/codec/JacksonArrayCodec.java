@@ -17,6 +17,7 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.exc.MismatchedInputException;
 
 import io.rpcnet.internal.cbor.Defaults;
+import io.rpcnet.internal.contract.KotlinDefaults;
 
 /**
  * Encodes and decodes an array of values with Jackson. The array may be shorter or longer
@@ -98,8 +99,13 @@ public final class JacksonArrayCodec implements JacksonCodec {
 		boolean more = true;
 		for (int i = 0; i < values.length; i++) {
 			more = more && parser.nextToken() != JsonToken.END_ARRAY;
-			values[i] = (more && parser.currentToken() != JsonToken.VALUE_NULL) ? read(parser, values, i)
-					: Defaults.of(this.types.get(i).getRawClass());
+			if (more && parser.currentToken() != JsonToken.VALUE_NULL) {
+				values[i] = read(parser, values, i);
+			}
+			else {
+				values[i] = (!more && this.format.names().isOmissible(i)) ? KotlinDefaults.OMITTED
+						: Defaults.of(this.types.get(i).getRawClass());
+			}
 		}
 		while (more && parser.nextToken() != JsonToken.END_ARRAY) {
 			parser.skipChildren();

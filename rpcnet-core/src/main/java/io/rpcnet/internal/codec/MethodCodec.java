@@ -18,6 +18,7 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ContractMethod.Parameter;
+import io.rpcnet.internal.contract.KotlinDefaults;
 
 /**
  * Encodes and decodes the payloads of one method in one format. A single value is the
@@ -57,8 +58,7 @@ public final class MethodCodec {
 	}
 
 	private static PayloadCodec named(PayloadCodec codec, ContractMethod method, List<Parameter> parameters) {
-		return (codec instanceof DefaultFormat format)
-				? format.with(new PayloadNames(method.service(), parameters.stream().map(MethodCodec::name).toList()))
+		return (codec instanceof DefaultFormat format) ? format.with(new PayloadNames(method.service(), parameters))
 				: codec;
 	}
 
@@ -155,7 +155,8 @@ public final class MethodCodec {
 	 * Decode the values of a call's first payload into the arguments of the Java method.
 	 * @param data the payload, which this method does not release. A {@code ByteBuf}
 	 * argument made from it has its own reference
-	 * @param arguments the arguments to fill in, by position
+	 * @param arguments the arguments to fill in, by position. An omissible one that was
+	 * not sent becomes {@link KotlinDefaults#OMITTED}
 	 * @throws io.rpcnet.RpcException with INVALID_ARGUMENT if the payload cannot be
 	 * decoded
 	 */
@@ -183,11 +184,7 @@ public final class MethodCodec {
 	}
 
 	private static String display(Parameter parameter) {
-		return (parameter.name() != null) ? "'" + parameter.name() + "'" : name(parameter);
-	}
-
-	private static String name(Parameter parameter) {
-		return (parameter.name() != null) ? parameter.name() : Integer.toString(parameter.position());
+		return (parameter.name() != null) ? "'" + parameter.name() + "'" : PayloadNames.name(parameter);
 	}
 
 	/**

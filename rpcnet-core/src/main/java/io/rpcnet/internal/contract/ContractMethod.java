@@ -58,8 +58,10 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 * @param type its type
 	 * @param name its name, or null if the compiler left it out
 	 * @param required whether the contract declares it as never null
+	 * @param omissible whether it may have a default value in Kotlin, which applies if
+	 * the caller sends no argument for it
 	 */
-	public record Parameter(int position, Type type, @Nullable String name, boolean required) {
+	public record Parameter(int position, Type type, @Nullable String name, boolean required, boolean omissible) {
 
 	}
 

@@ -22,6 +22,7 @@ import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.Nullness;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -68,6 +69,8 @@ final class SignatureReader {
 
 	private final boolean suspending;
 
+	private final boolean hasDefaults;
+
 	private int contextPosition = -1;
 
 	private int callerPosition = -1;
@@ -77,6 +80,7 @@ final class SignatureReader {
 		this.method = method;
 		this.route = contract + "." + method.getName();
 		this.suspending = KotlinDetector.isSuspendingFunction(method);
+		this.hasDefaults = KotlinDefaults.find(method) != null;
 	}
 
 	ContractMethod read() {
@@ -151,8 +155,12 @@ final class SignatureReader {
 					"Make the stream the last parameter: the values before it are sent first.");
 		}
 		java.lang.reflect.Parameter declared = this.method.getParameters()[position];
+		boolean required = isRequired(declared);
+		// Only kotlin-reflect tells which parameters have a default value. It is present
+		// if a parameter of Kotlin is required
+		boolean omissible = this.hasDefaults && (!required || MethodParameter.forParameter(declared).isOptional());
 		this.values.add(new Parameter(position, concrete(parameter, "parameter " + position),
-				declared.isNamePresent() ? declared.getName() : null, isRequired(declared)));
+				declared.isNamePresent() ? declared.getName() : null, required, omissible));
 	}
 
 	private static boolean isRequired(java.lang.reflect.Parameter parameter) {

@@ -17,7 +17,8 @@ public record ContractSchemas(JsonSchemas schemas) {
 	 * Return the description of a contract.
 	 * @return {@code methods} by name, which refer to the schemas in {@code $defs}. Each
 	 * of their {@code arguments} is a schema with a {@code name}, if the compiler has
-	 * kept it, and {@code nonNull} if the contract declares it so
+	 * kept it, and {@code nonNull} if the contract declares it so, with
+	 * {@code hasDefault} if callers may still omit it
 	 */
 	public ObjectNode describe(Contract contract) {
 		SchemaWriter writer = new SchemaWriter(this.schemas.mapper());
@@ -50,6 +51,9 @@ public record ContractSchemas(JsonSchemas schemas) {
 				: writer.describe(this.schemas.mapper().constructType(value.type()));
 		if (value.name() != null) {
 			schema.put("name", value.name());
+		}
+		if (value.required() && value.omissible()) {
+			schema.put("hasDefault", true);
 		}
 		return value.required() ? schema.put("nonNull", true) : schema;
 	}

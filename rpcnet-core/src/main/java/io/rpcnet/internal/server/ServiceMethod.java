@@ -75,14 +75,15 @@ final class ServiceMethod {
 		// Services and their interfaces may be package-private
 		invocable.setAccessible(true);
 		try {
-			return MethodHandles.lookup()
+			MethodHandle direct = MethodHandles.lookup()
 				.unreflect(invocable)
 				.bindTo(service)
 				.asFixedArity()
 				.asSpreader(Object[].class, invocable.getParameterCount())
 				.asType(MethodType.methodType(Object.class, Object[].class));
+			return OmittedArguments.accept(direct, method, service);
 		}
-		catch (IllegalAccessException ex) {
+		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException("Method %s is not accessible".formatted(method), ex);
 		}
 	}
