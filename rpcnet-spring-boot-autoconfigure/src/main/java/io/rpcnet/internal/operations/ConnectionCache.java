@@ -40,6 +40,20 @@ final class ConnectionCache {
 				(key, known) -> (known != null && known.use()) ? known : new Kept(key)).connection);
 	}
 
+	/**
+	 * Forget a connection that is closing. It takes no more requests, although its socket
+	 * may still be open.
+	 */
+	void discard(String address, RSocket closing) {
+		this.kept.computeIfPresent(address, (key, known) -> {
+			if (known.open != closing) {
+				return known;
+			}
+			known.watch.dispose();
+			return null;
+		});
+	}
+
 	private void check(String address, Kept connection) {
 		this.kept.computeIfPresent(address,
 				(key, known) -> (known == connection && known.closeIfIdle()) ? null : known);

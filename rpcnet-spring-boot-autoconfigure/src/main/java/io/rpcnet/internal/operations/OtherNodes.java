@@ -9,6 +9,7 @@ import java.util.function.Function;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -21,6 +22,7 @@ import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
+import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -81,9 +83,9 @@ public final class OtherNodes {
 					"Node '%s' does not listen for calls.".formatted(node.label())));
 		}
 		String requestId = CallMetadata.newRequestId();
-		Mono<byte[]> answer = this.connections.to(address)
-			.onErrorMap((ex) -> unreachable(node.label(), address, ex))
-			.flatMap((connection) -> request(connection, route, argument, requestId, caller));
+		Mono<byte[]> answer = send(node.label(), address,
+				(connection) -> request(connection, route, argument, requestId, caller))
+			.singleOrEmpty();
 		// The connection may be one that the node has just closed
 		return answer.onErrorResume(WireErrors::isInterrupted, (lost) -> answer)
 			.timeout(PATIENCE)
@@ -105,11 +107,19 @@ public final class OtherNodes {
 		InternalRequest request = new InternalRequest(route, arguments, CallMetadata.newRequestId(), CALL, Map.of(),
 				null);
 		String address = Objects.requireNonNull(node.rpcAddress());
-		return this.connections.to(address)
-			.onErrorMap((ex) -> unreachable(node.label(), address, ex))
-			.flatMapMany((connection) -> stream ? request.stream(connection) : request.send(connection))
+		return send(node.label(), address,
+				(connection) -> stream ? request.stream(connection) : request.send(connection))
 			.onErrorMap((ex) -> !(ex instanceof RpcException),
 					(ex) -> WireErrors.decode(ex, request.requestId(), true));
+	}
+
+	// A request that a closing connection did not send is retried on a new one
+	private Flux<byte[]> send(String label, String address, Function<RSocket, Publisher<byte[]>> request) {
+		Flux<byte[]> attempt = this.connections.to(address)
+			.onErrorMap((ex) -> unreachable(label, address, ex))
+			.flatMapMany((connection) -> Flux.from(request.apply(connection))
+				.doOnError(NotExecutedException.class, (unsent) -> this.connections.discard(address, connection)));
+		return attempt.onErrorResume(NotExecutedException.class, (unsent) -> attempt);
 	}
 
 	private static RpcException unreachable(String label, String address, Throwable cause) {
