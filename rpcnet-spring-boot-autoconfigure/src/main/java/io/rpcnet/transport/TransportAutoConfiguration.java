@@ -17,6 +17,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -39,6 +40,7 @@ import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.connection.TransportRuntimeHints;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.RequiredNetty;
+import io.rpcnet.internal.net.SuspendingLifecycle;
 import io.rpcnet.internal.operations.EndpointJsonPostProcessor;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.tls.CertificateFollower;
@@ -99,6 +101,11 @@ public final class TransportAutoConfiguration {
 	EventLoops rpcEventLoops() {
 		RequiredNetty.check(null);
 		return new EventLoops("rpcnet-io", NettyRuntime.availableProcessors());
+	}
+
+	@Bean
+	SuspendingLifecycle rpcSuspendingLifecycle(ConfigurableApplicationContext context) {
+		return new SuspendingLifecycle(context);
 	}
 
 	/**

@@ -280,8 +280,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	private RpcException none(Map<String, String> tags, Duration waited) {
 		if (this.connections.isClosed()) {
-			return new RpcException(RpcStatus.UNAVAILABLE,
-					"No node for '%s': this application is shutting down.".formatted(this.contract.name()));
+			return new RpcException(RpcStatus.UNAVAILABLE, "No node for '%s': this application is %s."
+				.formatted(this.contract.name(), this.connections.isSuspended() ? "stopped" : "shutting down"));
 		}
 		String never = neverComes();
 		if (never != null) {

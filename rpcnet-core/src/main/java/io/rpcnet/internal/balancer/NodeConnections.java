@@ -27,6 +27,7 @@ import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.net.Suspendable;
 
 /**
  * The connections of this application, one for each node, shared by all of its clients.
@@ -35,7 +36,7 @@ import io.rpcnet.internal.net.EventLoops;
  * that is called from here, and retired when the node is gone. Connections to the fixed
  * addresses of a contract stay open as long as the application runs.
  */
-public final class NodeConnections implements ClientConnections, AutoCloseable {
+public final class NodeConnections implements ClientConnections, Suspendable, AutoCloseable {
 
 	private final @Nullable ClusterMembership membership;
 
@@ -68,6 +69,8 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 	};
 
 	private @Nullable List<Node> seen;
+
+	private volatile boolean suspended;
 
 	private volatile boolean closed;
 
@@ -127,7 +130,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 
 	private @Nullable String obstacle(Node member) {
 		NodeConnection known = this.connections.get(member.id());
-		if (this.closed || (known != null && known.isUsable()) || (known == null && !isNeeded(member))) {
+		if (isClosed() || (known != null && known.isUsable()) || (known == null && !isNeeded(member))) {
 			return null;
 		}
 		String obstacle = (known != null) ? known.obstacle() : null;
@@ -142,7 +145,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 
 	public synchronized void add(LoadBalancingSelector selector) {
 		this.selectors.add(selector);
-		if (selector.isFixed() && !this.closed) {
+		if (selector.isFixed() && !isClosed()) {
 			connectFixed(selector);
 		}
 		// Forces refresh() to give the new selector its candidates
@@ -164,8 +167,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 
 	@Override
 	public List<Connection> all() {
-		NodeConnection[] all = Stream.concat(this.connections.values().stream(), this.fixed.values().stream())
-			.sorted(Comparator.comparing((connection) -> connection.node().label()))
+		NodeConnection[] all = allConnections().sorted(Comparator.comparing((connection) -> connection.node().label()))
 			.toArray(NodeConnection[]::new);
 		NodeShares shares = new NodeShares(all, this.balancing);
 		return IntStream.range(0, all.length).mapToObj((i) -> describe(all[i], shares, i)).toList();
@@ -192,9 +194,14 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 		return this.balancing;
 	}
 
-	/** Return whether the application is shutting down, so that no node can be called. */
+	/** Return whether the application is stopped or shutting down. */
 	boolean isClosed() {
-		return this.closed;
+		return this.closed || this.suspended;
+	}
+
+	/** Return whether the application is stopped, and may be started again. */
+	boolean isSuspended() {
+		return this.suspended && !this.closed;
 	}
 
 	/**
@@ -246,7 +253,7 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 	/** Update connections and selectors if membership has changed. */
 	public synchronized void refresh() {
 		List<Node> nodes = nodes();
-		if (this.closed || nodes.equals(this.seen)) {
+		if (isClosed() || nodes.equals(this.seen)) {
 			return;
 		}
 		this.seen = nodes;
@@ -326,6 +333,27 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 		return false;
 	}
 
+	@Override
+	public synchronized void suspend() {
+		this.suspended = true;
+		allConnections().forEach((connection) -> connection.monitor().gone());
+		disconnect();
+	}
+
+	@Override
+	public synchronized void resume() {
+		if (!this.suspended) {
+			// Created while the application was stopped, with event loops that had ended
+			suspend();
+		}
+		this.suspended = false;
+		if (!this.closed) {
+			this.selectors.stream().filter(LoadBalancingSelector::isFixed).forEach(this::connectFixed);
+			this.seen = null;
+			refresh();
+		}
+	}
+
 	/**
 	 * Close all connections. The event loops must be closed after this, and send what is
 	 * left.
@@ -336,7 +364,15 @@ public final class NodeConnections implements ClientConnections, AutoCloseable {
 		if (this.directors != null) {
 			this.directors.close();
 		}
-		Stream.concat(this.connections.values().stream(), this.fixed.values().stream()).forEach(NodeConnection::retire);
+		disconnect();
+	}
+
+	private Stream<NodeConnection> allConnections() {
+		return Stream.concat(this.connections.values().stream(), this.fixed.values().stream());
+	}
+
+	private void disconnect() {
+		allConnections().forEach(NodeConnection::retire);
 		this.connections.clear();
 		this.fixed.clear();
 		List<Mono<Void>> closing = this.sockets.stream().map(NodeConnections::close).toList();

@@ -57,6 +57,8 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 
 	private @Nullable Mono<Version> asked;
 
+	private boolean suspended;
+
 	/** When a refused token was last replaced, as {@code System.nanoTime()}. */
 	private long replacedAt = System.nanoTime() - BETWEEN_REFUSALS.toNanos();
 
@@ -171,10 +173,27 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 		return (most.compareTo(SOONEST) > 0) ? most : SOONEST;
 	}
 
-	private void renewAfter(Duration time) {
+	private synchronized void renewAfter(Duration time) {
+		if (this.suspended) {
+			return;
+		}
 		this.renewal.update(Mono.delay(time, this.threads)
 			.then(Mono.defer(this::ask))
 			.subscribe(null, (failure) -> renewAfter(AFTER_FAILURE)));
+	}
+
+	/** Stop renewing the token, which may need a connection to its issuer. */
+	synchronized void suspend() {
+		this.suspended = true;
+		this.renewal.update(Disposables.disposed());
+	}
+
+	/** Renew the token at once, because any time may have passed. */
+	synchronized void resume() {
+		this.suspended = false;
+		if (this.version != null) {
+			renewAfter(Duration.ZERO);
+		}
 	}
 
 	@Override

@@ -1,8 +1,11 @@
 package io.rpcnet.internal.credentials;
 
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.internal.net.Suspendable;
 
 /**
  * The tokens that identify this application, or the original caller, in outgoing calls.
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param ofContracts the tokens of single contracts, by name
  */
 public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenSource relayed,
-		Map<String, TokenSource> ofContracts) implements AutoCloseable {
+		Map<String, TokenSource> ofContracts) implements Suspendable, AutoCloseable {
 
 	public static final ClientTokens NONE = new ClientTokens(null, null, Map.of());
 
@@ -57,15 +60,24 @@ public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenS
 	}
 
 	@Override
+	public void suspend() {
+		cached().forEach(CachedToken::suspend);
+	}
+
+	@Override
+	public void resume() {
+		cached().forEach(CachedToken::resume);
+	}
+
+	@Override
 	public void close() {
-		if (this.ofConnections != null) {
-			this.ofConnections.close();
-		}
-		this.ofContracts.values()
-			.stream()
+		cached().forEach(CachedToken::close);
+	}
+
+	private Stream<CachedToken> cached() {
+		return Stream.concat(Stream.ofNullable(this.ofConnections), this.ofContracts.values().stream())
 			.filter(CachedToken.class::isInstance)
-			.map(CachedToken.class::cast)
-			.forEach(CachedToken::close);
+			.map(CachedToken.class::cast);
 	}
 
 }

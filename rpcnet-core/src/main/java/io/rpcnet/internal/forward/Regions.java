@@ -16,12 +16,13 @@ import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.WaitingCalls;
 import io.rpcnet.internal.cluster.OtherRegions;
+import io.rpcnet.internal.net.Suspendable;
 
 /**
  * The connections to other regions. They are kept open, so that an unreachable region
  * costs no call any time. Thread-safe.
  */
-public final class Regions implements OtherRegions, AutoCloseable {
+public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 
 	private final List<Connected> regions;
 
@@ -133,6 +134,16 @@ public final class Regions implements OtherRegions, AutoCloseable {
 			}
 		}
 		return text.toString();
+	}
+
+	@Override
+	public void suspend() {
+		this.regions.forEach((region) -> region.connections().suspend());
+	}
+
+	@Override
+	public void resume() {
+		this.regions.forEach((region) -> region.connections().resume());
 	}
 
 	@Override

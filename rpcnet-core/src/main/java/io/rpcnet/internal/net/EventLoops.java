@@ -5,11 +5,17 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -42,7 +48,7 @@ import reactor.core.scheduler.Schedulers;
  * loads, NIO elsewhere. Reactor knows the threads as non-blocking, so {@code block()} on
  * one of them fails instead of stalling all its connections. They are daemon threads.
  */
-public class EventLoops implements AutoCloseable {
+public class EventLoops implements Suspendable, AutoCloseable {
 
 	private static final int BACKLOG = 1024;
 
@@ -58,9 +64,13 @@ public class EventLoops implements AutoCloseable {
 	/** How long connections may take to send what is left and close. */
 	private static final Duration LAST_TIMEOUT = Duration.ofSeconds(10);
 
-	private final EventLoopGroup group;
+	private final Supplier<EventLoopGroup> groups;
 
-	private volatile Mono<Void> last = Mono.empty();
+	private final Queue<Mono<Void>> closing = new ConcurrentLinkedQueue<>();
+
+	private volatile EventLoopGroup group;
+
+	private volatile boolean suspended;
 
 	/**
 	 * Create a group. Each thread starts with its first channel.
@@ -78,7 +88,12 @@ public class EventLoops implements AutoCloseable {
 	 * @param factory drives the channels
 	 */
 	protected EventLoops(String name, int size, IoHandlerFactory factory) {
-		this.group = new MultiThreadIoEventLoopGroup(size, threadFactory(name), factory) {
+		this.groups = () -> newGroup(name, size, factory);
+		this.group = this.groups.get();
+	}
+
+	private static EventLoopGroup newGroup(String name, int size, IoHandlerFactory factory) {
+		return new MultiThreadIoEventLoopGroup(size, threadFactory(name), factory) {
 
 			@Override
 			protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... arguments) {
@@ -94,7 +109,7 @@ public class EventLoops implements AutoCloseable {
 	}
 
 	/**
-	 * Return the Netty group.
+	 * Return the Netty group, which {@link #resume()} replaces.
 	 * @return the event loops
 	 */
 	public EventLoopGroup group() {
@@ -169,6 +184,9 @@ public class EventLoops implements AutoCloseable {
 	 * @return the loops by the names of their threads
 	 */
 	public Map<String, Executor> running() {
+		if (this.suspended) {
+			return Map.of();
+		}
 		Map<String, Executor> loops = new LinkedHashMap<>();
 		for (EventExecutor executor : this.group) {
 			Thread thread = (executor instanceof Loop loop) ? loop.running : null;
@@ -229,27 +247,57 @@ public class EventLoops implements AutoCloseable {
 	}
 
 	/**
-	 * Let {@link #close()} wait for connections that still have something to send, for a
-	 * few seconds at most.
+	 * Let {@link #close()} and {@link #suspend()} wait for connections that still have
+	 * something to send, for a few seconds at most.
 	 * @param last completes when these connections are closed
 	 */
 	public void closeAfter(Mono<Void> last) {
-		this.last = last.timeout(LAST_TIMEOUT).onErrorComplete();
+		this.closing.add(last);
+	}
+
+	@Override
+	public void suspend() {
+		this.suspended = true;
+		close();
+	}
+
+	@Override
+	public void resume() {
+		if (this.suspended) {
+			this.group = this.groups.get();
+			this.suspended = false;
+		}
 	}
 
 	/**
-	 * Close all channels of the group and end its threads. Blocks only while connections
-	 * are still closing, and never on a non-blocking thread.
+	 * Close all channels and selectors of the group, and end its threads. Waits for that
+	 * for a few seconds at most, and never on a non-blocking thread.
 	 */
 	@Override
 	public void close() {
-		Mono<Void> closed = this.last
-			.doFinally((signal) -> this.group.shutdownGracefully(0, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+		EventLoopGroup ending = this.group;
+		Mono<Void> closed = lastConnections()
+			.doFinally((signal) -> ending.shutdownGracefully(0, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
 		if (Schedulers.isInNonBlockingThread()) {
 			closed.subscribe();
 		}
 		else {
 			closed.block();
+			awaitTermination(ending);
+		}
+	}
+
+	private Mono<Void> lastConnections() {
+		List<Mono<Void>> last = Stream.generate(this.closing::poll).takeWhile(Objects::nonNull).toList();
+		return last.isEmpty() ? Mono.empty() : Mono.when(last).timeout(LAST_TIMEOUT).onErrorComplete();
+	}
+
+	private static void awaitTermination(EventLoopGroup group) {
+		try {
+			group.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 		}
 	}
 

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.net.Suspendable;
 
 /**
  * The nodes of this user that run in development mode on this machine, so that they find
@@ -30,7 +31,7 @@ import io.rpcnet.internal.net.HostAndPort;
  * A node locks its file for as long as it runs. The operating system releases the lock of
  * a process that has crashed.
  */
-public final class DevNodes implements AutoCloseable {
+public final class DevNodes implements Suspendable, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
@@ -120,6 +121,12 @@ public final class DevNodes implements AutoCloseable {
 	/**
 	 * Remove this node.
 	 */
+	// The file is written again when membership starts
+	@Override
+	public void suspend() {
+		close();
+	}
+
 	@Override
 	public synchronized void close() {
 		FileChannel open = this.channel;

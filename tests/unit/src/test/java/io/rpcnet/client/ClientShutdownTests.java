@@ -3,6 +3,7 @@ package io.rpcnet.client;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 import org.awaitility.Awaitility;
 import org.hamcrest.Matchers;
@@ -11,10 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.ContextRefreshedEvent;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
@@ -23,6 +26,7 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Tests for calls that are in progress when the calling application shuts down. */
 class ClientShutdownTests {
@@ -52,6 +56,33 @@ class ClientShutdownTests {
 		assertThat(caller.inbox.isOpen()).isTrue();
 		client.close();
 		assertThat(caller.wasOpenAtTheEnd).isTrue();
+	}
+
+	@Test
+	void whenStoppedApplicationClosesThenBeansMayStillCall() {
+		ConfigurableApplicationContext client = nodes.start(LateClientApplication.class);
+		LateCaller caller = client.getBean(LateCaller.class);
+		assertThat(caller.inbox.isOpen()).isTrue();
+		client.stop();
+		client.close();
+		assertThat(caller.wasOpenAtTheEnd).isTrue();
+	}
+
+	@Test
+	void whenApplicationFailsToStartThenBeansMayStillCall() {
+		AtomicReference<LateCaller> caller = new AtomicReference<>();
+		ApplicationListener<ContextRefreshedEvent> failing = new ApplicationListener<>() {
+
+			@Override
+			public void onApplicationEvent(ContextRefreshedEvent event) {
+				caller.set(event.getApplicationContext().getBean(LateCaller.class));
+				throw new IllegalStateException("Open: " + caller.get().inbox.isOpen());
+			}
+
+		};
+		assertThatIllegalStateException()
+			.isThrownBy(() -> nodes.start(LateClientApplication.class, (builder) -> builder.listeners(failing)));
+		assertThat(caller.get().wasOpenAtTheEnd).isTrue();
 	}
 
 	@RpcContract(name = "test.Inbox")

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
@@ -27,6 +28,19 @@ class CachedTokenTests {
 			return new TokenText(BearerToken.of("opaque"), (end != null) ? end : extended);
 		}), null)) {
 			await().atMost(Duration.ofMinutes(1)).until(() -> extended.equals(token.current().block().end()));
+		}
+	}
+
+	@Test
+	void whenResumedThenTokenIsRenewed() {
+		AtomicInteger issued = new AtomicInteger();
+		try (CachedToken token = new CachedToken("a test",
+				() -> Mono.just(new TokenText(BearerToken.of("token" + issued.incrementAndGet()), null)),
+				Duration.ofDays(1))) {
+			token.get().block();
+			token.suspend();
+			token.resume();
+			await().until(() -> BearerToken.of("token2").equals(token.now()));
 		}
 	}
 

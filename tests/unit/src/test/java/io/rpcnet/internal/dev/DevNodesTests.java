@@ -32,6 +32,15 @@ class DevNodesTests {
 	}
 
 	@Test
+	void suspendedNodeHasNoFile() throws IOException {
+		try (DevNodes node = nodes()) {
+			node.meet("shop", new InetSocketAddress(7001), null);
+			node.suspend();
+			assertThat(files()).isEmpty();
+		}
+	}
+
+	@Test
 	void closedNodesAreForgotten() throws IOException {
 		DevNodes first = nodes();
 		first.meet("shop", new InetSocketAddress(7001), null);

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.net;
 
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +20,17 @@ class EventLoopsTests {
 		assertThat(loops.group().isShuttingDown()).isFalse();
 		connections.tryEmitEmpty();
 		assertThat(loops.group().isShuttingDown()).isTrue();
+	}
+
+	@Test
+	void whenSeveralGroupsOfConnectionsCloseThenLoopsWaitForAll() throws Exception {
+		Sinks.Empty<Void> first = Sinks.empty();
+		EventLoops loops = new EventLoops("test-end", 1);
+		loops.closeAfter(first.asMono());
+		loops.closeAfter(Mono.empty());
+		loops.group().submit(loops::close).sync();
+		assertThat(loops.group().isShuttingDown()).isFalse();
+		first.tryEmitEmpty();
 	}
 
 }
