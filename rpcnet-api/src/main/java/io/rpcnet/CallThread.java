@@ -5,10 +5,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The call context of one thread. Used by that thread alone, except for
  * {@link #context()}.
+ * <p>
+ * Only event loops keep this object between calls. On a thread of a servlet container, it
+ * would keep an undeployed application in memory.
  */
 final class CallThread implements RpcContext.Scope {
 
-	private static final ThreadLocal<CallThread> threads = ThreadLocal.withInitial(CallThread::new);
+	private static final ThreadLocal<@Nullable CallThread> threads = new ThreadLocal<>();
+
+	/** Whether this object stays on its thread between calls. */
+	private boolean permanent;
 
 	private @Nullable RpcContext current;
 
@@ -17,8 +23,26 @@ final class CallThread implements RpcContext.Scope {
 	private CallThread() {
 	}
 
-	static CallThread current() {
+	/** Return the object of this thread, or null if the thread has no context. */
+	static @Nullable CallThread find() {
 		return threads.get();
+	}
+
+	/** Return the object of this thread, in order to give it a context. */
+	static CallThread current() {
+		CallThread thread = threads.get();
+		if (thread == null) {
+			thread = new CallThread();
+			threads.set(thread);
+		}
+		return thread;
+	}
+
+	/** Return the object of an event loop, which stays until the thread ends. */
+	static CallThread permanent() {
+		CallThread thread = current();
+		thread.permanent = true;
+		return thread;
 	}
 
 	@Nullable RpcContext context() {
@@ -33,6 +57,7 @@ final class CallThread implements RpcContext.Scope {
 		RpcContext left = RpcContext.handled(this.current);
 		RpcContext entered = RpcContext.handled(context);
 		this.current = context;
+		leaveIfUnused();
 		if (entered == left) {
 			return;
 		}
@@ -50,6 +75,14 @@ final class CallThread implements RpcContext.Scope {
 	 */
 	void setExclusive(boolean exclusive) {
 		this.exclusive = exclusive;
+		leaveIfUnused();
+	}
+
+	private void leaveIfUnused() {
+		if (!this.permanent && !this.exclusive && this.current == null) {
+			// Cheaper than remove(), and the entry refers to no class of the application
+			threads.set(null);
+		}
 	}
 
 	/**
@@ -77,6 +110,7 @@ final class CallThread implements RpcContext.Scope {
 	public void close() {
 		this.current = null;
 		CallLabels.clearMdc();
+		leaveIfUnused();
 	}
 
 }

@@ -119,7 +119,7 @@ public final class InternalRpcContext {
 	 * be slightly out of date
 	 */
 	public static Supplier<@Nullable RpcContext> observeThread() {
-		CallThread thread = CallThread.current();
+		CallThread thread = CallThread.permanent();
 		return thread::context;
 	}
 

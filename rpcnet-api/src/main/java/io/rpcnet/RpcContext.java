@@ -184,7 +184,8 @@ public final class RpcContext {
 	 * @return the context, or null when there is none
 	 */
 	public static @Nullable RpcContext current() {
-		return CallThread.current().context();
+		CallThread thread = CallThread.find();
+		return (thread != null) ? thread.context() : null;
 	}
 
 	/**

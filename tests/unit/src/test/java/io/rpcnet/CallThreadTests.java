@@ -2,7 +2,9 @@ package io.rpcnet;
 
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +43,16 @@ class CallThreadTests {
 		scope.close();
 		assertThat(RpcContext.current()).isNull();
 		assertThat(MDC.getCopyOfContextMap()).containsOnlyKeys("own");
+	}
+
+	@Test
+	void whenScopeHasClosedThenThreadHoldsNothing() {
+		CompletableFuture<@Nullable CallThread> left = CompletableFuture.supplyAsync(() -> {
+			RpcContext.builder().build().makeCurrent().close();
+			assertThat(RpcContext.current()).isNull();
+			return CallThread.find();
+		}, (task) -> new Thread(task).start());
+		assertThat(left.join()).isNull();
 	}
 
 	@ParameterizedTest
