@@ -18,6 +18,7 @@ import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cbor.UnusualCborException;
+import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
  * Encodes and decodes the description that a node sends to others: one byte for the
@@ -32,6 +33,10 @@ final class NodeCodec implements MetadataCodec {
 	static final int MAX_LENGTH = 16 * 1024;
 
 	private static final int MAX_NESTING = 8;
+
+	static {
+		NettyThreadLocals.initializeBuffers();
+	}
 
 	byte[] encode(Node node) {
 		return new NodeWriter().write(FORMAT, node);

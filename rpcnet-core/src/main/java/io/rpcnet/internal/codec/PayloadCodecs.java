@@ -24,6 +24,7 @@ import tools.jackson.databind.exc.MismatchedInputException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
  * Collects the payload formats of an application, and finds them by MIME type.
@@ -49,6 +50,10 @@ public final class PayloadCodecs {
 	// The names that Spring and the well-known MIME types of RSocket use
 	private static final Pattern OTHER_PROTOBUF = Pattern
 		.compile("application/(x-protobuf|.+\\+x-protobuf|vnd\\.google\\.protobuf)");
+
+	static {
+		NettyThreadLocals.initializeBuffers();
+	}
 
 	private PayloadCodecs() {
 	}

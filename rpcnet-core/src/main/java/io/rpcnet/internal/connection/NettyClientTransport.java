@@ -3,6 +3,7 @@ package io.rpcnet.internal.connection;
 import java.net.SocketAddress;
 import java.time.Duration;
 
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -20,6 +21,7 @@ import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.LoopAllocator;
 import io.rpcnet.internal.tls.TlsContext;
+import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
  * Opens connections to one server. Resolves the host name for every connection, outside
@@ -50,12 +52,12 @@ record NettyClientTransport(EventLoops loops, String host, int port, @Nullable T
 
 	private void open(SocketAddress address, MonoSink<FrameConnection> sink) {
 		ConnectionInitializer initializer = new ConnectionInitializer();
-		ChannelFuture connecting = this.loops.client()
+		Bootstrap bootstrap = this.loops.client()
 			.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(CONNECT_TIMEOUT.toMillis()))
 			.option(ChannelOption.ALLOCATOR, LoopAllocator.INSTANCE)
 			.option(ChannelOption.WRITE_BUFFER_WATER_MARK, FrameLimits.WATER_MARK)
-			.handler(initializer)
-			.connect(address);
+			.handler(initializer);
+		ChannelFuture connecting = NettyThreadLocals.removeAfter(() -> bootstrap.connect(address));
 		connecting.addListener((ChannelFuture connected) -> {
 			if (connected.isSuccess()) {
 				initializer.handshake(connected.channel())

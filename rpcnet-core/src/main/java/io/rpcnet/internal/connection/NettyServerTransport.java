@@ -23,6 +23,7 @@ import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.LoopAllocator;
 import io.rpcnet.internal.tls.TlsContext;
+import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
  * Binds a server socket and builds the pipeline of each connection that it accepts.
@@ -68,7 +69,9 @@ final class NettyServerTransport implements ServerTransport<NettyListener> {
 				.childOption(ChannelOption.ALLOCATOR, LoopAllocator.INSTANCE)
 				.childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, FrameLimits.WATER_MARK)
 				.childHandler(initializer(acceptor, connections));
-			bootstrap.bind(this.loops.listenAt(this.address)).addListener((ChannelFuture bound) -> {
+			ChannelFuture binding = NettyThreadLocals
+				.removeAfter(() -> bootstrap.bind(this.loops.listenAt(this.address)));
+			binding.addListener((ChannelFuture bound) -> {
 				if (bound.isSuccess()) {
 					sink.success(
 							new NettyListener(bound.channel(), this.loops.addressOf(bound.channel()), connections));

@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 
 import javax.net.ssl.SSLException;
 
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelFuture;
@@ -42,6 +43,7 @@ import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.net.UncachedNameResolver;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsFailures;
+import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
  * Sends and receives gossip over TCP, with mutual TLS unless it is disabled. Connections
@@ -127,13 +129,12 @@ public final class GossipTransport implements Transport {
 	 * @throws IOException if the address cannot be bound; another may then be tried
 	 */
 	public InetSocketAddress bind(InetSocketAddress address) throws IOException {
-		ChannelFuture binding = this.loops.server()
+		ServerBootstrap bootstrap = this.loops.server()
 			.option(ChannelOption.SO_RCVBUF, MAX_UNREAD)
 			.childOption(ChannelOption.SO_KEEPALIVE, true)
 			.childOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, MAX_READ))
-			.childHandler(this.inbound)
-			.bind(address)
-			.awaitUninterruptibly();
+			.childHandler(this.inbound);
+		ChannelFuture binding = NettyThreadLocals.removeAfter(() -> bootstrap.bind(address)).awaitUninterruptibly();
 		if (!binding.isSuccess()) {
 			throw new IOException(binding.cause());
 		}

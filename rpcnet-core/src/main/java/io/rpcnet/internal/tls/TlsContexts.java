@@ -24,6 +24,7 @@ import org.springframework.util.function.SingletonSupplier;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 
+import io.rpcnet.internal.wire.NettyThreadLocals;
 import io.rpcnet.tls.RpcCertificates;
 
 /**
@@ -191,9 +192,14 @@ public final class TlsContexts implements AutoCloseable {
 		ClientAuth clientAuth = admission.clientAuth();
 		diagnosis.check(material, clientAuth);
 		TlsMaterial restricted = admission.identities().restrict(material);
+		return NettyThreadLocals
+			.removeAfter(() -> build(diagnosis, (clientAuth != null) ? clientAuth : ClientAuth.NONE, restricted));
+	}
+
+	private TlsContext build(BundleDiagnosis diagnosis, ClientAuth clientAuth, TlsMaterial material) {
 		try {
-			return TlsContext.of(restricted, (clientAuth != null) ? clientAuth : ClientAuth.NONE, this.refusals,
-					this.providers.choose(diagnosis.bundle(), restricted));
+			return TlsContext.of(material, clientAuth, this.refusals,
+					this.providers.choose(diagnosis.bundle(), material));
 		}
 		catch (SSLException | GeneralSecurityException | IllegalArgumentException ex) {
 			throw diagnosis.refused(ex);
