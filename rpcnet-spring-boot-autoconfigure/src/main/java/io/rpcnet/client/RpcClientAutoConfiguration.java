@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
@@ -35,6 +36,7 @@ import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.FutureThreads;
 import io.rpcnet.internal.client.TokenSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.codec.PayloadCodecs;
@@ -142,8 +144,15 @@ public final class RpcClientAutoConfiguration {
 				new DroppedOneWayCalls(Side.CLIENT, CallMonitor.of(callMonitors.orderedStream().toList())));
 	}
 
+	@Bean
+	@Lazy
+	FutureThreads rpcFutureThreads() {
+		return new FutureThreads();
+	}
+
 	@Bean(name = RpcClientFactoryBean.CONNECTIONS, destroyMethod = "close")
 	@Lazy
+	@DependsOn("rpcFutureThreads")
 	NodeConnections rpcNodeConnections(NodeConnectionsFactory factory, NodeSource source,
 			ObjectProvider<RpcConnectionFactory> connections, ObjectProvider<AttachedWorkers> attached,
 			ObjectProvider<Reachability> reachability) {

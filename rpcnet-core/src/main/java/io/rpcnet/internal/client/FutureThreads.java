@@ -1,5 +1,7 @@
 package io.rpcnet.internal.client;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -14,17 +16,37 @@ import reactor.core.scheduler.Schedulers;
  * <p>
  * There is always a free thread. With a limit, callers that wait for a future on all of
  * them would wait for ever.
+ * <p>
+ * The applications of a class loader share the threads. Each holds an instance of this
+ * class, and idle threads end as soon as the last instance is closed.
  */
-final class FutureThreads {
+public final class FutureThreads implements AutoCloseable {
 
 	private static final long IDLE_SECONDS = 10;
 
 	private static final AtomicInteger number = new AtomicInteger();
 
-	private static final Scheduler scheduler = Schedulers.fromExecutorService(new ThreadPoolExecutor(0,
-			Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), FutureThreads::thread));
+	private static final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS,
+			TimeUnit.SECONDS, new SynchronousQueue<>(), FutureThreads::thread);
 
-	private FutureThreads() {
+	private static final Scheduler scheduler = Schedulers.fromExecutorService(executor);
+
+	private static final Set<FutureThreads> users = new HashSet<>();
+
+	public FutureThreads() {
+		synchronized (users) {
+			users.add(this);
+			executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+		}
+	}
+
+	@Override
+	public void close() {
+		synchronized (users) {
+			if (users.remove(this) && users.isEmpty()) {
+				executor.setKeepAliveTime(0, TimeUnit.SECONDS);
+			}
+		}
 	}
 
 	static Scheduler scheduler() {

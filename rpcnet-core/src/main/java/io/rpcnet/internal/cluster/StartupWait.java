@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import reactor.core.Disposable;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties.Startup;
@@ -37,8 +39,12 @@ record StartupWait(MembershipSettings settings, ClusterView view) {
 		CompletableFuture<Boolean> joined = engine.hasOtherSeeds()
 			.thenCompose((others) -> others ? this.view.firstOther() : CompletableFuture.<Void>completedFuture(null))
 			.thenApply((ignored) -> true)
-			.toCompletableFuture()
-			.completeOnTimeout(false, this.settings.startupTimeout().toMillis(), TimeUnit.MILLISECONDS);
+			.toCompletableFuture();
+		// Not completeOnTimeout(): the JDK's timer thread never ends, and would keep the
+		// class loader of the application
+		Disposable timeout = Schedulers.parallel()
+			.schedule(() -> joined.complete(false), this.settings.startupTimeout().toMillis(), TimeUnit.MILLISECONDS);
+		joined.whenComplete((result, failure) -> timeout.dispose());
 		if (!waitFor(joined)) {
 			giveUp(engine.describeSeeds());
 		}

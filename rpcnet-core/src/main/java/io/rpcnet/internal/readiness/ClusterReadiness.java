@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -15,6 +14,9 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
@@ -63,6 +65,8 @@ public final class ClusterReadiness implements SmartLifecycle {
 	private volatile boolean majorityRequired;
 
 	private volatile boolean running;
+
+	private volatile Disposable firstJudgement = Disposables.disposed();
 
 	private boolean accepting = true;
 
@@ -142,12 +146,12 @@ public final class ClusterReadiness implements SmartLifecycle {
 	}
 
 	// Logs the result in time even if no health check runs
-	private void judgeIn(Duration time) {
-		CompletableFuture.runAsync(() -> {
+	private Disposable judgeIn(Duration time) {
+		return Schedulers.parallel().schedule(() -> {
 			if (this.running) {
 				judge();
 			}
-		}, CompletableFuture.delayedExecutor(time.toNanos(), TimeUnit.NANOSECONDS));
+		}, time.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	@Override
@@ -156,12 +160,13 @@ public final class ClusterReadiness implements SmartLifecycle {
 		synchronized (this) {
 			this.log.start();
 		}
-		judgeIn(ReadinessLog.STARTING);
+		this.firstJudgement = judgeIn(ReadinessLog.STARTING);
 	}
 
 	@Override
 	public void stop() {
 		this.running = false;
+		this.firstJudgement.dispose();
 	}
 
 	@Override

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
@@ -193,8 +193,7 @@ public final class Majority implements AutoCloseable {
 		Long since = this.outnumberedSince;
 		if (since == null) {
 			this.outnumberedSince = now;
-			CompletableFuture.runAsync(this::judge,
-					CompletableFuture.delayedExecutor(PATIENCE.toMillis() + 1, TimeUnit.MILLISECONDS));
+			Schedulers.boundedElastic().schedule(this::judge, PATIENCE.toMillis() + 1, TimeUnit.MILLISECONDS);
 			return null;
 		}
 		if (now - since < PATIENCE.toNanos()) {

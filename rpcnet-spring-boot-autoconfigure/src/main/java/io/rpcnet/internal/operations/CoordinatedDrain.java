@@ -28,7 +28,7 @@ import io.rpcnet.lifecycle.RpcDrain;
  * The steps run on a thread that ends when idle. This object's lock protects the state,
  * and is not held during slow work.
  */
-public final class CoordinatedDrain implements RpcDrain, SmartLifecycle {
+public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcDrain.class);
 
@@ -168,6 +168,11 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle {
 			current.phaseBegun = System.nanoTime();
 		}
 		current.over.thenRun(callback);
+	}
+
+	@Override
+	public void close() {
+		this.executor.shutdown();
 	}
 
 	private Duration longest() {
