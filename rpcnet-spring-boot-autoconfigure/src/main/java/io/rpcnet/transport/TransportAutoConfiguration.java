@@ -8,6 +8,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWarDeployment;
 import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
@@ -124,6 +125,17 @@ public final class TransportAutoConfiguration {
 		@Bean
 		static UnsetSettingsPostProcessor rpcUnsetSettingsPostProcessor(Environment environment) {
 			return new UnsetSettingsPostProcessor(environment);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWarDeployment
+	static class WarConfiguration {
+
+		@Bean
+		ThreadExitListener rpcThreadExitListener() {
+			return new ThreadExitListener();
 		}
 
 	}
