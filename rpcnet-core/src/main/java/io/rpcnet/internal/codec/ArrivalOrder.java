@@ -28,14 +28,40 @@ record ArrivalOrder(Map<Object, Integer> positions) implements Comparator<Object
 			return Collections.reverseOrder();
 		}
 		Map<Object, Integer> positions = new HashMap<>();
-		elements.forEach((element) -> positions.put(element, positions.size()));
-		// Positions cannot tell equal elements apart, and the natural order rejects null
-		return (positions.size() == elements.size() && !positions.containsKey(null)) ? new ArrivalOrder(positions)
-				: null;
+		elements.forEach((element) -> positions.putIfAbsent(element, positions.size()));
+		// Equal elements share a position, and the natural order rejects null
+		return positions.containsKey(null) ? null : new ArrivalOrder(positions);
 	}
 
 	static boolean isNatural(Collection<?> elements) {
 		return isSorted(elements, 1);
+	}
+
+	/**
+	 * Return whether elements have a natural order that differs from their present one.
+	 */
+	static boolean changesIfSorted(Collection<?> elements) {
+		return !isNatural(elements) && areComparable(elements);
+	}
+
+	/**
+	 * Return whether elements have a natural order.
+	 */
+	static boolean areComparable(Collection<?> elements) {
+		Object first = null;
+		try {
+			for (Object element : elements) {
+				if (!(element instanceof Comparable)) {
+					return false;
+				}
+				first = (first != null) ? first : element;
+				compareNaturally(element, first);
+			}
+			return true;
+		}
+		catch (ClassCastException ex) {
+			return false;
+		}
 	}
 
 	private static boolean isSorted(Collection<?> elements, int direction) {

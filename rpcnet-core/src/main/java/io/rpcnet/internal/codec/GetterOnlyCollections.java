@@ -11,6 +11,7 @@ import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
@@ -45,6 +46,10 @@ final class GetterOnlyCollections extends ValueDeserializerModifier {
 		found.forEach((property) -> builder.addOrReplaceProperty(
 				new Property(property, FieldNames.ofProperty(description.get(), property.getName())), true));
 		return builder;
+	}
+
+	static boolean fills(@Nullable BeanProperty property) {
+		return property instanceof Property;
 	}
 
 	private static final class Property extends SettableBeanProperty.Delegating {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -39,7 +40,8 @@ import tools.jackson.databind.type.MapType;
 
 /**
  * Makes sets and maps keep the order in which their content arrives. Jackson would order
- * it by hash code, or sort it.
+ * it by hash code, or sort it. A declared sorted type keeps that order only if its
+ * content is {@link ComparatorMarks marked}, or has no natural order.
  */
 final class OrderedCollections extends ValueDeserializerModifier {
 
@@ -51,12 +53,17 @@ final class OrderedCollections extends ValueDeserializerModifier {
 	private static final Map<Class<?>, Function<@Nullable Comparator<Object>, SortedMap<Object, Object>>> SORTED_MAPS = Map
 		.of(TreeMap.class, TreeMap::new, ConcurrentSkipListMap.class, ConcurrentSkipListMap::new);
 
-	private OrderedCollections() {
+	private final ComparatorMarks marks;
+
+	private OrderedCollections(ComparatorMarks marks) {
+		this.marks = marks;
 	}
 
 	static void addTo(SetupContext context) {
 		context.addAbstractTypeResolver(new Linked());
-		context.addDeserializerModifier(new OrderedCollections());
+		ComparatorMarks marks = new ComparatorMarks();
+		context.addSerializerModifier(marks);
+		context.addDeserializerModifier(new OrderedCollections(marks));
 	}
 
 	@Override
@@ -66,14 +73,17 @@ final class OrderedCollections extends ValueDeserializerModifier {
 			return deserializer;
 		}
 		JavaType element = type.getContentType();
+		// The factory's cache ignores what annotations have attached to the content type
 		JavaType linked = config.getTypeFactory()
-			.constructCollectionType(element.isEnumType() ? LinkedHashSet.class : ArrayList.class, element);
+			.constructCollectionType(element.isEnumType() ? LinkedHashSet.class : ArrayList.class, element)
+			.withContentType(element);
 		var sorted = SORTED_SETS.get(type.getRawClass());
 		if (sorted != null) {
-			return new Deserializer(deserializer, linked, (read) -> sortedSet((Collection<?>) read, sorted), null);
+			return new Deserializer(deserializer, linked, new Sorting(type,
+					(read, order) -> sortedSet((Collection<?>) read, sorted.apply(order)), this.marks));
 		}
 		return (type.hasRawClass(EnumSet.class) && description.getBeanClass() == Set.class)
-				? new Deserializer(deserializer, linked, (read) -> enumSet((Set<?>) read, element), null)
+				? new Deserializer(deserializer, linked, converting((read) -> enumSet((Set<?>) read, element)))
 				: deserializer;
 	}
 
@@ -84,13 +94,18 @@ final class OrderedCollections extends ValueDeserializerModifier {
 			return deserializer;
 		}
 		JavaType key = type.getKeyType();
-		JavaType linked = config.getTypeFactory().constructMapType(LinkedHashMap.class, key, type.getContentType());
+		JavaType linked = config.getTypeFactory()
+			.constructMapType(LinkedHashMap.class, key, type.getContentType())
+			.withKeyType(key)
+			.withContentType(type.getContentType());
 		var sorted = SORTED_MAPS.get(type.getRawClass());
 		if (sorted != null) {
-			return new Deserializer(deserializer, linked, (read) -> sortedMap(known(read), sorted), null);
+			return new Deserializer(deserializer, linked,
+					new Sorting(type, (read, order) -> sortedMap((Map<?, ?>) read, sorted.apply(order)), this.marks));
 		}
 		return (type.hasRawClass(EnumMap.class) && description.getBeanClass() == Map.class)
-				? new Deserializer(deserializer, linked, (read) -> enumMap(known(read), key), null) : deserializer;
+				? new Deserializer(deserializer, linked, converting((read) -> enumMap(known(read), key)))
+				: deserializer;
 	}
 
 	// EnumSetModifier extends Jackson's deserializers
@@ -106,16 +121,19 @@ final class OrderedCollections extends ValueDeserializerModifier {
 		return entries;
 	}
 
-	private static Object sortedSet(Collection<?> elements,
-			Function<@Nullable Comparator<Object>, SortedSet<Object>> factory) {
-		SortedSet<Object> set = factory.apply(ArrivalOrder.of(elements));
+	private static Reading converting(UnaryOperator<Object> converter) {
+		return (deserializer, parser, context) -> {
+			Object read = deserializer.readLinked(parser, context);
+			return (read != null) ? converter.apply(read) : null;
+		};
+	}
+
+	private static Object sortedSet(Collection<?> elements, SortedSet<Object> set) {
 		set.addAll(elements);
 		return set;
 	}
 
-	private static Object sortedMap(Map<?, ?> entries,
-			Function<@Nullable Comparator<Object>, SortedMap<Object, Object>> factory) {
-		SortedMap<Object, Object> map = factory.apply(ArrivalOrder.of(entries.keySet()));
+	private static Object sortedMap(Map<?, ?> entries, SortedMap<Object, Object> map) {
 		map.putAll(entries);
 		return map;
 	}
@@ -163,6 +181,51 @@ final class OrderedCollections extends ValueDeserializerModifier {
 
 	}
 
+	private interface Reading {
+
+		@Nullable Object read(Deserializer deserializer, JsonParser parser, DeserializationContext context);
+
+	}
+
+	/**
+	 * Reads a declared sorted type.
+	 *
+	 * @param type the set or map to create
+	 * @param factory creates it from the content and a comparator
+	 * @param marks logs the warnings
+	 */
+	private record Sorting(JavaType type, BiFunction<Object, @Nullable Comparator<Object>, Object> factory,
+			ComparatorMarks marks) implements Reading {
+
+		@Override
+		public @Nullable Object read(Deserializer deserializer, JsonParser parser, DeserializationContext context) {
+			boolean marked = ComparatorMarks.isMarked(parser);
+			// A collection without a setter is filled, and keeps its comparator
+			boolean buffered = ComparatorMarks.isBuffered(parser, context)
+					&& !GetterOnlyCollections.fills(deserializer.property);
+			if (!marked && !buffered && isSortedByJackson()) {
+				return deserializer.getDelegatee().deserialize(parser, context);
+			}
+			Object read = deserializer.readLinked(parser, context);
+			if (read == null) {
+				return null;
+			}
+			Collection<?> keys = (read instanceof Collection<?> elements) ? elements : known(read).keySet();
+			if (buffered) {
+				this.marks.warnOfBuffering(keys, this.type, deserializer.property);
+			}
+			boolean natural = !marked && ArrivalOrder.areComparable(keys);
+			return this.factory.apply(read, natural ? null : ArrivalOrder.of(keys));
+		}
+
+		// Jackson fails on keys that are not comparable, and on unknown enum constants
+		private boolean isSortedByJackson() {
+			JavaType key = this.type.isMapLikeType() ? this.type.getKeyType() : this.type.getContentType();
+			return key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class) && !key.isEnumType();
+		}
+
+	}
+
 	/**
 	 * Reads the content into a collection that keeps its order, and converts that.
 	 * Jackson's deserializer still provides empty values and handles {@code @JsonMerge}.
@@ -171,21 +234,28 @@ final class OrderedCollections extends ValueDeserializerModifier {
 
 		private final JavaType linked;
 
-		private final UnaryOperator<Object> converter;
+		private final Reading reading;
 
 		private final @Nullable ValueDeserializer<Object> reader;
 
-		private Deserializer(ValueDeserializer<?> standard, JavaType linked, UnaryOperator<Object> converter,
-				@Nullable ValueDeserializer<Object> reader) {
+		private final @Nullable BeanProperty property;
+
+		private Deserializer(ValueDeserializer<?> standard, JavaType linked, Reading reading) {
+			this(standard, linked, reading, null, null);
+		}
+
+		private Deserializer(ValueDeserializer<?> standard, JavaType linked, Reading reading,
+				@Nullable ValueDeserializer<Object> reader, @Nullable BeanProperty property) {
 			super(standard);
 			this.linked = linked;
-			this.converter = converter;
+			this.reading = reading;
 			this.reader = reader;
+			this.property = property;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> standard) {
-			return new Deserializer(standard, this.linked, this.converter, this.reader);
+			return new Deserializer(standard, this.linked, this.reading, this.reader, this.property);
 		}
 
 		@Override
@@ -196,15 +266,18 @@ final class OrderedCollections extends ValueDeserializerModifier {
 			if (named != null && (named.as() == handledType() || named.contentAs() == handledType())) {
 				return standard;
 			}
-			return new Deserializer(standard, this.linked, this.converter,
-					context.findContextualValueDeserializer(this.linked, property));
+			return new Deserializer(standard, this.linked, this.reading,
+					context.findContextualValueDeserializer(this.linked, property), property);
 		}
 
 		@Override
 		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
-			Object read = (this.reader != null) ? this.reader.deserialize(parser, context)
+			return this.reading.read(this, parser, context);
+		}
+
+		private @Nullable Object readLinked(JsonParser parser, DeserializationContext context) {
+			return (this.reader != null) ? this.reader.deserialize(parser, context)
 					: context.readValue(parser, this.linked);
-			return (read != null) ? this.converter.apply(read) : null;
 		}
 
 	}

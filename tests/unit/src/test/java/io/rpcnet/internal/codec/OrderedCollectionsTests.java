@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -20,10 +21,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,8 +45,7 @@ class OrderedCollectionsTests {
 	private static final List<DayOfWeek> DAYS = List.of(DayOfWeek.SUNDAY, DayOfWeek.MONDAY, DayOfWeek.TUESDAY);
 
 	@ParameterizedTest
-	@ValueSource(classes = { Iterable.class, Collection.class, Set.class, AbstractSet.class, HashSet.class,
-			SortedSet.class, NavigableSet.class, TreeSet.class, ConcurrentSkipListSet.class })
+	@ValueSource(classes = { Iterable.class, Collection.class, Set.class, AbstractSet.class, HashSet.class })
 	void elementsKeepTheirOrder(Class<?> declared) {
 		for (Format format : Format.values()) {
 			assertThat(format.decode(type(declared, Integer.class), "[2, 3, 1]")).hasToString("[2, 3, 1]");
@@ -52,7 +55,7 @@ class OrderedCollectionsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Map.class, HashMap.class, SortedMap.class, TreeMap.class, ConcurrentNavigableMap.class })
+	@ValueSource(classes = { Map.class, HashMap.class })
 	void entriesKeepTheirOrder(Class<?> declared) {
 		for (Format format : Format.values()) {
 			assertThat(format.decode(type(declared, Integer.class, Integer.class), "{\"2\": 0, \"3\": 0, \"1\": 0}"))
@@ -60,6 +63,50 @@ class OrderedCollectionsTests {
 			assertThat(format.decode(type(declared, DayOfWeek.class, Integer.class), "{\"SUNDAY\": 1, \"MONDAY\": 2}"))
 				.hasToString("{SUNDAY=1, MONDAY=2}");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { SortedSet.class, NavigableSet.class, TreeSet.class, ConcurrentSkipListSet.class })
+	void unmarkedElementsOfASortedTypeAreSorted(Class<?> declared) {
+		for (Format format : Format.values()) {
+			assertThat(format.decode(type(declared, Integer.class), "[2, 3, 1]")).isInstanceOf(declared)
+				.hasToString("[1, 2, 3]");
+			assertThat(format.decode(type(declared, Object.class), "[2, 1]")).hasToString("[1, 2]");
+			assertThat(format.decode(type(declared, DayOfWeek.class), "[\"SUNDAY\", \"NEW\", \"MONDAY\"]"))
+				.hasToString("[MONDAY, SUNDAY]");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { SortedMap.class, NavigableMap.class, TreeMap.class, ConcurrentNavigableMap.class,
+			ConcurrentSkipListMap.class })
+	void unmarkedEntriesOfASortedTypeAreSorted(Class<?> declared) {
+		for (Format format : Format.values()) {
+			assertThat(format.decode(type(declared, Integer.class, Integer.class), "{\"2\": 0, \"3\": 0, \"1\": 0}"))
+				.isInstanceOf(declared)
+				.hasToString("{1=0, 2=0, 3=0}");
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void elementsThatAreNotComparableKeepTheirOrder(Format format) {
+		assertThat(format.decode(type(SortedSet.class, Object.class), "[2, \"a\", 1, 2]")).hasToString("[2, a, 1]");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void declaredClassesAreKept(Format format) {
+		String days = "[\"SUNDAY\", \"MONDAY\"]";
+		String hours = "{\"SUNDAY\": 1, \"MONDAY\": 2}";
+		assertThat(format.decode(type(EnumSet.class, DayOfWeek.class), days)).isInstanceOf(EnumSet.class)
+			.hasToString("[MONDAY, SUNDAY]");
+		assertThat(format.decode(type(EnumMap.class, DayOfWeek.class, Integer.class), hours))
+			.isInstanceOf(EnumMap.class)
+			.hasToString("{MONDAY=2, SUNDAY=1}");
+		assertThat(format.decode(type(HashSet.class, DayOfWeek.class), "[\"MONDAY\"]")).isInstanceOf(HashSet.class);
+		assertThat(format.decode(type(HashMap.class, DayOfWeek.class, Integer.class), "{}"))
+			.isInstanceOf(HashMap.class);
 	}
 
 	@ParameterizedTest
@@ -74,8 +121,10 @@ class OrderedCollectionsTests {
 	@ParameterizedTest
 	@CsvSource({ "'[1, 3]', '[0, 1, 2, 3]'", "'[3, 1]', '[3, 2, 1, 0]'", "'[3, 1, 4]', '[3, 1, 4, 0, 2]'" })
 	@SuppressWarnings("unchecked")
-	void sortedSetAcceptsMoreElements(String json, String expected) {
-		SortedSet<Integer> set = (SortedSet<Integer>) Format.JSON.decode(type(SortedSet.class, Integer.class), json);
+	void markedSetAcceptsMoreElements(String json, String expected) {
+		ByteBuf tag = Unpooled.buffer().writeByte(0xDA).writeInt(ComparatorMarks.TAG);
+		SortedSet<Integer> set = (SortedSet<Integer>) Format.CBOR.value(type(SortedSet.class, Integer.class))
+			.decode(tag.writeBytes(Format.CBOR.parse(json)));
 		set.addAll(List.of(2, 0, 1));
 		assertThat(set).hasToString(expected);
 	}

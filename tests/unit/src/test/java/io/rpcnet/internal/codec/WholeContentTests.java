@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.netty.buffer.ByteBuf;
@@ -51,21 +51,23 @@ class WholeContentTests {
 		ValueCodec fast = FAST.value(type);
 		ValueCodec jackson = FAST.jackson().get().ownValue(type);
 		ValueCodec json = Format.JSON.value(type);
-		List<Route> routes = List.of(new Route("CBOR to Jackson", fast, jackson),
-				new Route("CBOR from Jackson", jackson, fast), new Route("JSON", json, json));
+		List<Route> routes = List.of(new Route("CBOR to Jackson", fast, jackson, true),
+				new Route("CBOR from Jackson", jackson, fast, true), new Route("JSON", json, json, false));
 		return this.random.longs(OBJECTS_PER_CLASS).boxed().flatMap((seed) -> {
-			Supplier<Object> object = () -> new RandomObjects(new Random(seed), classes, true).make(type);
+			Function<Boolean, Object> object = (comparators) -> new RandomObjects(new Random(seed), classes, true)
+				.withComparators(comparators)
+				.make(type);
 			return routes.stream().map((route) -> loss(route, type, object, output));
 		}).filter(Objects::nonNull);
 	}
 
 	// The receiver must get the object that it would have created in its own time zone
-	private @Nullable String loss(Route route, Class<?> type, Supplier<Object> object, CapturedOutput output) {
+	private @Nullable String loss(Route route, Class<?> type, Function<Boolean, Object> object, CapturedOutput output) {
 		int sender = this.random.nextInt(ZONES.size());
 		try {
-			ByteBuf sent = TimeZones.in(ZONES.get(sender), () -> route.sender().encode(object.get()));
+			ByteBuf sent = TimeZones.in(ZONES.get(sender), () -> route.sender().encode(object.apply(true)));
 			Place lost = TimeZones.in(ZONES.get((sender + 1) % ZONES.size()), () -> {
-				Object expected = object.get();
+				Object expected = object.apply(route.keepsComparatorOrder());
 				// Some getters create their list when it is first written
 				route.sender().encode(expected);
 				return RandomObjects.difference(expected, route.receiver().decode(sent), new Place(type, ""));
@@ -80,11 +82,13 @@ class WholeContentTests {
 	private static boolean isNamed(Place lost, CapturedOutput output) {
 		return output.toString()
 			.lines()
+			// That warning is about JSON, for which the natural order is expected
+			.filter((line) -> !line.contains("only CBOR"))
 			.anyMatch((line) -> line.contains("WARN") && line.contains(lost.type().getName())
 					&& (lost.field().isEmpty() || line.contains("'" + lost.field() + "'")));
 	}
 
-	private record Route(String name, ValueCodec sender, ValueCodec receiver) {
+	private record Route(String name, ValueCodec sender, ValueCodec receiver, boolean keepsComparatorOrder) {
 
 	}
 
