@@ -57,8 +57,8 @@ public final class InterruptPolicy {
 	public static InterruptPolicy read(HandlerProperties properties, Environment environment,
 			ConfigurableListableBeanFactory beans, List<Contract> exported) {
 		Boolean configured = properties.interruptOnCancel();
-		String database = (configured == null) ? findDatabaseBean(beans) : null;
-		InterruptPolicy policy = new InterruptPolicy((configured != null) ? configured : database == null,
+		String database = (configured != null) ? null : findDatabaseBean(beans);
+		InterruptPolicy policy = new InterruptPolicy((configured != null) ? configured : (database == null),
 				readContracts(environment, exported));
 		if (database != null && exported.stream()
 			.flatMap((contract) -> contract.methods().stream())

@@ -10,8 +10,8 @@ import org.springframework.web.WebApplicationInitializer;
  * container sets {@value #PROPERTY}. For these events, Netty registers a listener that
  * cannot be removed, and that keeps the application in memory after it is undeployed.
  * <p>
- * Only a standalone container runs this class. Netty reads the property once, so it is set
- * just while Netty is initialized.
+ * Only a standalone container runs this class. Netty reads the property once, so it is
+ * set just while Netty is initialized.
  */
 public final class NettyWarInitializer implements WebApplicationInitializer, Ordered {
 

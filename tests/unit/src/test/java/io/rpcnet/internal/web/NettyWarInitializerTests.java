@@ -34,7 +34,8 @@ class NettyWarInitializerTests {
 
 		});
 		assertThat(System.getProperty(NettyWarInitializer.PROPERTY)).isNull();
-		assertThat(war.loadClass(PlatformDependent.class.getName()).getMethod("isJfrEnabled").invoke(null)).isEqualTo(false);
+		assertThat(war.loadClass(PlatformDependent.class.getName()).getMethod("isJfrEnabled").invoke(null))
+			.isEqualTo(false);
 	}
 
 }
