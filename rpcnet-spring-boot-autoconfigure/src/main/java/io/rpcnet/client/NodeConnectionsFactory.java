@@ -63,6 +63,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		// connections
 		EventLoops shared = this.loops.getObject();
 		NodeConnections connections = create(nodes, shared, factory.getObject(), attached.getIfAvailable());
+		attached.ifAvailable((workers) -> connections.reserveIdentities(workers.grants()::covers));
 		if (source.isGossip()) {
 			// Nodes from other sources do not have the ids of members
 			reachability.ifAvailable(connections::reportTo);

@@ -13,9 +13,9 @@ import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.call.RouteForwarder;
-import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.forward.AttachGrants;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.Forwarder;
 import io.rpcnet.internal.forward.ForwardingClient;
@@ -34,17 +34,22 @@ public final class DirectorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	RouteForwarder rpcRouteForwarder(DirectorProperties properties, NodeProperties node,
-			ObjectProvider<ForwardingClient> client, ObjectProvider<ClusterMembership> membership) {
+			ObjectProvider<ForwardingClient> client, ObjectProvider<ClusterMembership> membership,
+			AttachGrants grants) {
 		List<String> contracts = new DirectorPropertiesReader(properties).forward(node);
 		ClusterMembership members = DirectorPropertiesReader.requireMembership(membership.getIfAvailable());
-		return new Forwarder(contracts, client.getObject(), members);
+		return new Forwarder(contracts, client.getObject(), members, grants);
 	}
 
 	@Bean
-	AttachedWorkers rpcAttachedWorkers(DirectorProperties properties, ObjectProvider<AttachedMembers> members,
-			ObjectProvider<ClusterMembership> membership, ObjectProvider<RpcConnectionFactory> connections) {
-		return new AttachedWorkers(new DirectorPropertiesReader(properties).attach(), members::getIfAvailable,
-				membership::getObject, connections::getObject);
+	AttachGrants rpcAttachGrants(DirectorProperties properties) {
+		return new AttachGrants(new DirectorPropertiesReader(properties).attach());
+	}
+
+	@Bean
+	AttachedWorkers rpcAttachedWorkers(AttachGrants grants, ObjectProvider<ClusterMembership> membership,
+			ObjectProvider<RpcConnectionFactory> connections) {
+		return new AttachedWorkers(grants, membership.getIfAvailable(), connections::getObject);
 	}
 
 	// Not lazy, so that an invalid value prevents startup

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.springframework.aot.hint.MemberCategory;
@@ -30,6 +29,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.filter.reactive.ServerWebExchangeContextFilter;
+import reactor.core.publisher.Mono;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.audit.AuditTrailAutoConfiguration;
@@ -111,7 +111,8 @@ public final class RpcEndpointAutoConfiguration {
 			ObjectProvider<RpcDrain> drain, ObjectProvider<OpenConnections> open,
 			ObjectProvider<TlsContexts> tlsContexts, ObjectProvider<RpcCertificates> updates,
 			FailedWorkers failedWorkers, ObjectProvider<CountedCalls> counted, ObjectProvider<Callers> callers,
-			ObjectProvider<ExpiryWatch> expiry, ConfigurableListableBeanFactory beans) {
+			ObjectProvider<ExpiryWatch> expiry, ConfigurableListableBeanFactory beans,
+			ObjectProvider<NodeDescription> description) {
 		Supplier<List<ChainCertificate>> certificates = () -> tlsContexts.stream()
 			.flatMap((contexts) -> contexts.certificates().stream())
 			.toList();
@@ -122,7 +123,8 @@ public final class RpcEndpointAutoConfiguration {
 				() -> updates.stream().flatMap((known) -> known.updates().stream()).toList(),
 				() -> open.stream().mapToInt(OpenConnections::count).sum(), () -> connections(beans),
 				counted.getIfAvailable(), () -> callers.stream().flatMap((all) -> all.all().stream()).toList(),
-				() -> expiry.stream().flatMap((watch) -> watch.expiring(certificates.get()).stream()).toList());
+				() -> expiry.stream().flatMap((watch) -> watch.expiring(certificates.get()).stream()).toList(),
+				description.getIfAvailable());
 	}
 
 	// Looking at the endpoint must not create the connections: the first client does
@@ -137,11 +139,8 @@ public final class RpcEndpointAutoConfiguration {
 	@Lazy
 	OtherNodes rpcOtherNodes(ObjectProvider<RpcConnectionFactory> connections,
 			ObjectProvider<AttachedWorkers> attached) {
-		return new OtherNodes((address) -> attached.stream()
-			.map((workers) -> workers.borrow(address))
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElseGet(() -> connections.getObject().connect(address)));
+		return new OtherNodes((address) -> connections.getObject().connect(address),
+				(id) -> Mono.defer(() -> attached.getObject().borrow(id)));
 	}
 
 	@Bean

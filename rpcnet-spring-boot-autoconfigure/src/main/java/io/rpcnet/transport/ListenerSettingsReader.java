@@ -70,8 +70,8 @@ final class ListenerSettingsReader {
 			Environment environment, EventLoops loops, TlsContexts tlsContexts) {
 		AttachedSettingsReader.check(environment);
 		return new AttachedRpcServer.Settings(loops, AttachedSettingsReader.directors(node),
-				loops.areInMemory() ? null : AttachedSettingsReader.tls(environment, tlsContexts), limits(properties),
-				PayloadCodecs.CBOR);
+				loops.areInMemory() ? null : AttachedSettingsReader.tls(environment, tlsContexts),
+				AttachedSettingsReader.verifiesHostNames(environment), limits(properties), PayloadCodecs.CBOR);
 	}
 
 	private static @Nullable TlsContext tls(ServerProperties properties, EventLoops loops, TlsContexts tlsContexts) {

@@ -20,6 +20,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
@@ -29,9 +30,11 @@ import org.springframework.util.StringUtils;
 
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.internal.cluster.AttachedNode;
 import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.condition.LazyUnlessSet;
+import io.rpcnet.internal.condition.OnAttachedCondition;
 import io.rpcnet.internal.condition.UnsetSettingsPostProcessor;
 import io.rpcnet.internal.connection.AttachedRpcServer;
 import io.rpcnet.internal.connection.Attachments;
@@ -150,15 +153,25 @@ public final class TransportAutoConfiguration {
 		RpcServer rpcServer(EventLoops loops, ServerProperties properties, TlsContexts tlsContexts,
 				ConnectionAcceptor acceptor, ConfigurableEnvironment environment, DrainNotices notices,
 				NodeProperties node, ObjectProvider<NodeMetadataContributor> contributors,
-				ObjectProvider<Attachments> attachments) {
+				ObjectProvider<Attachments> attachments, ObjectProvider<AttachedNode> attached) {
 			if (node.attachTo().isEmpty()) {
 				return new RSocketRpcServer(loops, ListenerSettingsReader.read(properties, environment, loops,
 						tlsContexts, attachments.getIfAvailable()), acceptor, notices);
 			}
+			// An image that was built ahead of time may have been built without the
+			// property
+			AttachedNode self = attached.getIfAvailable(() -> rpcAttachedNode(node, environment, contributors));
 			return new AttachedRpcServer(
 					ListenerSettingsReader.readAttached(properties, node, environment, loops, tlsContexts), acceptor,
-					notices, () -> NodeDescriber.write(NodeDescriber.complete(NodeDescriber.describe(node, environment),
-							contributors.orderedStream().toList())));
+					notices, new AttachedRpcServer.Description(self::start, self::encoded));
+		}
+
+		@Bean
+		@Conditional(OnAttachedCondition.class)
+		AttachedNode rpcAttachedNode(NodeProperties node, Environment environment,
+				ObjectProvider<NodeMetadataContributor> contributors) {
+			return new AttachedNode(NodeDescriber.describe(node, environment),
+					() -> contributors.orderedStream().toList());
 		}
 
 		@Bean

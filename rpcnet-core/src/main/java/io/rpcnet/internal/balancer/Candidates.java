@@ -1,5 +1,7 @@
 package io.rpcnet.internal.balancer;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,8 +15,9 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.cluster.Node;
 
 /**
- * The nodes that a contract's calls may go to, as membership had them at one time.
- * Thread-safe.
+ * The nodes that a contract's calls may go to, as membership had them at one time. The
+ * groups for choosing are built by the first call that needs them, so that many changes
+ * in a row cost little. Thread-safe.
  */
 final class Candidates {
 
@@ -25,7 +28,11 @@ final class Candidates {
 
 	private final Balancing balancing;
 
-	private final ZonedNodes any;
+	private final NodeIdentities identities;
+
+	private volatile @Nullable ZonedNodes any;
+
+	private volatile @Nullable Map<String, Candidates> byIdentity;
 
 	private final Map<Map<String, String>, ZonedNodes> tagged = new ConcurrentHashMap<>();
 
@@ -36,19 +43,41 @@ final class Candidates {
 	private volatile @Nullable Others others;
 
 	Candidates(List<NodeConnection> all, Balancing balancing) {
-		this(all, balancing, new ConcurrentHashMap<>());
+		this(all, balancing, NodeIdentities.UNRESERVED);
 	}
 
-	private Candidates(List<NodeConnection> all, Balancing balancing, Map<Map<String, String>, Overflow> overflows) {
-		this.all = List.copyOf(all);
+	Candidates(List<NodeConnection> all, Balancing balancing, NodeIdentities identities) {
+		this(List.copyOf(all), balancing, identities, new ConcurrentHashMap<>());
+	}
+
+	private Candidates(List<NodeConnection> all, Balancing balancing, NodeIdentities identities,
+			Map<Map<String, String>, Overflow> overflows) {
+		this.all = all;
 		this.balancing = balancing;
 		this.overflows = overflows;
-		this.any = zoned(Map.of());
+		this.identities = identities;
 	}
 
 	/** Return other candidates, which calls go to as before. */
 	Candidates replaceBy(List<NodeConnection> others) {
-		return new Candidates(others, this.balancing, this.overflows);
+		return new Candidates(List.copyOf(others), this.balancing, this.identities, this.overflows);
+	}
+
+	/**
+	 * Return these candidates with one connection exchanged.
+	 * @param removed the connection to remove, or null
+	 * @param added the connection to add, or null
+	 */
+	Candidates exchange(@Nullable NodeConnection removed, @Nullable NodeConnection added) {
+		List<NodeConnection> changed = new ArrayList<>(this.all.size() + 1);
+		changed.addAll(this.all);
+		if (removed != null) {
+			changed.remove(removed);
+		}
+		if (added != null) {
+			changed.add(added);
+		}
+		return new Candidates(changed, this.balancing, this.identities, this.overflows);
 	}
 
 	List<NodeConnection> all() {
@@ -65,7 +94,7 @@ final class Candidates {
 	 * @return its connection, or null when no such node is connected
 	 */
 	@Nullable NodeConnection pick(Map<String, String> tags) {
-		return with(tags).pick();
+		return pick(tags, Set.of(), null);
 	}
 
 	/**
@@ -76,10 +105,37 @@ final class Candidates {
 	 * @return its connection, or null when no such node is connected
 	 */
 	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+		if (!tags.isEmpty() && tags.containsKey(NodeIdentities.TAG)) {
+			return named(tags).pick(NodeIdentities.others(tags), refusing, affinity);
+		}
 		if (refusing.isEmpty()) {
 			return (affinity != null) ? with(tags).pick(affinity) : with(tags).pick();
 		}
 		return without(refusing).pick(tags, Set.of(), affinity);
+	}
+
+	/** Return the nodes with the identity that a call requires, or all nodes. */
+	private Candidates named(Map<String, String> tags) {
+		String identity = tags.get(NodeIdentities.TAG);
+		if (identity == null) {
+			return this;
+		}
+		Map<String, Candidates> known = this.byIdentity;
+		if (known == null) {
+			known = indexIdentities();
+			this.byIdentity = known;
+		}
+		Candidates found = known.get(identity);
+		return (found != null) ? found : new Candidates(List.of(), this.balancing);
+	}
+
+	private Map<String, Candidates> indexIdentities() {
+		Map<String, List<NodeConnection>> nodes = new HashMap<>();
+		this.all.forEach((candidate) -> this.identities.of(candidate.node())
+			.forEach((identity) -> nodes.computeIfAbsent(identity, (key) -> new ArrayList<>()).add(candidate)));
+		Map<String, Candidates> index = new HashMap<>();
+		nodes.forEach((identity, named) -> index.put(identity, new Candidates(named, this.balancing)));
+		return index;
 	}
 
 	private Candidates without(Set<String> refusing) {
@@ -99,8 +155,8 @@ final class Candidates {
 	 * @return its connection, or null when no such node is connected
 	 */
 	@Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided) {
-		return replaceBy(this.all.stream().filter((candidate) -> !candidate.isDoubtful()).toList()).pick(tags, avoided,
-				null);
+		return replaceBy(tagged(tags).filter((candidate) -> !candidate.isDoubtful()).toList())
+			.pick(NodeIdentities.others(tags), avoided, null);
 	}
 
 	/** Return the connection to a certain node, or null when it is not connected. */
@@ -148,13 +204,15 @@ final class Candidates {
 				? "The connection to %s is still being opened.".formatted(candidate.node().label()) : null;
 	}
 
-	private Stream<NodeConnection> tagged(Map<String, String> tags) {
-		return this.all.stream().filter((candidate) -> candidate.node().hasTags(tags));
+	/** Return the nodes that have the tags of a call, connected or not. */
+	Stream<NodeConnection> tagged(Map<String, String> tags) {
+		Map<String, String> others = NodeIdentities.others(tags);
+		return named(tags).all.stream().filter((candidate) -> candidate.node().hasTags(others));
 	}
 
 	private ZonedNodes with(Map<String, String> tags) {
 		if (tags.isEmpty()) {
-			return this.any;
+			return any();
 		}
 		ZonedNodes known = this.tagged.get(tags);
 		if (known != null) {
@@ -165,6 +223,15 @@ final class Candidates {
 			this.tagged.put(Map.copyOf(tags), found);
 		}
 		return found;
+	}
+
+	private ZonedNodes any() {
+		ZonedNodes known = this.any;
+		if (known == null) {
+			known = zoned(Map.of());
+			this.any = known;
+		}
+		return known;
 	}
 
 	private ZonedNodes zoned(Map<String, String> tags) {

@@ -62,7 +62,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 			List<FixedAddress> addresses) {
 		this.contract = contract;
 		this.connections = connections;
-		this.candidates = new Candidates(List.of(), connections.balancing());
+		this.candidates = new Candidates(List.of(), connections.balancing(), connections.identities());
 		this.waitForWorker = USUAL_WAIT.equals(waitForWorker) ? null : waitForWorker;
 		this.addresses = List.copyOf(addresses);
 	}
@@ -120,8 +120,21 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	void candidates(List<NodeConnection> candidates) {
-		this.candidates = this.candidates.replaceBy(candidates);
-		this.served = this.served || !candidates.isEmpty();
+		use(this.candidates.replaceBy(candidates));
+	}
+
+	/**
+	 * Change one of the candidates.
+	 * @param removed the connection to remove, or null
+	 * @param added the connection to add, or null
+	 */
+	void exchange(@Nullable NodeConnection removed, @Nullable NodeConnection added) {
+		use(this.candidates.exchange(removed, added));
+	}
+
+	private void use(Candidates changed) {
+		this.candidates = changed;
+		this.served = this.served || !changed.all().isEmpty();
 		this.connections.countChange();
 		wake();
 	}

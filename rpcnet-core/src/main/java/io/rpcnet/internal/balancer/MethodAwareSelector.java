@@ -116,8 +116,7 @@ public final class MethodAwareSelector implements NodeSelector {
 	 * @param tags the tags that the node must have
 	 */
 	private Mono<Void> findFit(Map<String, String> tags) {
-		return Flux.fromIterable(this.workers.candidates().all())
-			.filter((candidate) -> candidate.node().hasTags(this.workers.ofNodes(tags)))
+		return Flux.fromIterable(this.workers.candidates().tagged(this.workers.ofNodes(tags)).toList())
 			.flatMap((candidate) -> settled(candidate).thenReturn(candidate), Integer.MAX_VALUE)
 			.any(this::isFit)
 			.then();

@@ -63,7 +63,7 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 		String alone = (joining != null) ? joining.obstacle() : null;
 		if (!exporting.isEmpty()) {
 			return unavailable("No node for '%s' within %d ms: %d export it, %s".formatted(name, this.waited.toMillis(),
-					exporting.size(), unfit(exporting)));
+					exporting.size(), unfit(exporting, connections.identities())));
 		}
 		if (alone != null) {
 			return unavailable("No node for '%s': this node has not joined the cluster. %s".formatted(name, alone));
@@ -79,7 +79,7 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 		return (version != LoadBalancingSelector.ANY_VERSION) ? " in version " + version : "";
 	}
 
-	private String unfit(List<Node> exporting) {
+	private String unfit(List<Node> exporting, NodeIdentities identities) {
 		List<Node> callable = exporting.stream().filter(Node::isCallable).toList();
 		if (callable.isEmpty()) {
 			return "but none takes calls: %s.".formatted(exporting.stream()
@@ -87,7 +87,7 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 				.map((node) -> "%s is %s".formatted(node.label(), node.state()))
 				.collect(Collectors.joining(", ")));
 		}
-		long tagged = callable.stream().filter((node) -> node.hasTags(this.tags)).count();
+		long tagged = callable.stream().filter((node) -> identities.matches(node, this.tags)).count();
 		if (tagged == 0) {
 			return "but none that takes calls has the tags %s.".formatted(this.tags);
 		}

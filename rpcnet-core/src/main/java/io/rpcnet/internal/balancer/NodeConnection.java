@@ -162,6 +162,7 @@ public final class NodeConnection {
 		this.awaited = new AwaitedAnswers(opened, name(), (this.directors != null) ? this.directors.patience() : null,
 				this.listener::doubted);
 		this.methods = new KnownMethods(opened, this.listener::methodsChanged);
+		RpcConnectionFactory.countCalls(opened, this::inFlight);
 		this.socket = opened;
 		this.obstacle = null;
 		opened.onClose().onErrorComplete().doFinally((signal) -> lost(opened)).subscribe();
@@ -202,6 +203,15 @@ public final class NodeConnection {
 		NodeConnection successor = successor(this.backoff.whileDraining());
 		successor.reconnect();
 		return successor;
+	}
+
+	/**
+	 * Return the connection that follows this one, whose node has a new address. It is
+	 * not opened yet.
+	 */
+	NodeConnection movedTo(Node moved) {
+		return new NodeConnection(moved, this.connector, this.timer, this.listener, this.monitor, this.directors,
+				new Backoff(), this.load);
 	}
 
 	private NodeConnection successor(Backoff backoff) {

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.balancer;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -7,21 +8,28 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.netty.util.concurrent.EventExecutor;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.cluster.NodeJoined;
+import io.rpcnet.cluster.NodeUpdated;
 import io.rpcnet.internal.call.NodeMonitor;
+import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.ClosedMembership;
 import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.cluster.Reachability;
@@ -68,6 +76,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private volatile Runnable changed = () -> {
 	};
 
+	private volatile NodeIdentities identities = NodeIdentities.UNRESERVED;
+
 	private @Nullable List<Node> seen;
 
 	private volatile boolean suspended;
@@ -108,7 +118,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		this.monitors = monitors;
 		this.balancing = balancing;
 		if (membership != null) {
-			membership.addListener((event) -> refresh());
+			membership.addListener(this::changed);
 		}
 	}
 
@@ -128,6 +138,19 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		this.changed = changed;
 	}
 
+	/**
+	 * Let only attached workers take the calls to some identities. Call this before the
+	 * first selector is created.
+	 * @param reserved tells whether an identity is one of those
+	 */
+	public void reserveIdentities(Predicate<String> reserved) {
+		this.identities = new NodeIdentities(reserved);
+	}
+
+	NodeIdentities identities() {
+		return this.identities;
+	}
+
 	private @Nullable String obstacle(Node member) {
 		NodeConnection known = this.connections.get(member.id());
 		if (isClosed() || (known != null && known.isUsable()) || (known == null && !isNeeded(member))) {
@@ -139,18 +162,34 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	// Other listeners may ask about a new member before refresh() has seen it
 	private boolean isNeeded(Node member) {
-		return member.isCallable()
-				&& this.selectors.stream().anyMatch((selector) -> !selector.isFixed() && selector.wants(member));
+		return member.isCallable() && following().anyMatch((selector) -> selector.wants(member));
 	}
 
 	public synchronized void add(LoadBalancingSelector selector) {
+		refresh();
 		this.selectors.add(selector);
-		if (selector.isFixed() && !isClosed()) {
+		if (isClosed()) {
+			return;
+		}
+		if (selector.isFixed()) {
 			connectFixed(selector);
 		}
-		// Forces refresh() to give the new selector its candidates
-		this.seen = null;
-		refresh();
+		else {
+			connectWanted(selector, callable(Objects.requireNonNull(this.seen)));
+		}
+	}
+
+	/** Forget the selector of a contract that no node exports. */
+	public synchronized void remove(LoadBalancingSelector selector) {
+		this.selectors.remove(selector);
+	}
+
+	/** Run a task on an event loop, unless the application stops before. */
+	public void schedule(Runnable task, Duration delay) {
+		EventExecutor timer = this.loops.get().group().next();
+		if (!timer.isShuttingDown()) {
+			timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+		}
 	}
 
 	private void connectFixed(LoadBalancingSelector selector) {
@@ -257,48 +296,96 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 			return;
 		}
 		this.seen = nodes;
-		Map<String, Node> callable = nodes.stream()
+		List<NodeConnection> before = List.copyOf(this.connections.values());
+		Map<String, Node> callable = callable(nodes);
+		this.connections.values().removeIf((connection) -> isGone(connection, callable.get(connection.node().id())));
+		following().forEach((selector) -> connectWanted(selector, callable));
+		before.forEach(this::retireIfReplaced);
+	}
+
+	private static Map<String, Node> callable(List<Node> nodes) {
+		return nodes.stream()
 			.filter(Node::isCallable)
 			.collect(Collectors.toMap(Node::id, (node) -> node, (one, other) -> other));
-		this.connections.values().removeIf((connection) -> retireIfGone(connection, callable));
-		for (LoadBalancingSelector selector : this.selectors) {
-			if (!selector.isFixed()) {
-				selector.candidates(callable.values().stream().filter(selector::wants).map(this::connection).toList());
+	}
+
+	private Stream<LoadBalancingSelector> following() {
+		return this.selectors.stream().filter((selector) -> !selector.isFixed());
+	}
+
+	private void connectWanted(LoadBalancingSelector selector, Map<String, Node> callable) {
+		selector.candidates(callable.values().stream().filter(selector::wants).map(this::connection).toList());
+	}
+
+	// There may be thousands of attached workers, so each changes only its own candidate
+	private synchronized void changed(ClusterEvent event) {
+		Node node = event.node();
+		if (!AttachedMembers.isAttached(node) || isClosed()) {
+			refresh();
+			return;
+		}
+		this.seen = null;
+		NodeConnection before = this.connections.get(node.id());
+		Node described = (before != null) ? before.node() : null;
+		boolean present = event instanceof NodeJoined || event instanceof NodeUpdated;
+		NodeConnection after = (present && isNeeded(node)) ? connection(node) : null;
+		if (after == null) {
+			this.connections.remove(node.id());
+		}
+		following().forEach((selector) -> {
+			boolean wanted = after != null && selector.wants(node);
+			if (wanted || (described != null && selector.wants(described))) {
+				selector.exchange(before, wanted ? after : null);
 			}
+		});
+		if (before != null) {
+			retireIfReplaced(before);
 		}
 	}
 
-	private static boolean retireIfGone(NodeConnection connection, Map<String, Node> callable) {
-		Node node = callable.get(connection.node().id());
-		boolean current = node != null && Objects.equals(node.rpcAddress(), connection.node().rpcAddress());
-		if (!current) {
+	private boolean isGone(NodeConnection connection, @Nullable Node node) {
+		return node == null || (hasMoved(connection, node) && !isNeeded(node));
+	}
+
+	private static boolean hasMoved(NodeConnection connection, Node node) {
+		return !Objects.equals(node.rpcAddress(), connection.node().rpcAddress());
+	}
+
+	// After the selectors have its successor, so that a call always finds one of the two
+	private void retireIfReplaced(NodeConnection connection) {
+		NodeConnection current = this.connections.get(connection.node().id());
+		if (current != connection) {
 			connection.retire();
+		}
+		if (current == null) {
 			connection.monitor().gone();
 		}
-		return !current;
 	}
 
 	private NodeConnection connection(Node node) {
 		NodeConnection known = this.connections.get(node.id());
-		if (known != null) {
+		if (known != null && !hasMoved(known, node)) {
 			known.update(node);
 			return known;
 		}
-		NodeConnection created = start(node, null);
+		NodeConnection created = (known != null) ? known.movedTo(node) : create(node, null);
 		this.connections.put(node.id(), created);
-		return created;
+		created.start();
+		// A worker that has just begun to drain has replaced it already
+		return this.connections.getOrDefault(node.id(), created);
 	}
 
 	private NodeConnection connection(FixedAddress fixedAddress) {
-		return this.fixed.computeIfAbsent(fixedAddress, (added) -> start(added.toNode(), added.dataMimeType()));
+		return this.fixed.computeIfAbsent(fixedAddress, (added) -> {
+			NodeConnection created = create(added.toNode(), added.dataMimeType());
+			created.start();
+			return created;
+		});
 	}
 
-	private NodeConnection start(Node node, @Nullable String dataMimeType) {
-		NodeConnection created = new NodeConnection(node, (address) -> connect(address, dataMimeType),
-				this.loops.get().group().next(), this.listener, this.monitors.monitor(node.label()),
-				(dataMimeType != null) ? null : this.directors);
-		created.start();
-		return created;
+	private NodeConnection create(Node node, @Nullable String dataMimeType) {
+		return new NodeConnection(node, (address) -> connect(address, dataMimeType), this.loops.get().group().next(),
+				this.listener, this.monitors.monitor(node.label()), (dataMimeType != null) ? null : this.directors);
 	}
 
 	private Mono<RSocket> connect(String address, @Nullable String dataMimeType) {
@@ -320,9 +407,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private synchronized boolean replace(NodeConnection ending, Supplier<NodeConnection> successor) {
 		String id = ending.node().id();
 		if (this.connections.get(id) == ending) {
-			this.connections.put(id, successor.get());
-			this.seen = null;
-			refresh();
+			NodeConnection next = successor.get();
+			this.connections.put(id, next);
+			following()
+				.filter((selector) -> selector.wants(ending.node()) && selector.candidates().all().contains(ending))
+				.forEach((selector) -> selector.exchange(ending, next));
 			return true;
 		}
 		if (this.fixed.containsValue(ending)) {

@@ -76,6 +76,13 @@ public interface MethodMonitor {
 	}
 
 	/**
+	 * Remove what was recorded, because the method no longer exists. Does nothing by
+	 * default.
+	 */
+	default void forget() {
+	}
+
+	/**
 	 * Combine several monitors.
 	 * @param monitors the monitors, which are called in this order
 	 * @return a single monitor, which does nothing if the list is empty

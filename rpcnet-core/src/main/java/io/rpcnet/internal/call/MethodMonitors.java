@@ -73,4 +73,11 @@ final class MethodMonitors implements MethodMonitor {
 		}
 	}
 
+	@Override
+	public void forget() {
+		for (MethodMonitor monitor : this.monitors) {
+			monitor.forget();
+		}
+	}
+
 }

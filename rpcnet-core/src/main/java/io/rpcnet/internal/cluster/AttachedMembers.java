@@ -22,16 +22,15 @@ public interface AttachedMembers {
 
 	/**
 	 * Add a worker, or change its description.
-	 * @param connection identifies the connection of the worker
 	 * @param node the worker
 	 */
-	void attached(String connection, Node node);
+	void attached(Node node);
 
 	/**
 	 * Remove a worker.
-	 * @param connection as above
+	 * @param id the id of the worker
 	 * @param left whether it has drained before, rather than failed
 	 */
-	void detached(String connection, boolean left);
+	void detached(String id, boolean left);
 
 }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,9 @@ import io.rpcnet.cluster.WorkerRegistry;
 /**
  * The current nodes of the cluster. Turns changes of members into events for
  * applications. Readers get immutable snapshots; changes come from one thread at a time.
+ * <p>
+ * Attached workers are listed beside the members, but do not gossip. There may be
+ * thousands, so their changes take constant time, and the next reader merges the lists.
  */
 public final class ClusterView implements NodeRegistry {
 
@@ -41,7 +45,13 @@ public final class ClusterView implements NodeRegistry {
 
 	private volatile CompletableFuture<Void> firstOther = new CompletableFuture<>();
 
+	private final Map<String, Node> attached = new LinkedHashMap<>();
+
+	/** This node and the members. */
 	private volatile Snapshot snapshot;
+
+	/** The same with the attached workers, or null after a change. */
+	private volatile @Nullable Snapshot merged;
 
 	public ClusterView(Node self) {
 		this.snapshot = Snapshot.of(self, List.of());
@@ -51,25 +61,28 @@ public final class ClusterView implements NodeRegistry {
 		return this.snapshot.self();
 	}
 
+	/** Return whether this node sees no other member. */
 	boolean isAlone() {
 		return this.snapshot.nodes().size() == 1;
 	}
 
 	synchronized void self(Node self) {
 		this.snapshot = Snapshot.of(self, this.others.values());
+		this.merged = null;
 		if (!isAlone()) {
 			this.firstOther.complete(null);
 		}
 	}
 
 	/**
-	 * Return a future for the first other node that is seen. It completes on the thread
+	 * Return a future for the first other member that is seen. It completes on the thread
 	 * of the change.
 	 */
 	CompletionStage<Void> firstOther() {
 		return this.firstOther;
 	}
 
+	/** Forget all members. Attached workers stay as long as they are connected. */
 	synchronized void clear(Node self) {
 		this.others.clear();
 		this.leavers.clear();
@@ -138,13 +151,56 @@ public final class ClusterView implements NodeRegistry {
 		return node;
 	}
 
-	@Override
-	public List<Node> all() {
+	/** Add an attached worker, or change its description. */
+	synchronized List<ClusterEvent> attach(Node worker) {
+		Node previous = this.attached.put(worker.id(), worker);
+		if (worker.equals(previous)) {
+			return List.of();
+		}
+		this.merged = null;
+		return List.of((previous != null) ? new NodeUpdated(worker, previous) : new NodeJoined(worker));
+	}
+
+	/**
+	 * Remove an attached worker.
+	 * @param left whether it has drained before, rather than failed
+	 */
+	synchronized List<ClusterEvent> detach(String id, boolean left) {
+		Node worker = this.attached.remove(id);
+		if (worker == null) {
+			return List.of();
+		}
+		this.merged = null;
+		return List.of(left ? new NodeLeft(worker) : new NodeFailed(worker));
+	}
+
+	/** Return this node and the other members, without attached workers. */
+	List<Node> members() {
 		return this.snapshot.nodes();
 	}
 
+	@Override
+	public List<Node> all() {
+		return merged().nodes();
+	}
+
+	private Snapshot merged() {
+		Snapshot known = this.merged;
+		return (known != null) ? known : merge();
+	}
+
+	private synchronized Snapshot merge() {
+		Snapshot known = this.merged;
+		if (known == null) {
+			known = this.attached.isEmpty() ? this.snapshot : Snapshot.of(self(),
+					Stream.concat(this.others.values().stream(), this.attached.values().stream()).toList());
+			this.merged = known;
+		}
+		return known;
+	}
+
 	public WorkerRegistry workers() {
-		return () -> this.snapshot.workers();
+		return () -> merged().workers();
 	}
 
 	/**

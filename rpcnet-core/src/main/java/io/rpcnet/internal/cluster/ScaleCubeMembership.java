@@ -214,17 +214,13 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	}
 
 	@Override
-	public void attached(String connection, Node node) {
-		this.events.publish(() -> this.view.update(connection, node));
+	public void attached(Node node) {
+		this.events.publish(() -> this.view.attach(node));
 	}
 
 	@Override
-	public void detached(String connection, boolean left) {
-		this.events.publish(() -> {
-			List<ClusterEvent> leaving = left ? this.view.left(connection) : List.of();
-			List<ClusterEvent> failing = this.view.failed(connection);
-			return left ? leaving : failing;
-		});
+	public void detached(String id, boolean left) {
+		this.events.publish(() -> this.view.detach(id, left));
 	}
 
 	@Override
@@ -299,13 +295,16 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 
 	@Override
 	public Duration spreadTime() {
-		return (this.engine != null && !this.view.isAlone()) ? ScaleCubeProfile.spreadTime(this.view.all().size())
+		return (this.engine != null && !this.view.isAlone()) ? ScaleCubeProfile.spreadTime(this.view.members().size())
 				: Duration.ZERO;
 	}
 
 	@Override
 	public List<Node> suspected() {
-		return this.view.all().stream().filter((node) -> this.suspicions.isSuspected(node.gossipAddress())).toList();
+		return this.view.members()
+			.stream()
+			.filter((node) -> this.suspicions.isSuspected(node.gossipAddress()))
+			.toList();
 	}
 
 	@Override

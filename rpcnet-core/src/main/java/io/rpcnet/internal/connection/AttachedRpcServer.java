@@ -3,6 +3,7 @@ package io.rpcnet.internal.connection;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.rsocket.transport.ServerTransport;
@@ -29,18 +30,18 @@ public final class AttachedRpcServer implements RpcServer, SmartLifecycle {
 
 	private final DrainNotices notices;
 
-	private final Supplier<byte[]> description;
+	private final Description description;
 
-	private @Nullable DirectorLinks links;
+	private volatile @Nullable DirectorLinks links;
 
 	private @Nullable JvmKeeper keeper;
 
 	/**
 	 * Create the server. It connects when it is started.
-	 * @param description returns what this node tells directors about itself
+	 * @param description what this node tells directors about itself
 	 */
 	public AttachedRpcServer(Settings settings, ConnectionAcceptor acceptor, DrainNotices notices,
-			Supplier<byte[]> description) {
+			Description description) {
 		this.settings = settings;
 		this.acceptor = acceptor;
 		this.notices = notices;
@@ -50,9 +51,18 @@ public final class AttachedRpcServer implements RpcServer, SmartLifecycle {
 	@Override
 	public synchronized void start() {
 		if (this.links == null) {
+			this.description.starter().accept(this::describe);
 			this.links = new ConnectionSetup(this.acceptor, this.settings.limits(), this.notices).bind(new Transport())
 				.block();
 			this.keeper = new JvmKeeper();
+			describe();
+		}
+	}
+
+	private void describe() {
+		DirectorLinks open = this.links;
+		if (open != null) {
+			open.describe();
 		}
 	}
 
@@ -124,8 +134,19 @@ public final class AttachedRpcServer implements RpcServer, SmartLifecycle {
 		@Override
 		public Mono<DirectorLinks> start(ServerTransport.ConnectionAcceptor turned) {
 			return Mono.fromSupplier(() -> new DirectorLinks(AttachedRpcServer.this.settings, turned,
-					AttachedRpcServer.this.description, AttachedRpcServer.this.notices));
+					AttachedRpcServer.this.description.encoder(), AttachedRpcServer.this.notices));
 		}
+
+	}
+
+	/**
+	 * What a worker tells its directors about itself.
+	 *
+	 * @param starter completes the description when the server starts, and receives what
+	 * to run after each change
+	 * @param encoder returns the description as members send it
+	 */
+	public record Description(Consumer<Runnable> starter, Supplier<byte[]> encoder) {
 
 	}
 
@@ -135,15 +156,17 @@ public final class AttachedRpcServer implements RpcServer, SmartLifecycle {
 	 * @param loops the event loops of the connections
 	 * @param directors the addresses of directors, or of a balancer before them
 	 * @param tls the TLS context, or null for plain text
+	 * @param verifyHostNames whether a director's certificate must match the configured
+	 * host
 	 * @param limits the limits of a listener, which directors must respect
 	 * @param dataMimeType the usual format of payloads
 	 */
 	public record Settings(EventLoops loops, List<HostAndPort> directors, @Nullable TlsContext tls,
-			ListenerLimits limits, String dataMimeType) {
+			boolean verifyHostNames, ListenerLimits limits, String dataMimeType) {
 
-		NettyClientTransport transport(HostAndPort director) {
-			return new NettyClientTransport(this.loops, director.host(), director.port(), this.tls, null,
-					this.limits.frames());
+		NettyClientTransport transport(DirectorAddresses.Address director) {
+			return new NettyClientTransport(this.loops, director.resolved().host(), director.resolved().port(),
+					this.tls, this.verifyHostNames ? director.name() : null, this.limits.frames());
 		}
 
 	}

@@ -1,9 +1,11 @@
 package io.rpcnet.internal.connection;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -23,8 +25,10 @@ import io.rpcnet.internal.wire.MetadataEntry;
  *
  * @param node the description of the worker, as members send it
  * @param directors the ids of the directors to which the worker is attached already
+ * @param replacing the ids of the directors whose connection still works and is to be
+ * replaced; null from a worker of an earlier version, which takes no notices
  */
-public record Attachment(byte[] node, Set<String> directors) {
+public record Attachment(byte[] node, Set<String> directors, @Nullable Set<String> replacing) {
 
 	/** The MIME type of the description. */
 	public static final String MIME_TYPE = "message/x.rpcnet.attach.v0";
@@ -36,13 +40,38 @@ public record Attachment(byte[] node, Set<String> directors) {
 
 	private static final String DIRECTORS = "message/x.rpcnet.attached-to.v0";
 
+	private static final String REPLACING = "message/x.rpcnet.replacing.v0";
+
+	/** The most directors that a worker reads from a confirmation. */
+	private static final int MAX_DIRECTORS = 256;
+
 	/**
 	 * Write this as composite metadata.
 	 */
 	ByteBuf encode() {
-		ByteBuf out = MetadataEntry.writeHeader(Unpooled.buffer(), MIME_TYPE, this.node.length).writeBytes(this.node);
-		byte[] ids = String.join("\n", this.directors).getBytes(StandardCharsets.UTF_8);
-		return MetadataEntry.writeHeader(out, DIRECTORS, ids.length).writeBytes(ids);
+		ByteBuf out = writeLines(encodeDescription(this.node), DIRECTORS, this.directors);
+		return (this.replacing != null) ? writeLines(out, REPLACING, this.replacing) : out;
+	}
+
+	/** Write the entry with a description, which is also the notice of a change. */
+	static ByteBuf encodeDescription(byte[] node) {
+		return MetadataEntry.writeHeader(Unpooled.buffer(), MIME_TYPE, node.length).writeBytes(node);
+	}
+
+	/** Return the description in composite metadata, or null if there is none. */
+	static byte @Nullable [] readDescription(ByteBuf metadata) {
+		ByteBuf node = MetadataEntry.find(metadata, MIME_TYPE);
+		return (node != null) ? ByteBufUtil.getBytes(node) : null;
+	}
+
+	private static ByteBuf writeLines(ByteBuf out, String mimeType, Collection<String> lines) {
+		byte[] text = String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
+		return MetadataEntry.writeHeader(out, mimeType, text.length).writeBytes(text);
+	}
+
+	private static @Nullable List<String> readLines(ByteBuf metadata, String mimeType) {
+		ByteBuf text = MetadataEntry.find(metadata, mimeType);
+		return (text != null) ? text.toString(StandardCharsets.UTF_8).lines().limit(2 + MAX_DIRECTORS).toList() : null;
 	}
 
 	/**
@@ -51,13 +80,14 @@ public record Attachment(byte[] node, Set<String> directors) {
 	 */
 	static @Nullable Attachment read(ByteBuf frame) {
 		ByteBuf metadata = metadata(frame);
-		ByteBuf node = (metadata != null) ? MetadataEntry.find(metadata, MIME_TYPE) : null;
+		byte[] node = (metadata != null) ? readDescription(metadata) : null;
 		if (metadata == null || node == null) {
 			return null;
 		}
-		ByteBuf ids = MetadataEntry.find(metadata, DIRECTORS);
-		return new Attachment(ByteBufUtil.getBytes(node), (ids != null)
-				? ids.toString(StandardCharsets.UTF_8).lines().collect(Collectors.toUnmodifiableSet()) : Set.of());
+		List<String> directors = readLines(metadata, DIRECTORS);
+		List<String> replacing = readLines(metadata, REPLACING);
+		return new Attachment(node, (directors != null) ? Set.copyOf(directors) : Set.of(),
+				(replacing != null) ? Set.copyOf(replacing) : null);
 	}
 
 	private static @Nullable ByteBuf metadata(ByteBuf frame) {
@@ -73,28 +103,50 @@ public record Attachment(byte[] node, Set<String> directors) {
 	}
 
 	/**
-	 * The answer of a director that agrees.
+	 * The response of a director that agrees. It is sent again as a notice when the
+	 * directors change.
 	 *
 	 * @param director its id
 	 * @param directors how many directors the cluster has
+	 * @param ids their ids; empty from a director of an earlier version, which takes no
+	 * changes of the description
 	 */
-	public record Confirmation(String director, int directors) {
+	public record Confirmation(String director, int directors, Set<String> ids) {
+
+		/**
+		 * Create the confirmation of a director.
+		 * @param director its id
+		 * @param others the ids of the directors that take calls
+		 * @return the confirmation, whose ids include the director's own
+		 */
+		public static Confirmation of(String director, Set<String> others) {
+			Set<String> ids = Stream.concat(Stream.of(director), others.stream())
+				.distinct()
+				.limit(MAX_DIRECTORS)
+				.collect(Collectors.toUnmodifiableSet());
+			return new Confirmation(director, ids.size(), ids);
+		}
 
 		ByteBuf encode() {
-			byte[] text = (this.director + "\n" + this.directors).getBytes(StandardCharsets.UTF_8);
-			return MetadataEntry.writeHeader(Unpooled.buffer(), CONFIRMATION, text.length).writeBytes(text);
+			return writeLines(Unpooled.buffer(), CONFIRMATION,
+					Stream.concat(Stream.of(this.director, String.valueOf(this.directors)), this.ids.stream())
+						.toList());
 		}
 
 		/**
 		 * Read the SETUP of a director.
-		 * @return the answer, or null if the frame is anything else
+		 * @return the confirmation, or null if the frame is anything else
 		 */
 		static @Nullable Confirmation read(ByteBuf frame) {
 			ByteBuf metadata = metadata(frame);
-			ByteBuf found = (metadata != null) ? MetadataEntry.find(metadata, CONFIRMATION) : null;
-			List<String> lines = (found != null) ? found.toString(StandardCharsets.UTF_8).lines().toList() : List.of();
-			return (lines.size() >= 2 && lines.get(1).matches("[1-9][0-9]{0,3}"))
-					? new Confirmation(lines.get(0), Integer.parseInt(lines.get(1))) : null;
+			return (metadata != null) ? decode(metadata) : null;
+		}
+
+		/** Return the confirmation in composite metadata, or null if there is none. */
+		static @Nullable Confirmation decode(ByteBuf metadata) {
+			List<String> lines = readLines(metadata, CONFIRMATION);
+			return (lines != null && lines.size() >= 2 && lines.get(1).matches("[1-9][0-9]{0,3}")) ? new Confirmation(
+					lines.get(0), Integer.parseInt(lines.get(1)), Set.copyOf(lines.subList(2, lines.size()))) : null;
 		}
 
 	}

@@ -59,8 +59,8 @@ final class ConnectionEnd extends ChannelInboundHandlerAdapter {
 	/**
 	 * Create the handler of one connection.
 	 * @param connection the connection
-	 * @param ofServer whether this is the server, which knows if the client has open
-	 * streams
+	 * @param ofServer whether this is a listener, which closes the connection as soon as
+	 * its client has no open streams
 	 */
 	ConnectionEnd(FrameConnection connection, boolean ofServer) {
 		this.connection = connection;

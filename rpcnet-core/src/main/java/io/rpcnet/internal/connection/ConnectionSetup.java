@@ -6,6 +6,7 @@ import io.rsocket.RSocket;
 import io.rsocket.SocketAcceptor;
 import io.rsocket.core.RSocketServer;
 import io.rsocket.transport.ServerTransport;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.RpcPeer;
@@ -39,19 +40,21 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits,
 			.deferContextual((context) -> this.acceptor.accept(setup, context.get(RpcPeer.class)).map((handler) -> {
 				FrameConnection connection = context.get(FrameConnection.class);
 				connection.onOneWayDropped((reason) -> this.acceptor.oneWayDropped(context.get(RpcPeer.class), reason));
-				follow(setup, client, connection);
+				follow(setup, connection, context.getOrDefault(DirectorLink.class, null));
 				return responder(handler, connection);
 			}));
 	}
 
-	private void follow(ConnectionSetupPayload setup, RSocket client, FrameConnection connection) {
+	private void follow(ConnectionSetupPayload setup, FrameConnection connection, @Nullable DirectorLink link) {
 		// The first typed clients take notices, but do not ask. Their early KEEPALIVE
 		// identifies them
 		Mono<Void> takesNotices = DrainNotice.isRequested(setup.sliceMetadata()) ? Mono.empty()
 				: connection.earlyKeepalive();
-		takesNotices.subscribe(null, null, () -> this.notices.add(client));
+		takesNotices.subscribe(null, null, () -> this.notices.add(connection, link != null));
+		// The side that has opened the connection also opens its successor
+		ConnectionEnd.Replacement replacement = (link != null) ? link::expire : () -> this.notices.expire(connection);
 		ConnectionEnd end = connection.handler(ConnectionEnd.class);
-		connection.execute(() -> end.afterSetup(() -> this.notices.expire(client), this.limits.maxConnectionAge()));
+		connection.execute(() -> end.afterSetup(replacement, this.limits.maxConnectionAge()));
 	}
 
 	private RSocket responder(RSocket handler, FrameConnection connection) {

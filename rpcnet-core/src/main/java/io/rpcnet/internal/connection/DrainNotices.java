@@ -1,19 +1,16 @@
 package io.rpcnet.internal.connection;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import io.rpcnet.internal.call.UserCodeErrors;
-import io.rpcnet.internal.wire.OwnedPayload;
+import io.rpcnet.internal.frame.FrameConnection;
 
 /**
  * Tells connected clients that this node drains, including those that connect during the
@@ -24,25 +21,40 @@ import io.rpcnet.internal.wire.OwnedPayload;
  */
 public final class DrainNotices {
 
-	private static final Logger logger = LoggerFactory.getLogger(DrainNotices.class);
+	/** How long a drain waits for a client, unless it is a director of this worker. */
+	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	/** Marks a connection that was told of no drain yet. */
 	private static final Supplier<Duration> NONE = () -> Duration.ZERO;
 
 	/** The connections that get notices, each with the last drain it was told of. */
-	private final Map<RSocket, Supplier<Duration>> connections = new ConcurrentHashMap<>();
+	private final Map<Client, Supplier<Duration>> clients = new ConcurrentHashMap<>();
 
 	private volatile @Nullable Supplier<Duration> left;
 
 	/**
 	 * Send notices to all clients that accept them, and to those that connect later.
 	 * @param left returns the time left until connections are closed
+	 * @return tells whether the connected clients have received the notice, so that their
+	 * last requests have arrived
 	 */
-	public void begin(Supplier<Duration> left) {
+	public BooleanSupplier begin(Supplier<Duration> left) {
 		// Set this before reading the connections. add() does the reverse, so that no
 		// connection is missed
 		this.left = left;
-		this.connections.keySet().forEach((connection) -> tell(connection, left));
+		List<Client> told = List.copyOf(this.clients.keySet());
+		told.forEach((client) -> tell(client, left));
+		long late = System.nanoTime() + PATIENCE.toNanos();
+		CompletableFuture<Void> directors = receipts(told, true);
+		CompletableFuture<Void> others = receipts(told, false);
+		return () -> directors.isDone() && (others.isDone() || System.nanoTime() - late >= 0);
+	}
+
+	private static CompletableFuture<Void> receipts(List<Client> clients, boolean directors) {
+		return CompletableFuture.allOf(clients.stream()
+			.filter((client) -> client.director() == directors)
+			.map((client) -> ControlFrames.roundTrip(client.connection()).toFuture())
+			.toArray(CompletableFuture<?>[]::new));
 	}
 
 	/**
@@ -59,39 +71,40 @@ public final class DrainNotices {
 
 	/**
 	 * Add the connection of a client that accepts notices.
+	 * @param director whether this node is attached to the client
 	 */
-	void add(RSocket connection) {
-		this.connections.put(connection, NONE);
-		connection.onClose().onErrorComplete().doFinally((signal) -> this.connections.remove(connection)).subscribe();
+	void add(FrameConnection connection, boolean director) {
+		Client client = new Client(connection, director);
+		this.clients.put(client, NONE);
+		connection.onClose().subscribe(null, null, () -> this.clients.remove(client));
 		Supplier<Duration> current = this.left;
 		if (current != null) {
-			tell(connection, current);
+			tell(client, current);
 		}
 	}
 
-	private void tell(RSocket connection, Supplier<Duration> current) {
+	private void tell(Client client, Supplier<Duration> current) {
 		// begin() and add() may both find a connection that opens as a drain begins
-		Supplier<Duration> known = this.connections.replace(connection, current);
+		Supplier<Duration> known = this.clients.replace(client, current);
 		if (known != null && known != current) {
-			push(connection, DrainNotice.encode(current.get()));
+			ControlFrames.push(client.connection(), DrainNotice.encode(current.get()));
 		}
 	}
 
 	/**
-	 * Ask a client to replace a connection, and to close it after its last call. Return
-	 * false if the client accepts no notices.
+	 * Ask a client of the listener to replace a connection, and to close it after its
+	 * last call. Return false if the client accepts no notices.
 	 */
-	boolean expire(RSocket connection) {
-		Supplier<Duration> told = this.connections.get(connection);
+	boolean expire(FrameConnection connection) {
+		Supplier<Duration> told = this.clients.get(new Client(connection, false));
 		if (told == NONE) {
-			push(connection, DrainNotice.encodeExpiry());
+			ControlFrames.push(connection, DrainNotice.encodeExpiry());
 		}
 		return told != null;
 	}
 
-	private static void push(RSocket connection, ByteBuf notice) {
-		connection.metadataPush(OwnedPayload.of(Unpooled.EMPTY_BUFFER, notice))
-			.subscribe(null, (ex) -> logger.debug("A peer cannot be told to go elsewhere", UserCodeErrors.logged(ex)));
+	private record Client(FrameConnection connection, boolean director) {
+
 	}
 
 }

@@ -94,9 +94,7 @@ record NettyClientTransport(EventLoops loops, String host, int port, @Nullable T
 				this.handler = handler(context, channel);
 				channel.pipeline().addLast(this.handler);
 			}
-			channel.pipeline()
-				.addLast(new ConnectionEnd(this.connection, !NettyClientTransport.this.limits.areOfClient()),
-						this.connection);
+			channel.pipeline().addLast(new ConnectionEnd(this.connection, false), this.connection);
 		}
 
 		private SslHandler handler(TlsContext context, Channel channel) {

@@ -16,6 +16,11 @@ final class NoticeReader implements RSocket {
 
 	private final Sinks.Empty<Void> expiring = Sinks.empty();
 
+	/** Report a drain, as if the server had sent the notice. */
+	void drain() {
+		this.draining.tryEmitEmpty();
+	}
+
 	@Override
 	public Mono<Void> metadataPush(Payload payload) {
 		if (DrainNotice.decode(payload.metadata()) != null) {
@@ -23,7 +28,7 @@ final class NoticeReader implements RSocket {
 				expire();
 			}
 			else {
-				this.draining.tryEmitEmpty();
+				drain();
 			}
 		}
 		payload.release();

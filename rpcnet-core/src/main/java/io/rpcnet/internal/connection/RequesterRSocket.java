@@ -24,7 +24,7 @@ import io.rpcnet.internal.frame.RequestResponseRequester;
  * connection accepts them, and small request-response calls without rsocket-java's
  * requester.
  */
-final class RequesterRSocket extends RSocketProxy {
+class RequesterRSocket extends RSocketProxy {
 
 	private static final Logger logger = LoggerFactory.getLogger(RequesterRSocket.class);
 
@@ -47,6 +47,13 @@ final class RequesterRSocket extends RSocketProxy {
 		this.connection = connection;
 		this.requester = requester;
 		this.notices = notices;
+	}
+
+	/**
+	 * Create another requester of the same connection, with notices of its own.
+	 */
+	RequesterRSocket(RequesterRSocket shared) {
+		this(shared.source, shared.connection, shared.requester, new NoticeReader());
 	}
 
 	NoticeReader notices() {

@@ -120,21 +120,21 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	}
 
 	/**
-	 * Agree to call a worker over the connection that it has opened.
-	 * @param connection the connection, on which this side is the client now
-	 * @param answer what the worker is told
-	 * @return the connection, once the worker has accepted SETUP
+	 * Become the client of a connection that a worker has opened.
+	 * @param confirmation the response to the worker's SETUP
+	 * @return the requester, once the worker has accepted it. It ignores the worker's
+	 * notices, and expires only for reasons on this side
 	 */
-	public Mono<RSocket> turn(FrameConnection connection, Attachment.Confirmation answer) {
-		return setUp(connection, this.dataMimeType, answer.encode(), null);
+	Mono<RequesterRSocket> turn(FrameConnection connection, Attachment.Confirmation confirmation) {
+		return setUp(connection, this.dataMimeType, confirmation.encode(), null, false);
 	}
 
 	Mono<RSocket> setUp(FrameConnection channel, String dataMimeType, @Nullable BearerToken token) {
-		return setUp(channel, dataMimeType, Unpooled.EMPTY_BUFFER, token);
+		return setUp(channel, dataMimeType, Unpooled.EMPTY_BUFFER, token, true).cast(RSocket.class);
 	}
 
-	private Mono<RSocket> setUp(FrameConnection channel, String dataMimeType, ByteBuf entries,
-			@Nullable BearerToken token) {
+	private Mono<RequesterRSocket> setUp(FrameConnection channel, String dataMimeType, ByteBuf entries,
+			@Nullable BearerToken token, boolean readsNotices) {
 		ByteBuf metadata = DrainNotice.encodeRequest().writeBytes(entries);
 		if (this.countsItself) {
 			MetadataEntry.writeHeader(metadata, CallMetadata.MEMBER_MIME_TYPE, 0);
@@ -144,7 +144,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		}
 		NoticeReader notices = new NoticeReader();
 		return RSocketConnector.create()
-			.acceptor((setup, sender) -> Mono.just(notices))
+			.acceptor((setup, sender) -> Mono.just(readsNotices ? notices : new NoticeReader()))
 			.metadataMimeType(CallMetadata.COMPOSITE_MIME_TYPE)
 			.dataMimeType(dataMimeType)
 			.setupPayload(OwnedPayload.of(Unpooled.EMPTY_BUFFER, metadata))
@@ -158,7 +158,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 			.doOnCancel(channel::dispose);
 	}
 
-	private Mono<RSocket> confirm(FrameConnection channel, RSocket rsocket, NoticeReader notices) {
+	private Mono<RequesterRSocket> confirm(FrameConnection channel, RSocket rsocket, NoticeReader notices) {
 		RequestResponseRequester requester = requester(channel, rsocket);
 		ConnectionEnd end = channel.handler(ConnectionEnd.class);
 		// Once replaced, the client closes this connection after its last call
@@ -240,6 +240,17 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	public static void reportUnsent(RSocket connection, DroppedOneWayCalls dropped) {
 		if (connection instanceof RequesterRSocket requester) {
 			requester.onOneWayDropped(dropped::report);
+		}
+	}
+
+	/**
+	 * Tell the connection of an attached worker how to count the calls of its user.
+	 * @param connection a connection from this factory
+	 * @param inFlight returns the number of in-flight calls
+	 */
+	public static void countCalls(RSocket connection, IntSupplier inFlight) {
+		if (connection instanceof WorkerLink.Lease lease) {
+			lease.countCalls(inFlight);
 		}
 	}
 

@@ -1,23 +1,18 @@
 package io.rpcnet.internal.forward;
 
 import java.net.ConnectException;
-import java.security.cert.X509Certificate;
-import java.util.HashMap;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import io.rsocket.RSocket;
 import io.rsocket.exceptions.RejectedSetupException;
-import io.rsocket.util.RSocketProxy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.PatternMatchUtils;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
@@ -25,104 +20,97 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
-import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.cluster.AttachedMembers;
-import io.rpcnet.internal.cluster.NodeDescriber;
-import io.rpcnet.internal.cluster.NodePropertiesReader;
 import io.rpcnet.internal.connection.Attachment;
 import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
-import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.connection.WorkerLink;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
-import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * The workers that are called over connections which they have opened. They join what
- * this node sees of the cluster, so that calls choose them beside its members.
+ * this node sees of the cluster, so that calls choose them beside its members. The newest
+ * link of a worker is its address. Thread-safe.
  */
 public final class AttachedWorkers implements Attachments {
 
 	private static final Logger logger = LoggerFactory.getLogger(AttachedWorkers.class);
 
-	private static final String KEY = "rpcnet.director.attach";
-
-	private static final String ANYBODY = "*";
-
-	/** The tag with the name in the certificate, which no worker can choose itself. */
-	private static final String IDENTITY = "identity";
-
-	/** Begins their addresses, so that nobody tries to connect to one. */
-	private static final String ADDRESS_PREFIX = "attached/";
-
-	/** How many contracts a message names. */
-	private static final int MOST_NAMED = 10;
-
-	private final Map<String, Grant> grants = new HashMap<>();
-
-	private final Supplier<@Nullable AttachedMembers> members;
-
-	private final Supplier<ClusterMembership> membership;
-
-	private final Supplier<RpcConnectionFactory> connections;
-
-	private final AtomicLong numbers = new AtomicLong();
-
-	/** By the id of the worker. */
-	private final Map<String, Attached> workers = new ConcurrentHashMap<>();
-
-	/** By the address that they have here. */
-	private final Map<String, Attached> addresses = new ConcurrentHashMap<>();
+	/** The changes of a worker within this time become one event. */
+	private static final Duration COALESCING = Duration.ofMillis(20);
 
 	private final WarningThrottle warnings = new WarningThrottle(logger);
 
+	private final WorkerAdmission admission;
+
+	private final @Nullable AttachedMembers members;
+
+	private final @Nullable DirectorList directors;
+
+	private final Supplier<RpcConnectionFactory> connections;
+
+	/** The newest link of each worker, by its id. Changed under this object's lock. */
+	private final Map<String, Attached> workers = new ConcurrentHashMap<>();
+
+	/** All open links, by the address that they have here. */
+	private final Map<String, Attached> addresses = new ConcurrentHashMap<>();
+
 	/**
 	 * Create the registry.
-	 * @param granted the contracts that the owner of each certificate may serve, in which
-	 * {@code *} stands for any characters
-	 * @param members receives the workers, or null if this node cannot add any
+	 * @param grants the contracts that workers may serve
+	 * @param membership the membership of this node, or null if it has none
 	 */
-	public AttachedWorkers(Map<String, List<String>> granted, Supplier<@Nullable AttachedMembers> members,
-			Supplier<ClusterMembership> membership, Supplier<RpcConnectionFactory> connections) {
-		granted.forEach((name, contracts) -> this.grants.put(name, new Grant(
-				name.equals(ANYBODY) ? null : new CertificateNames(KEY, name), contracts.toArray(String[]::new))));
-		this.members = members;
-		this.membership = membership;
+	public AttachedWorkers(AttachGrants grants, @Nullable ClusterMembership membership,
+			Supplier<RpcConnectionFactory> connections) {
+		this.admission = new WorkerAdmission(grants, this.warnings);
+		this.members = (membership instanceof AttachedMembers known) ? known : null;
+		this.directors = (membership != null) ? DirectorList.follow(membership, this::announce) : null;
 		this.connections = connections;
 	}
 
 	/**
-	 * Return the connection of an attached worker, for new calls.
-	 * @param address the address of a node, as this one sees it
-	 * @return the connection, an error if the worker drains or is gone, or null if this
-	 * is the address of a member
+	 * Return the contracts that workers may serve.
+	 * @return the grants
 	 */
-	public @Nullable Mono<RSocket> connect(String address) {
-		return find(address, false);
+	public AttachGrants grants() {
+		return this.admission.grants();
 	}
 
 	/**
-	 * Return the connection of an attached worker, for somebody who closes it after use.
+	 * Lease the connection of an attached worker for calls. Closing the lease leaves the
+	 * worker attached.
 	 * @param address the address of a node, as this one sees it
-	 * @return as {@link #connect}, but also of a worker that drains
+	 * @return the lease, an error if the worker drains or is gone, or null if this is the
+	 * address of a member
 	 */
-	public @Nullable Mono<RSocket> borrow(String address) {
-		Mono<RSocket> connected = find(address, true);
-		return (connected != null) ? connected.map(Borrowed::new) : null;
+	public @Nullable Mono<RSocket> connect(String address) {
+		return address.startsWith(WorkerAdmission.ADDRESS_PREFIX) ? lease(this.addresses, address, false) : null;
 	}
 
-	private @Nullable Mono<RSocket> find(String address, boolean draining) {
-		if (!address.startsWith(ADDRESS_PREFIX)) {
-			return null;
-		}
-		Attached known = this.addresses.get(address);
-		return (known != null && (draining || !known.drains().get())) ? Mono.just(known.socket())
-				: Mono.error(() -> new ConnectException("The worker is not attached any more"));
+	/**
+	 * Lease the newest connection of an attached worker, even if the worker drains.
+	 * @param id the id of the worker
+	 * @return the lease, or an error if the worker is gone
+	 */
+	public Mono<RSocket> borrow(String id) {
+		return lease(this.workers, id, true);
+	}
+
+	private static Mono<RSocket> lease(Map<String, Attached> links, String key, boolean whileDraining) {
+		return Mono.fromCallable(() -> {
+			Attached known = links.get(key);
+			RSocket lease = (known != null) ? known.link.lease(whileDraining) : null;
+			if (lease == null) {
+				throw new ConnectException("The worker is not attached any more");
+			}
+			return lease;
+		});
 	}
 
 	@Override
@@ -133,26 +121,18 @@ public final class AttachedWorkers implements Attachments {
 	@Override
 	public void attach(FrameConnection connection, RpcPeer worker, Attachment request) {
 		try {
-			AttachedMembers others = this.members.get();
-			if (others == null) {
+			if (this.members == null || this.directors == null) {
 				throw new RpcException(RpcStatus.UNIMPLEMENTED, "This node is not a member of a cluster.");
 			}
-			Node node = admit(worker, request);
-			String self = this.membership.get().self().id();
-			if (request.directors().contains(self)) {
+			Node node = this.admission.admit(worker, request.node());
+			Attachment.Confirmation confirmation = this.directors.confirmation();
+			if (request.directors().contains(confirmation.director())) {
 				connection.sendErrorAndClose(new RejectedSetupException(Attachment.KNOWN));
 				return;
 			}
-			int directors = (int) this.membership.get()
-				.nodes()
-				.all()
-				.stream()
-				.filter((other) -> other.role() == NodeRole.DIRECTOR && other.state() == NodeState.UP)
-				.count();
-			this.connections.get()
-				.turn(connection, new Attachment.Confirmation(self, Math.max(1, directors)))
-				.subscribe((socket) -> add(others, node, socket),
-						(failure) -> logger.debug("A worker could not be attached: {}", Printable.text(failure)));
+			Set<String> replacing = request.replacing();
+			boolean planned = replacing != null && replacing.contains(confirmation.director());
+			new Attached(this.members, new WorkerLink(connection, request), node).open(this.directors, planned);
 		}
 		catch (RpcException ex) {
 			this.warnings.warn("Not attaching the worker at {}: {}", worker.address(), String.valueOf(ex.getMessage()));
@@ -160,122 +140,100 @@ public final class AttachedWorkers implements Attachments {
 		}
 	}
 
-	private Node admit(RpcPeer worker, Attachment request) {
-		X509Certificate certificate = worker.certificate();
-		if (certificate == null) {
-			throw new RpcException(RpcStatus.UNAUTHENTICATED,
-					"Workers need a certificate to attach, because '%s' goes by its names.".formatted(KEY));
+	private void announce(Attachment.Confirmation directors) {
+		this.workers.values().forEach((worker) -> worker.link.announce(directors));
+	}
+
+	/** One link of a worker. Runs on the event loop of the link. */
+	private final class Attached implements WorkerLink.Listener {
+
+		private final AttachedMembers members;
+
+		private final WorkerLink link;
+
+		private final String address;
+
+		private Node node;
+
+		private boolean unpublished;
+
+		private Attached(AttachedMembers members, WorkerLink link, Node node) {
+			this.members = members;
+			this.link = link;
+			this.address = String.valueOf(node.rpcAddress());
+			this.node = node;
 		}
-		String identity = CertificateNames.nameOf(certificate);
-		List<String[]> granted = this.grants.values()
-			.stream()
-			.filter((grant) -> grant.names() == null || grant.names().isOneOf(certificate))
-			.map(Grant::contracts)
-			.toList();
-		Node described = NodeDescriber.read(request.node());
-		if (described == null) {
-			throw new RpcException(RpcStatus.INVALID_ARGUMENT, "The description of the worker cannot be read.");
+
+		private void open(DirectorList directors, boolean planned) {
+			this.link.setDraining(this.node.state() == NodeState.DRAINING);
+			this.link.open(AttachedWorkers.this.connections.get(), directors.confirmation(), this)
+				.subscribe(null, (ex) -> logger.debug("A worker could not be attached: {}", Printable.text(ex)), () -> {
+					add(planned);
+					this.link.announce(directors.confirmation());
+					this.link.onClose().subscribe(null, null, this::remove);
+				});
 		}
-		List<NodeContract> offered = described.contracts()
-			.stream()
-			.filter((contract) -> !Contract.isBuiltIn(contract.name()))
-			.toList();
-		List<NodeContract> allowed = offered.stream()
-			.filter((contract) -> granted.stream()
-				.anyMatch((patterns) -> PatternMatchUtils.simpleMatch(patterns, contract.name())))
-			.toList();
-		String refused = Printable.text(offered.stream()
-			.filter((contract) -> !allowed.contains(contract))
-			.map(NodeContract::name)
-			.distinct()
-			.limit(MOST_NAMED)
-			.collect(Collectors.joining(", ")));
-		if (allowed.isEmpty()) {
-			throw new RpcException(RpcStatus.PERMISSION_DENIED,
-					"'%s' of the director must grant one of the worker's contracts (%s) to '%s'.".formatted(KEY,
-							refused, Printable.text(identity)));
-		}
-		if (!refused.isEmpty()) {
-			this.warnings.warn("The worker {} is attached without some of its contracts: {}", Printable.text(identity),
-					"'%s' does not grant %s".formatted(KEY, refused));
-		}
-		return attached(described, allowed, identity, worker);
-	}
 
-	private static Node attached(Node described, List<NodeContract> contracts, String identity, RpcPeer worker) {
-		Map<String, String> tags = new HashMap<>(described.tags());
-		tags.remove(IDENTITY);
-		if (NodePropertiesReader.isTag(IDENTITY, identity)) {
-			tags.put(IDENTITY, identity);
-		}
-		return Node.builder(AttachedMembers.ID_PREFIX + identity + "/" + described.id(), described.label())
-			.role(NodeRole.WORKER)
-			.zone(described.zone())
-			.region(described.region())
-			.rpcAddress(addressOf(worker))
-			.contracts(contracts)
-			.weight(described.weight())
-			.applicationVersion(described.applicationVersion())
-			.tags(tags)
-			.application(described.application())
-			.build();
-	}
-
-	private static String addressOf(RpcPeer worker) {
-		String text = worker.address().toString();
-		return ADDRESS_PREFIX + text.substring(text.lastIndexOf('/') + 1);
-	}
-
-	private void add(AttachedMembers members, Node node, RSocket socket) {
-		String address = String.valueOf(node.rpcAddress());
-		Attached added = new Attached("attached-" + this.numbers.incrementAndGet(), socket, address,
-				new AtomicBoolean());
-		this.addresses.put(address, added);
-		Attached earlier = this.workers.put(node.id(), added);
-		members.attached(added.connection(), node);
-		logger.info("Worker {} is attached from {} and serves {}", Printable.text(node.label()),
-				address.substring(ADDRESS_PREFIX.length()),
-				node.contracts().stream().map(NodeContract::name).distinct().toList());
-		if (earlier != null) {
-			// The worker knows that this one is broken
-			earlier.socket().dispose();
-		}
-		RpcConnectionFactory.draining(socket).subscribe(null, null, () -> {
-			added.drains().set(true);
-			members.attached(added.connection(), node.toBuilder().state(NodeState.DRAINING).build());
-		});
-		socket.onClose().onErrorComplete().doFinally((signal) -> remove(members, node, added)).subscribe();
-	}
-
-	private void remove(AttachedMembers members, Node node, Attached ended) {
-		this.addresses.remove(ended.address(), ended);
-		this.workers.remove(node.id(), ended);
-		members.detached(ended.connection(), ended.drains().get());
-	}
-
-	/**
-	 * What the owner of a certificate may serve.
-	 *
-	 * @param names the names of the certificate, or null for any
-	 * @param contracts patterns for names of contracts
-	 */
-	private record Grant(@Nullable CertificateNames names, String[] contracts) {
-
-	}
-
-	private record Attached(String connection, RSocket socket, String address, AtomicBoolean drains) {
-
-	}
-
-	private static final class Borrowed extends RSocketProxy {
-
-		private Borrowed(RSocket source) {
-			super(source);
+		private void add(boolean planned) {
+			Attached earlier;
+			synchronized (AttachedWorkers.this) {
+				AttachedWorkers.this.addresses.put(this.address, this);
+				earlier = AttachedWorkers.this.workers.put(this.node.id(), this);
+				publish();
+			}
+			logger.atLevel((earlier != null && planned) ? Level.DEBUG : Level.INFO)
+				.log("Worker {} is attached from {} and serves {}", Printable.text(this.node.label()),
+						this.address.substring(WorkerAdmission.ADDRESS_PREFIX.length()),
+						Printable.text(this.node.contracts().stream().map(NodeContract::name).distinct().toList()));
+			if (earlier != null && planned) {
+				earlier.link.retire();
+			}
+			else if (earlier != null) {
+				// The worker has lost that connection, and this node has not noticed
+				earlier.link.abort();
+			}
 		}
 
 		@Override
-		public void dispose() {
-			// It belongs to all callers of the worker
+		public void described(byte[] description) {
+			Node changed = WorkerAdmission.change(this.node, description);
+			if (changed != null) {
+				this.node = changed;
+				this.link.setDraining(changed.state() == NodeState.DRAINING);
+				publishSoon();
+			}
+		}
+
+		@Override
+		public void leaves() {
+			publishSoon();
+		}
+
+		private void publishSoon() {
+			if (!this.unpublished) {
+				this.unpublished = true;
+				this.link.schedule(this::publish, COALESCING);
+			}
+		}
+
+		private void publish() {
+			this.unpublished = false;
+			synchronized (AttachedWorkers.this) {
+				if (AttachedWorkers.this.workers.get(this.node.id()) == this) {
+					this.members.attached(this.node.toBuilder()
+						.state(this.link.isDraining() ? NodeState.DRAINING : NodeState.UP)
+						.build());
+				}
+			}
+		}
+
+		private void remove() {
+			synchronized (AttachedWorkers.this) {
+				AttachedWorkers.this.addresses.remove(this.address, this);
+				if (AttachedWorkers.this.workers.remove(this.node.id(), this)) {
+					this.members.detached(this.node.id(), this.link.isDraining());
+				}
+			}
 		}
 
 	}

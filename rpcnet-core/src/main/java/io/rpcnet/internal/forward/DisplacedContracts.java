@@ -38,6 +38,11 @@ final class DisplacedContracts {
 		}
 	}
 
+	/** Remove a contract that is neither exported nor called any more. */
+	void forget(String contract) {
+		this.workers.remove(contract);
+	}
+
 	/**
 	 * Return the number of these contracts that still have no worker. Without calls,
 	 * nothing else tells that one is back.

@@ -49,6 +49,8 @@ final class ForwardedContract {
 
 	private final Map<Interaction, MethodMonitor> monitors = new EnumMap<>(Interaction.class);
 
+	private volatile boolean used;
+
 	/**
 	 * Create the contract.
 	 * @param name the name of the contract
@@ -71,6 +73,31 @@ final class ForwardedContract {
 		this.methods = AnyContract.methods(name);
 		this.methods
 			.forEach((interaction, method) -> this.monitors.put(interaction, monitor.monitor(Side.FORWARD, method)));
+	}
+
+	/** Return the selector of the workers in this region. */
+	LoadBalancingSelector workers() {
+		return this.workers;
+	}
+
+	/** Record that a call is forwarded. */
+	void use() {
+		// Read first, as writing a volatile field costs more
+		if (!this.used) {
+			this.used = true;
+		}
+	}
+
+	/** Return whether a call was forwarded since this method was last called. */
+	boolean getAndClearUsed() {
+		boolean before = this.used;
+		this.used = false;
+		return before;
+	}
+
+	/** Remove the metrics, which all versions of the contract share. */
+	void forgetMetrics() {
+		this.monitors.values().forEach(MethodMonitor::forget);
 	}
 
 	private static CallSettings settings(RetryPolicy retry) {

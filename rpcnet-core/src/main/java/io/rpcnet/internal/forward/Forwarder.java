@@ -4,15 +4,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.PatternMatchUtils;
 
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.balancer.NodeIdentities;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;
@@ -36,24 +40,34 @@ public final class Forwarder implements RouteForwarder {
 
 	private final ClusterMembership membership;
 
+	private final FollowedContracts followed;
+
+	private final AttachGrants grants;
+
 	private final WarningThrottle warnings = new WarningThrottle(LoggerFactory.getLogger(Forwarder.class));
+
+	/** Whether a call to a contract of this node was forwarded to an attached worker. */
+	private volatile boolean forwardsOwn;
 
 	/**
 	 * Create the forwarder, and connect to the nodes with these contracts.
 	 * @param patterns the names of contracts, in which {@code *} stands for any
 	 * characters
+	 * @param grants the identities of attached workers
 	 */
-	public Forwarder(List<String> patterns, ForwardingClient client, ClusterMembership membership) {
+	public Forwarder(List<String> patterns, ForwardingClient client, ClusterMembership membership,
+			AttachGrants grants) {
 		this.patterns = patterns.toArray(String[]::new);
 		this.client = client;
 		this.membership = membership;
-		patterns.stream().filter((pattern) -> !pattern.contains("*")).forEach(client::follow);
-		membership.addListener((event) -> followExported());
-		followExported();
+		this.grants = grants;
+		this.followed = new FollowedContracts(client, this::isForwarded,
+				patterns.stream().filter((pattern) -> !pattern.contains("*")).collect(Collectors.toSet()));
+		this.followed.follow(membership);
 	}
 
-	private void followExported() {
-		contracts().forEach(this.client::follow);
+	private boolean isForwarded(String contract) {
+		return !Contract.isBuiltIn(contract) && PatternMatchUtils.simpleMatch(this.patterns, contract);
 	}
 
 	@Override
@@ -66,7 +80,7 @@ public final class Forwarder implements RouteForwarder {
 			.map(Node::contracts)
 			.flatMap(List::stream)
 			.map(NodeContract::name)
-			.filter((name) -> !Contract.isBuiltIn(name) && PatternMatchUtils.simpleMatch(this.patterns, name))
+			.filter(this::isForwarded)
 			.distinct()
 			.sorted()
 			.toList();
@@ -103,17 +117,34 @@ public final class Forwarder implements RouteForwarder {
 		return Map.of(CallMetadata.CALLER_MIME_TYPE, names);
 	}
 
+	private boolean isForAttachedWorker(CallMetadata request) {
+		String identity = request.tags().get(NodeIdentities.TAG);
+		return identity != null && !Contract.isBuiltIn(request.route()) && this.grants.covers(identity);
+	}
+
+	// This node exports the contract, too, but must not respond in the worker's place
+	private RSocket attachedReceiver(ForwardedRequest request) {
+		if (!isForwarded(request.contract())) {
+			throw new RpcException(RpcStatus.UNIMPLEMENTED,
+					"The call is for an attached worker, but 'rpcnet.director.forward' does not name '%s'."
+						.formatted(Printable.text(request.contract())));
+		}
+		this.forwardsOwn = true;
+		this.followed.followForNow(request.contract());
+		return this.client.receiver(request);
+	}
+
 	private @Nullable RSocket receiver(ForwardedRequest request, Predicate<String> own) {
 		// Routes are known only after the other checks, so most calls need none of them
 		CallMetadata metadata = request.metadata();
-		if (this.client.knows(metadata.route())) {
+		if (!this.forwardsOwn && this.client.knows(metadata.route())) {
 			return this.client.receiver(request);
 		}
 		if (own.test(metadata.route())) {
-			return null;
+			return isForAttachedWorker(metadata) ? attachedReceiver(request) : null;
 		}
 		String contract = request.contract();
-		if (this.client.follows(contract)) {
+		if (this.client.follows(contract) || this.followed.recall(contract)) {
 			return this.client.receiver(request);
 		}
 		if (metadata.fromRegion()) {

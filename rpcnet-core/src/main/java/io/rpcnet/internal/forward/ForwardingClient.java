@@ -1,7 +1,9 @@
 package io.rpcnet.internal.forward;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,6 +96,37 @@ public final class ForwardingClient {
 	}
 
 	/**
+	 * Return whether a contract was called since this method was last called for it.
+	 */
+	boolean getAndClearUsed(String contract) {
+		return versions(contract).stream().filter((version) -> version.getValue().getAndClearUsed()).count() > 0;
+	}
+
+	/**
+	 * Stop following a contract that no node exports, and remove its routes and metrics.
+	 */
+	void forget(String contract) {
+		for (Map.Entry<NodeContract, ForwardedContract> version : versions(contract)) {
+			this.contracts.remove(version.getKey());
+			this.connections.remove(version.getValue().workers());
+			version.getValue().forgetMetrics();
+		}
+		this.routes.values().removeIf((variants) -> variants[0].contract().workers().contract().equals(contract));
+		if (this.regions != null) {
+			this.regions.displacedContracts().forget(contract);
+		}
+	}
+
+	private List<Map.Entry<NodeContract, ForwardedContract>> versions(String contract) {
+		return this.contracts.entrySet().stream().filter((entry) -> entry.getKey().name().equals(contract)).toList();
+	}
+
+	/** Run a task on an event loop, unless the application stops before. */
+	void schedule(Runnable task, Duration delay) {
+		this.connections.schedule(task, delay);
+	}
+
+	/**
 	 * Return whether a contract is followed.
 	 * @param contract the name of the contract
 	 * @return whether requests to it can be passed on
@@ -135,6 +168,7 @@ public final class ForwardingClient {
 		if (variants != null) {
 			for (Variant variant : variants) {
 				if (variant.fits(request, interaction)) {
+					variant.contract().use();
 					return variant.method();
 				}
 			}
@@ -158,12 +192,13 @@ public final class ForwardingClient {
 		// has exported share one entry
 		ForwardedContract contract = contract(exported ? requested : new NodeContract(
 				follows(request.contract()) ? request.contract() : UNKNOWN, LoadBalancingSelector.ANY_VERSION));
+		contract.use();
 		String announced = dataMimeType.equals(this.settings.dataMimeType()) ? null : dataMimeType;
 		ClientMethod prepared = contract.method(request.metadata(), announced, interaction,
 				Objects.requireNonNull(this.codecs.get(interaction)));
 		if (exported && (this.routes.size() < MAX_ROUTES || knows(route))) {
 			Variant added = new Variant(version, request.metadata().fromRegion(), request.metadata().repeatable(),
-					dataMimeType, interaction, prepared);
+					dataMimeType, interaction, contract, prepared);
 			this.routes.merge(route, new Variant[] { added }, ForwardingClient::join);
 		}
 		return prepared;
@@ -226,10 +261,11 @@ public final class ForwardingClient {
 	 * @param repeatable whether the requests may be sent to several nodes
 	 * @param dataMimeType the format of the payloads
 	 * @param interaction the interaction of the request
+	 * @param contract the contract of the route
 	 * @param method sends the requests
 	 */
 	private record Variant(int version, boolean fromRegion, boolean repeatable, String dataMimeType,
-			Interaction interaction, ClientMethod method) {
+			Interaction interaction, ForwardedContract contract, ClientMethod method) {
 
 		boolean fits(ForwardedRequest request, Interaction requested) {
 			return this.interaction == requested && this.version == request.metadata().version()

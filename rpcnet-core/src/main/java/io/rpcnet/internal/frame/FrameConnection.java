@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -77,6 +79,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private final WarningThrottle warnings;
 
+	private final List<Consumer<ByteBuf>> observers = new CopyOnWriteArrayList<>();
+
 	private final boolean ofClient;
 
 	private final Sinks.Empty<Void> confirmed = Sinks.empty();
@@ -142,6 +146,17 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		if (listener != null) {
 			listener.accept(reason);
 		}
+	}
+
+	/**
+	 * Observe the received frames of stream 0, which belong to the whole connection.
+	 * @param observer sees each frame on the event loop before its handler does, and must
+	 * not change it
+	 * @return removes the observer
+	 */
+	public Runnable observe(Consumer<ByteBuf> observer) {
+		this.observers.add(observer);
+		return () -> this.observers.remove(observer);
 	}
 
 	/**
@@ -312,6 +327,9 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		int streamId = FrameHeaderCodec.streamId(frame);
 		try {
 			StreamHandler handler = this.handler;
+			if (streamId == 0) {
+				this.observers.forEach((observer) -> observer.accept(frame));
+			}
 			if (streamId == 0 && wantsResponse(frame)) {
 				if (!this.inbound.hold(frame)) {
 					respond(frame);

@@ -70,6 +70,9 @@ public final class ClusterReadiness implements SmartLifecycle {
 
 	private boolean accepting = true;
 
+	/** How many nodes may be lost before the last judgement can change. */
+	private int spare;
+
 	ClusterReadiness(ClusterProperties.Readiness settings, NodeRole role, Supplier<View> view, LongSupplier clock) {
 		MembershipSettingsReader.check(settings);
 		this.minWorkers = (settings.minWorkers() != null) ? settings.minWorkers() : (role == NodeRole.DIRECTOR) ? 1 : 0;
@@ -89,8 +92,15 @@ public final class ClusterReadiness implements SmartLifecycle {
 		ClusterReadiness readiness = new ClusterReadiness(cluster.readiness(), node.role(),
 				() -> View.of(membership, reachability), clock);
 		// Damping starts with the change, not with the next health check
-		membership.addListener((event) -> readiness.changed(event.node().id().equals(membership.self().id())));
-		reachability.addListener(() -> readiness.changed(false));
+		membership.addListener((event) -> {
+			if (event.node().id().equals(membership.self().id())) {
+				readiness.changed(true);
+			}
+			else {
+				readiness.otherChanged();
+			}
+		});
+		reachability.addListener(readiness::otherChanged);
 		return readiness;
 	}
 
@@ -133,6 +143,13 @@ public final class ClusterReadiness implements SmartLifecycle {
 	public synchronized void setAccepting(boolean accepting) {
 		this.accepting = accepting;
 		this.damping.forget();
+	}
+
+	// A judgement looks at every node. With many workers, few changes need one
+	private synchronized void otherChanged() {
+		if (--this.spare < 0) {
+			changed(false);
+		}
 	}
 
 	private synchronized void changed(boolean itself) {
@@ -194,6 +211,10 @@ public final class ClusterReadiness implements SmartLifecycle {
 		Judgement judgement = new Judgement(ready, state, now.workersAvailable(), this.minWorkers, now.clusterSize(),
 				exporters, lacking, now.unreachable(),
 				(int) now.regions().all().stream().filter(OtherRegions.Region::connected).count());
+		this.spare = (ready && lacking.isEmpty()) ? exporters.values()
+			.stream()
+			.map((count) -> count - 1)
+			.reduce(now.workersAvailable() - this.minWorkers, Math::min) : 0;
 		this.log.judged(judgement);
 		return judgement;
 	}

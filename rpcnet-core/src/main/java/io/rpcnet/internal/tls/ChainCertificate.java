@@ -45,7 +45,7 @@ public record ChainCertificate(String bundle, String chain, String subject, Stri
 	/**
 	 * Return the names in the format of {@link #alternativeNames()}.
 	 */
-	static List<String> alternativeNames(X509Certificate certificate) {
+	public static List<String> alternativeNames(X509Certificate certificate) {
 		try {
 			Collection<List<?>> names = certificate.getSubjectAlternativeNames();
 			return Stream.ofNullable(names)

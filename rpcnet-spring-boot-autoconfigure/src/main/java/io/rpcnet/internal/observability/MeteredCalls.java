@@ -52,7 +52,8 @@ public final class MeteredCalls implements CallMonitor {
 		boolean stream = interaction == Interaction.REQUEST_STREAM || interaction == Interaction.REQUEST_CHANNEL;
 		SideMeters meters = this.sides.computeIfAbsent(side, this::register);
 		return this.methods.computeIfAbsent(new Method(side, service, method, stream),
-				(key) -> new MeteredMethod(this.registry, meters, service, method, stream));
+				(key) -> new MeteredMethod(this.registry, meters, service, method, stream,
+						() -> this.methods.remove(key)));
 	}
 
 	private SideMeters register(Side side) {

@@ -3,6 +3,7 @@ package io.rpcnet.internal.observability;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -37,6 +39,11 @@ final class MeteredMethod implements MethodMonitor {
 
 	private final Tags tags;
 
+	/** The meters of this method, without those of its side. */
+	private final Set<Meter> meters = ConcurrentHashMap.newKeySet();
+
+	private final Runnable forgotten;
+
 	private final Counter succeeded;
 
 	private final AtomicReferenceArray<@Nullable Failures> failures = new AtomicReferenceArray<>(
@@ -53,28 +60,30 @@ final class MeteredMethod implements MethodMonitor {
 
 	private final @Nullable Timer firstItem;
 
-	MeteredMethod(MeterRegistry registry, MeteredCalls.SideMeters side, String service, String method, boolean stream) {
+	MeteredMethod(MeterRegistry registry, MeteredCalls.SideMeters side, String service, String method, boolean stream,
+			Runnable forgotten) {
 		this.registry = registry;
+		this.forgotten = forgotten;
 		this.side = side;
 		this.service = service;
 		this.tags = MeteredCalls.tags(side.side()).and("service", service, "method", method);
 		this.succeeded = requests("OK");
 		if (stream) {
 			this.open = openStreams();
-			this.duration = timer("rpc.stream.duration", "Duration of streams").register(registry);
-			this.items = Counter.builder("rpc.stream.items")
+			this.duration = own(timer("rpc.stream.duration", "Duration of streams").register(registry));
+			this.items = own(Counter.builder("rpc.stream.items")
 				.description("Items in the responses of streams")
 				.tags(this.tags)
-				.register(registry);
-			this.firstItem = timer("rpc.stream.first.item", "Time to the first item of a response")
+				.register(registry));
+			this.firstItem = own(timer("rpc.stream.first.item", "Time to the first item of a response")
 				.serviceLevelObjectives(BUCKETS)
-				.register(registry);
+				.register(registry));
 		}
 		else {
 			this.open = side.inFlight();
-			this.duration = timer("rpc.latency", "Duration of calls with at most one response")
-				.serviceLevelObjectives(BUCKETS)
-				.register(registry);
+			this.duration = own(
+					timer("rpc.latency", "Duration of calls with at most one response").serviceLevelObjectives(BUCKETS)
+						.register(registry));
 			this.items = null;
 			this.firstItem = null;
 		}
@@ -85,7 +94,13 @@ final class MeteredMethod implements MethodMonitor {
 	}
 
 	private Counter counter(String name, String description, String tag, String value) {
-		return Counter.builder(name).description(description).tags(this.tags.and(tag, value)).register(this.registry);
+		return own(
+				Counter.builder(name).description(description).tags(this.tags.and(tag, value)).register(this.registry));
+	}
+
+	private <M extends Meter> M own(M meter) {
+		this.meters.add(meter);
+		return meter;
 	}
 
 	private Timer.Builder timer(String name, String description) {
@@ -94,11 +109,11 @@ final class MeteredMethod implements MethodMonitor {
 
 	private LongAdder openStreams() {
 		LongAdder live = new LongAdder();
-		Gauge.builder("rpc.streams.live", live, LongAdder::sum)
+		own(Gauge.builder("rpc.streams.live", live, LongAdder::sum)
 			.description("Open streams")
 			.tags(this.tags)
 			.strongReference(true)
-			.register(this.registry);
+			.register(this.registry));
 		return live;
 	}
 
@@ -131,10 +146,10 @@ final class MeteredMethod implements MethodMonitor {
 	public void overflowed(String region) {
 		this.overflow
 			.computeIfAbsent(region,
-					(name) -> Counter.builder("rpc.overflow")
+					(name) -> own(Counter.builder("rpc.overflow")
 						.description("Calls that were sent to another region")
 						.tags("service", this.service, "region", name)
-						.register(this.registry))
+						.register(this.registry)))
 			.increment();
 	}
 
@@ -162,6 +177,13 @@ final class MeteredMethod implements MethodMonitor {
 	@Override
 	public void refused(MonitoredCall call, RpcStatus failure) {
 		failures(failure).count();
+	}
+
+	@Override
+	public void forget() {
+		this.forgotten.run();
+		this.meters.forEach(this.registry::remove);
+		this.meters.clear();
 	}
 
 	private Failures failures(RpcStatus status) {

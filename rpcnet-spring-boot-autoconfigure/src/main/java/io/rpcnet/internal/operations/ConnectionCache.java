@@ -40,6 +40,13 @@ final class ConnectionCache {
 				(key, known) -> (known != null && known.use()) ? known : new Kept(key)).connection);
 	}
 
+	/** Return whether a request to an address needs no handshake. */
+	boolean isOpen(String address) {
+		Kept known = this.kept.get(address);
+		RSocket open = (known != null) ? known.open : null;
+		return open != null && !open.isDisposed();
+	}
+
 	/**
 	 * Forget a connection that is closing. It takes no more requests, although its socket
 	 * may still be open.

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -204,8 +205,22 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 
 		private void announce() {
 			this.hearingTime = CoordinatedDrain.this.node.hearingTime();
-			CoordinatedDrain.this.node.announce(this::left);
-			CoordinatedDrain.this.executor.schedule(this::refuseNew, this.hearingTime.toNanos(), TimeUnit.NANOSECONDS);
+			BooleanSupplier received = CoordinatedDrain.this.node.announce(this::left);
+			CoordinatedDrain.this.executor.schedule(() -> {
+				this.refusing = System.nanoTime();
+				awaitReceipts(received);
+			}, this.hearingTime.toNanos(), TimeUnit.NANOSECONDS);
+		}
+
+		// This wait counts towards the time limits, so that a drain takes no longer
+		private void awaitReceipts(BooleanSupplier received) {
+			if (received.getAsBoolean() || isLate(CoordinatedDrain.this.times.drainTimeout()) || !isCurrent()) {
+				refuseNew();
+			}
+			else {
+				CoordinatedDrain.this.executor.schedule(() -> awaitReceipts(received), CHECK_INTERVAL.toMillis(),
+						TimeUnit.MILLISECONDS);
+			}
 		}
 
 		private Duration left() {
@@ -220,7 +235,6 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 				}
 				CoordinatedDrain.this.node.calls().refuseNew();
 			}
-			this.refusing = System.nanoTime();
 			look();
 		}
 

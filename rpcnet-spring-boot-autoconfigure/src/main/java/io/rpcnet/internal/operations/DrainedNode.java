@@ -3,6 +3,7 @@ package io.rpcnet.internal.operations;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -28,15 +29,23 @@ import io.rpcnet.transport.RpcServer;
 public record DrainedNode(@Nullable OwnNode member, @Nullable RpcServer server, DrainNotices notices, OpenCalls calls,
 		Consumer<Boolean> readiness) {
 
-	/** The time for a notice to reach connected clients, more than a round trip. */
+	/**
+	 * The time for clients to send the calls for which they have already chosen this
+	 * node.
+	 */
 	private static final Duration PUSH_TIME = Duration.ofMillis(100);
 
-	void announce(Supplier<Duration> left) {
+	/**
+	 * Announce the drain.
+	 * @return tells whether the connected clients have received the announcement
+	 */
+	BooleanSupplier announce(Supplier<Duration> left) {
 		if (this.member != null) {
 			this.member.changeState(NodeState.DRAINING);
 		}
-		this.notices.begin(left);
+		BooleanSupplier received = this.notices.begin(left);
 		this.readiness.accept(false);
+		return received;
 	}
 
 	void retract() {

@@ -3,7 +3,8 @@ package io.rpcnet.internal.operations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -31,9 +32,9 @@ public final class FailedWorkers {
 
 	private final InstantSource clock;
 
-	private final List<Change> failed = new ArrayList<>();
+	private final Deque<Change> failed = new ArrayDeque<>();
 
-	private final List<Change> joined = new ArrayList<>();
+	private final Deque<Change> joined = new ArrayDeque<>();
 
 	public FailedWorkers(InstantSource clock) {
 		this.clock = clock;
@@ -64,15 +65,21 @@ public final class FailedWorkers {
 
 	private void forget() {
 		Instant now = this.clock.instant();
-		this.failed.removeIf((change) -> change.time().isBefore(now.minus(REMEMBERED)));
-		this.joined.removeIf((change) -> change.time().isBefore(now.minus(NOTICED)));
+		forget(this.failed, now.minus(REMEMBERED));
+		forget(this.joined, now.minus(NOTICED));
+	}
+
+	private static void forget(Deque<Change> changes, Instant before) {
+		while (!changes.isEmpty() && changes.element().time().isBefore(before)) {
+			changes.remove();
+		}
 	}
 
 	private static boolean isWorker(Node node) {
 		return (node.role() == NodeRole.WORKER || node.role() == NodeRole.PEER) && !node.contracts().isEmpty();
 	}
 
-	private void match(Node node, List<Change> counterparts, List<Change> unmatched) {
+	private void match(Node node, Deque<Change> counterparts, Deque<Change> unmatched) {
 		Optional<Change> found = find(counterparts,
 				(other) -> !other.gossipAddress().isEmpty() && other.gossipAddress().equals(node.gossipAddress()))
 			.or(() -> find(counterparts, (other) -> other.label().equals(node.label())));
@@ -84,7 +91,7 @@ public final class FailedWorkers {
 		}
 	}
 
-	private static Optional<Change> find(List<Change> changes, Predicate<Node> condition) {
+	private static Optional<Change> find(Deque<Change> changes, Predicate<Node> condition) {
 		return changes.stream().filter((change) -> condition.test(change.node())).findFirst();
 	}
 

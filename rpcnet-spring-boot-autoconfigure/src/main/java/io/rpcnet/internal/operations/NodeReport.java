@@ -19,6 +19,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.balancer.ClientConnections;
@@ -68,6 +69,7 @@ import io.rpcnet.transport.RpcServer;
  * @param counted counts calls, or null without meters
  * @param callers returns who has called this node
  * @param expiring returns those of the used certificates that expire soon
+ * @param description what this node tells others about itself, or null
  */
 public record NodeReport(Environment environment, Instant started, NodeProperties properties,
 		@Nullable ClusterMembership membership, Reachability reachability, FailedWorkers failedWorkers,
@@ -75,7 +77,8 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 		@Nullable RpcDrain drain, Supplier<List<ChainCertificate>> usedCertificates,
 		Supplier<List<RpcCertificates.Update>> updates, IntSupplier openConnections,
 		Supplier<List<ClientConnections.Connection>> connections, @Nullable CountedCalls counted,
-		Supplier<List<Callers.Caller>> callers, Supplier<List<ChainCertificate>> expiring) {
+		Supplier<List<Callers.Caller>> callers, Supplier<List<ChainCertificate>> expiring,
+		@Nullable NodeDescription description) {
 
 	/** The names of the views. */
 	static final List<String> VIEWS = List.of("node", "services", "cluster", "workers", "certificates", "snapshot",
@@ -155,6 +158,9 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 	private Member node() {
 		if (this.membership != null) {
 			return Member.identity(this.membership.self());
+		}
+		if (this.description != null) {
+			return Member.identity(this.description.node());
 		}
 		String name = this.environment.getProperty("spring.application.name", "application");
 		String label = this.properties.label();

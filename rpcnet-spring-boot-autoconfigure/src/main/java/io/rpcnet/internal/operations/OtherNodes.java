@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.Caller;
@@ -45,27 +47,37 @@ public final class OtherNodes {
 
 	private final ConnectionCache connections;
 
+	private final Function<String, Mono<RSocket>> attached;
+
 	/**
 	 * Create the questioner. It connects to no node before it is asked.
-	 * @param connections connects to the address of a node
+	 * @param connections connects to the address of a member
+	 * @param attached leases the connection of an attached worker, by its id
 	 */
-	public OtherNodes(Function<String, Mono<RSocket>> connections) {
+	public OtherNodes(Function<String, Mono<RSocket>> connections, Function<String, Mono<RSocket>> attached) {
 		this.connections = new ConnectionCache(connections);
+		this.attached = attached;
 	}
 
 	/**
-	 * Ask several nodes at a time.
+	 * Ask several nodes: all that are connected at once, and the others a few at a time.
 	 * @param route the route to call
 	 * @param argument the payload, as JSON
 	 * @param caller on whose behalf to ask, or null for this node itself
 	 * @return the answers in the order in which they come, one of each node. Never fails
 	 */
 	Flux<Answer> ask(List<Node> nodes, String route, byte[] argument, @Nullable Caller caller) {
-		return Flux.fromIterable(nodes)
-			.flatMap(
-					(node) -> ask(node, route, argument, caller).map((content) -> new Answer(node, content, null))
-						.onErrorResume(RpcException.class, (failure) -> Mono.just(new Answer(node, null, failure))),
-					AT_ONCE);
+		Function<Node, Mono<Answer>> question = (node) -> ask(node, route, argument, caller)
+			.map((content) -> new Answer(node, content, null))
+			.onErrorResume(RpcException.class, (failure) -> Mono.just(new Answer(node, null, failure)));
+		return Flux.fromIterable(nodes.stream().collect(Collectors.partitioningBy(this::isConnected)).entrySet())
+			.flatMap((group) -> Flux.fromIterable(group.getValue())
+				.flatMap(question, group.getKey() ? Integer.MAX_VALUE : AT_ONCE));
+	}
+
+	private boolean isConnected(Node node) {
+		String address = node.rpcAddress();
+		return AttachedMembers.isAttached(node) || (address != null && this.connections.isOpen(address));
 	}
 
 	/**
@@ -83,7 +95,7 @@ public final class OtherNodes {
 					"Node '%s' does not listen for calls.".formatted(node.label())));
 		}
 		String requestId = CallMetadata.newRequestId();
-		Mono<byte[]> answer = send(node.label(), address,
+		Mono<byte[]> answer = send(node.id(), node.label(), address,
 				(connection) -> request(connection, route, argument, requestId, caller))
 			.singleOrEmpty();
 		// The connection may be one that the node has just closed
@@ -107,14 +119,20 @@ public final class OtherNodes {
 		InternalRequest request = new InternalRequest(route, arguments, CallMetadata.newRequestId(), CALL, Map.of(),
 				null);
 		String address = Objects.requireNonNull(node.rpcAddress());
-		return send(node.label(), address,
+		return send(node.id(), node.label(), address,
 				(connection) -> stream ? request.stream(connection) : request.send(connection))
 			.onErrorMap((ex) -> !(ex instanceof RpcException),
 					(ex) -> WireErrors.decode(ex, request.requestId(), true));
 	}
 
 	// A request that a closing connection did not send is retried on a new one
-	private Flux<byte[]> send(String label, String address, Function<RSocket, Publisher<byte[]>> request) {
+	private Flux<byte[]> send(@Nullable String id, String label, String address,
+			Function<RSocket, Publisher<byte[]>> request) {
+		if (id != null && id.startsWith(AttachedMembers.ID_PREFIX)) {
+			return this.attached.apply(id)
+				.onErrorMap((ex) -> unreachable(label, address, ex))
+				.flatMapMany((lease) -> Flux.from(request.apply(lease)).doFinally((signal) -> lease.dispose()));
+		}
 		Flux<byte[]> attempt = this.connections.to(address)
 			.onErrorMap((ex) -> unreachable(label, address, ex))
 			.flatMapMany((connection) -> Flux.from(request.apply(connection))

@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -75,7 +76,7 @@ class HostileDirectorTests {
 		RawPeer peer = new RawPeer(director.accept());
 		assertThat(Attachment.read(peer.readFrame())).isNotNull();
 		peer.send(RawPeer.setup(60_000,
-				ByteBufPayload.create(Unpooled.EMPTY_BUFFER, new Attachment.Confirmation("director", 1).encode())));
+				ByteBufPayload.create(Unpooled.EMPTY_BUFFER, Attachment.Confirmation.of("director", Set.of()).encode())));
 		return peer;
 	}
 

@@ -1,0 +1,102 @@
+package io.rpcnet.internal.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeDescription;
+import io.rpcnet.cluster.NodeMetadataContributor;
+import io.rpcnet.cluster.NodeState;
+
+/**
+ * The description of this node if it is an attached worker. It has one id for its
+ * lifetime, and changes as that of a member does. Thread-safe.
+ */
+public final class AttachedNode implements OwnNode, NodeDescription {
+
+	private final OwnDescription description;
+
+	private volatile Node self;
+
+	private volatile byte[] encoded;
+
+	private volatile Runnable listener = () -> {
+	};
+
+	/**
+	 * Create the description.
+	 * @param template this node as its settings describe it
+	 * @param contributors returns the contributors to the description, called at the
+	 * start
+	 */
+	public AttachedNode(Node template, Supplier<List<NodeMetadataContributor>> contributors) {
+		this.description = new OwnDescription(new NodeCodec(), template, contributors);
+		this.self = template;
+		this.encoded = this.description.encode(template);
+	}
+
+	/**
+	 * Add what the contributors know, now that all beans exist.
+	 * @param listener is run after each change
+	 */
+	public synchronized void start(Runnable listener) {
+		this.listener = listener;
+		publish(this.description.complete());
+	}
+
+	/**
+	 * Return the description as members send it.
+	 * @return the bytes, which must not be changed
+	 */
+	public byte[] encoded() {
+		return this.encoded;
+	}
+
+	@Override
+	public Node node() {
+		return this.self;
+	}
+
+	@Override
+	public synchronized void changeState(NodeState state) {
+		publish(this.self.toBuilder().state(state).build());
+	}
+
+	// Directors confirm that they have received a drain notice
+	@Override
+	public Duration spreadTime() {
+		return Duration.ZERO;
+	}
+
+	@Override
+	public Node changeWeight(int weight) {
+		return change(OwnDescription.weight(weight));
+	}
+
+	@Override
+	public Node changeTags(Map<String, @Nullable String> tags) {
+		return change(OwnDescription.tags(tags));
+	}
+
+	@Override
+	public Node changeEntries(Map<String, @Nullable String> entries) {
+		return change(OwnDescription.entries(entries));
+	}
+
+	private synchronized Node change(UnaryOperator<Node> change) {
+		publish(this.description.change(this.self, change));
+		return this.self;
+	}
+
+	private void publish(Node changed) {
+		this.encoded = this.description.encode(changed);
+		this.self = changed;
+		this.listener.run();
+	}
+
+}
