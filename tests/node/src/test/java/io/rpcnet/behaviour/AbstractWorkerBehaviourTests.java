@@ -1,0 +1,236 @@
+package io.rpcnet.behaviour;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.rpcnet.cluster.ClusterEvent;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeDescription;
+import io.rpcnet.cluster.NodeState;
+import io.rpcnet.lifecycle.RpcDrain;
+
+import static io.rpcnet.Timeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The guarantee that holds for every kind of worker: each call is executed exactly once
+ * and none fails, unless it is in flight on a connection that is lost. A subclass
+ * supplies the {@link Topology}.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class AbstractWorkerBehaviourTests {
+
+	private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(400);
+
+	private static final String SHORT_CONNECTION_AGE = "--rpcnet.server.max-connection-age=2s";
+
+	private final TestCluster cluster;
+
+	AbstractWorkerBehaviourTests(Topology topology) {
+		this.cluster = new TestCluster(topology);
+	}
+
+	@BeforeAll
+	void startCluster() throws IOException {
+		this.cluster.start();
+	}
+
+	@AfterEach
+	void resetCluster() throws IOException {
+		this.cluster.reset();
+	}
+
+	@AfterAll
+	void closeCluster() throws IOException {
+		this.cluster.close();
+	}
+
+	@Test
+	void whenWorkerShutsDownThenAnotherTakesOver() throws IOException {
+		assertShutdownLosesNoCall(this.cluster.startWorker());
+	}
+
+	@Test
+	void whenWorkerIsDrainedThenItStaysListedAndCanResume() throws IOException {
+		assertDrainAndResumeLoseNoCall(this.cluster.startWorker());
+	}
+
+	@Test
+	void whenWeightChangesThenRouterSeesIt() {
+		Worker worker = this.cluster.sharedWorker();
+		Traffic traffic = callAndHold(worker);
+		worker.node().bean(NodeDescription.class).changeWeight(101);
+		Awaitility.await()
+			.atMost(SOON)
+			.untilAsserted(() -> assertThat(worker.listed()).extracting(Node::weight).containsExactly(101));
+		traffic.awaitNewCallsOn(worker);
+		traffic.assertExecutedExactlyOnce();
+	}
+
+	@Test
+	void whenCertificatesAreRotatedThenNoCallFails() {
+		Worker worker = this.cluster.sharedWorker();
+		Traffic traffic = callAndHold(worker);
+		worker.node().rotate(TestNodes.CA, TestNodes.BOTH_CAS);
+		this.cluster.router().rotate(TestNodes.CA, TestNodes.BOTH_CAS);
+		traffic.awaitNewCallsOn(worker);
+		traffic.assertExecutedExactlyOnce();
+	}
+
+	@Test
+	@Tag("whole")
+	void whenRouterStopsTrustingOldCaThenConnectionIsReplaced() throws IOException {
+		Worker worker = this.cluster.startWorker(TestNodes.OLD_CA);
+		assertReplacementLosesNoCall(worker, () -> {
+			worker.node().rotate(TestNodes.CA, TestNodes.BOTH_CAS);
+			this.cluster.router().rotate(TestNodes.CA, List.of(TestNodes.CA));
+		});
+	}
+
+	@Test
+	@Tag("whole")
+	void whenWorkerStopsTrustingOldCaThenConnectionIsReplaced() throws IOException {
+		this.cluster.router().rotate(TestNodes.OLD_CA, TestNodes.BOTH_CAS);
+		Worker worker = this.cluster.startWorker();
+		assertReplacementLosesNoCall(worker, () -> {
+			this.cluster.router().rotate(TestNodes.CA, TestNodes.BOTH_CAS);
+			worker.node().rotate(TestNodes.CA, List.of(TestNodes.CA));
+		});
+	}
+
+	@Test
+	@Tag("whole")
+	void whenConnectionReachesMaxAgeThenItIsReplaced() throws IOException {
+		assertReplacementLosesNoCall(this.cluster.startWorker(SHORT_CONNECTION_AGE), () -> {
+		});
+	}
+
+	@Test
+	@Tag("whole")
+	void whenOnlyOneSideNoticesLostConnectionThenSameWorkerReturns() throws IOException {
+		Worker worker = this.cluster.startWorker();
+		String id = worker.listed().get(0).id();
+		Traffic duringLoss = callAndHold(worker);
+		worker.link().loseConnections();
+		duringLoss.awaitFailureOfHeldCalls();
+		Traffic afterLoss = this.cluster.callOnly(worker);
+		afterLoss.awaitNewCallsOn(worker);
+		assertThat(worker.listed()).extracting(Node::id).containsExactly(id);
+		afterLoss.assertExecutedExactlyOnce();
+		duringLoss.assertExecutedAtMostOnce();
+	}
+
+	@Test
+	@Tag("whole")
+	void whenLinkIsSlowThenNoCallFails() throws IOException {
+		Worker worker = startWorkerOnSlowLink();
+		Traffic traffic = callAndHold(worker);
+		traffic.awaitNewCallsOn(worker);
+		traffic.assertExecutedExactlyOnce();
+	}
+
+	@Test
+	@Tag("whole")
+	void whenLinkIsSlowThenShutdownFinishesCallsInFlight() throws IOException {
+		assertShutdownLosesNoCall(startWorkerOnSlowLink());
+	}
+
+	// One model at a time and no held calls, because a long call delays the shutdown. The
+	// successor starts late, so that the load balancer cannot avoid the slow link.
+	@ParameterizedTest
+	@EnumSource
+	@Tag("whole")
+	void whenLinkIsSlowThenShutdownWaitsForCallsInTransit(Model model) throws IOException {
+		Worker worker = startWorkerOnSlowLink("--rpcnet.node.tags.site=remote");
+		Traffic traffic = this.cluster.call(Map.of("site", "remote"), model);
+		traffic.awaitNewCallsOn(worker);
+		assertThat(worker.shutDown()).succeedsWithin(SOON);
+		Worker successor = this.cluster.startWorker("--rpcnet.node.tags.site=remote");
+		traffic.awaitNewCallsOn(successor);
+		traffic.assertExecutedExactlyOnce();
+	}
+
+	@Test
+	@Tag("whole")
+	void whenLinkIsSlowThenWorkerDrainsAndResumes() throws IOException {
+		assertDrainAndResumeLoseNoCall(startWorkerOnSlowLink());
+	}
+
+	@Test
+	@Tag("whole")
+	void whenLinkIsSlowThenConnectionIsReplacedAtMaxAge() throws IOException {
+		assertReplacementLosesNoCall(startWorkerOnSlowLink(SHORT_CONNECTION_AGE), () -> {
+		});
+	}
+
+	private void assertShutdownLosesNoCall(Worker worker) {
+		Traffic traffic = this.cluster.callAnyWorker();
+		traffic.holdCallsOn(worker);
+		CompletableFuture<Void> shutdown = worker.shutDown();
+		worker.awaitNotCallable();
+		traffic.awaitNewCallsOn(this.cluster.sharedWorker());
+		traffic.release();
+		assertThat(shutdown).succeedsWithin(SOON);
+		traffic.awaitNewCallsOn(this.cluster.sharedWorker());
+		traffic.assertExecutedExactlyOnce();
+	}
+
+	private void assertDrainAndResumeLoseNoCall(Worker worker) {
+		Traffic traffic = this.cluster.callAnyWorker();
+		traffic.holdCallsOn(worker);
+		CompletableFuture<ClusterEvent> removal = worker.nextRemoval();
+		worker.node().bean(RpcDrain.class).drain();
+		worker.awaitNotCallable();
+		traffic.release();
+		worker.awaitDrained();
+		traffic.awaitNewCallsOn(this.cluster.sharedWorker());
+		assertThat(worker.listed()).extracting(Node::state).containsExactly(NodeState.DRAINING);
+		worker.node().bean(RpcDrain.class).resume();
+		worker.awaitListedAs(NodeState.UP);
+		Traffic afterResume = this.cluster.callOnly(worker);
+		afterResume.awaitNewCallsOn(worker);
+		assertThat(removal).as("removal from the router's view").isNotDone();
+		afterResume.assertExecutedExactlyOnce();
+		traffic.assertExecutedExactlyOnce();
+	}
+
+	/** The new connection opens while the old one still has calls in flight. */
+	private void assertReplacementLosesNoCall(Worker worker, Runnable cause) {
+		Traffic traffic = callAndHold(worker);
+		Set<Object> old = worker.link().connections();
+		cause.run();
+		worker.awaitConnectionOtherThan(old);
+		traffic.awaitNewCallsOn(worker);
+		traffic.release();
+		worker.awaitClosed(old);
+		traffic.awaitNewCallsOn(worker);
+		traffic.assertExecutedExactlyOnce();
+	}
+
+	private Traffic callAndHold(Worker worker) {
+		Traffic traffic = this.cluster.callOnly(worker);
+		traffic.holdCallsOn(worker);
+		return traffic;
+	}
+
+	private Worker startWorkerOnSlowLink(String... arguments) throws IOException {
+		Worker worker = this.cluster.startWorker(arguments);
+		this.cluster.setRoundTrip(SLOW_ROUND_TRIP);
+		return worker;
+	}
+
+}

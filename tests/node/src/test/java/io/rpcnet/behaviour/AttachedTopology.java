@@ -1,0 +1,24 @@
+package io.rpcnet.behaviour;
+
+import java.util.List;
+
+import io.rpcnet.Relay;
+import io.rpcnet.transport.RpcServer;
+
+/**
+ * An external caller calls through a director, to which the workers are attached.
+ */
+class AttachedTopology extends DirectorTopology {
+
+	@Override
+	public TestNode startRouter(TestNodes nodes) {
+		return startDirector(nodes, "--rpcnet.director.attach.[*.example.com]=behaviour.Jobs");
+	}
+
+	@Override
+	public List<String> connectWorker(TestNode router, Relay link) {
+		link.leadTo(router.bean(RpcServer.class).address().getPort());
+		return List.of("--rpcnet.node.attach-to=127.0.0.1:" + link.port());
+	}
+
+}

@@ -1,0 +1,19 @@
+package io.rpcnet.behaviour;
+
+/**
+ * The caller is a member, and calls other members directly.
+ */
+class DirectTopology implements Topology {
+
+	@Override
+	public TestNode startRouter(TestNodes nodes) {
+		return nodes.start(TestNodes.CallerApplication.class, "caller", "--rpcnet.node.role=client",
+				"--rpcnet.cluster.enabled=true");
+	}
+
+	@Override
+	public Jobs client(TestNodes nodes, TestNode router) {
+		return router.bean(Jobs.class);
+	}
+
+}

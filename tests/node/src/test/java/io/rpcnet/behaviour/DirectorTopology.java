@@ -1,0 +1,32 @@
+package io.rpcnet.behaviour;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.rpcnet.transport.RpcServer;
+
+/**
+ * An external caller calls members through a director.
+ */
+class DirectorTopology implements Topology {
+
+	@Override
+	public TestNode startRouter(TestNodes nodes) {
+		return startDirector(nodes);
+	}
+
+	final TestNode startDirector(TestNodes nodes, String... more) {
+		List<String> arguments = new ArrayList<>(List.of(more));
+		arguments.addAll(List.of("--rpcnet.node.role=director", "--rpcnet.director.forward=behaviour.Jobs"));
+		return nodes.start(TestNodes.DirectorApplication.class, "director", TestNodes.CA, arguments);
+	}
+
+	@Override
+	public Jobs client(TestNodes nodes, TestNode router) {
+		return nodes
+			.start(TestNodes.CallerApplication.class, "caller", "--rpcnet.cluster.enabled=false",
+					"--rpcnet.client.directors=" + router.bean(RpcServer.class).advertisedAddress())
+			.bean(Jobs.class);
+	}
+
+}

@@ -1,0 +1,56 @@
+package io.rpcnet.behaviour;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+import reactor.core.publisher.Mono;
+
+/**
+ * Records which workers have executed each call, and holds calls in flight. The test and
+ * all workers share one instance.
+ */
+final class Ledger {
+
+	private final AtomicLong ids = new AtomicLong();
+
+	private final Map<String, List<String>> executions = new ConcurrentHashMap<>();
+
+	private final Set<String> finished = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, Mono<Void>> releases = new ConcurrentHashMap<>();
+
+	String newId(Model model) {
+		return model + "-" + this.ids.incrementAndGet();
+	}
+
+	void holdUntil(String id, Mono<Void> release) {
+		this.releases.put(id, release);
+	}
+
+	Mono<Void> whenReleased(String id) {
+		return this.releases.getOrDefault(id, Mono.empty());
+	}
+
+	void started(String id, String worker) {
+		this.executions.merge(id, List.of(worker),
+				(earlier, added) -> Stream.concat(earlier.stream(), added.stream()).toList());
+	}
+
+	void finished(String id) {
+		this.finished.add(id);
+	}
+
+	/** Return the name of the worker for each execution of a call. */
+	List<String> executions(String id) {
+		return this.executions.getOrDefault(id, List.of());
+	}
+
+	boolean isFinished(String id) {
+		return this.finished.contains(id);
+	}
+
+}

@@ -1,0 +1,32 @@
+package io.rpcnet.behaviour;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The interaction models.
+ */
+enum Model {
+
+	REQUEST_RESPONSE, ONE_WAY, STREAM, CHANNEL;
+
+	/**
+	 * Make a call, which fails unless all of its response arrives in order.
+	 * @param release completes when a channel may send its last item
+	 */
+	Mono<Void> call(Jobs jobs, String id, Mono<Void> release) {
+		return switch (this) {
+			case REQUEST_RESPONSE -> expect(jobs.request(id).flux(), id);
+			case ONE_WAY -> jobs.oneWay(id);
+			case STREAM -> expect(jobs.stream(id), id, "end");
+			case CHANNEL -> expect(jobs.channel(Flux.just(id).concatWith(release.thenReturn("end"))), id, "end");
+		};
+	}
+
+	private static Mono<Void> expect(Flux<String> response, String... expected) {
+		return response.collectList().doOnNext((items) -> assertThat(items).containsExactly(expected)).then();
+	}
+
+}

@@ -1,0 +1,115 @@
+package io.rpcnet.behaviour;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import io.rpcnet.Relay;
+import io.rpcnet.TestCertificates;
+import io.rpcnet.cluster.NodeState;
+
+/**
+ * The nodes of a {@link Topology}. The router, the caller and one worker are shared by
+ * all tests. Other workers, and all traffic, last until {@link #reset()}.
+ */
+final class TestCluster implements AutoCloseable {
+
+	private final TestNodes nodes = new TestNodes();
+
+	private final List<Worker> workers = new ArrayList<>();
+
+	private final List<Traffic> traffic = new ArrayList<>();
+
+	private final Topology topology;
+
+	private TestNode router;
+
+	private Jobs client;
+
+	private Worker sharedWorker;
+
+	private int startedWorkers;
+
+	TestCluster(Topology topology) {
+		this.topology = topology;
+	}
+
+	void start() throws IOException {
+		this.router = this.topology.startRouter(this.nodes);
+		this.client = this.topology.client(this.nodes, this.router);
+		this.sharedWorker = startWorker();
+		this.workers.remove(this.sharedWorker);
+	}
+
+	TestNode router() {
+		return this.router;
+	}
+
+	Worker sharedWorker() {
+		return this.sharedWorker;
+	}
+
+	Worker startWorker(String... arguments) throws IOException {
+		return startWorker(TestNodes.CA, arguments);
+	}
+
+	Worker startWorker(TestCertificates issuer, String... more) throws IOException {
+		String name = "worker-" + (++this.startedWorkers);
+		Relay link = new Relay();
+		List<String> arguments = new ArrayList<>(this.topology.connectWorker(this.router, link));
+		arguments.addAll(List.of("--rpcnet.node.role=worker", "--rpcnet.node.tags." + Worker.TAG + "=" + name));
+		arguments.addAll(List.of(more));
+		Worker worker = new Worker(this.nodes.start(TestNodes.WorkerApplication.class, name, issuer, arguments), link,
+				this.router);
+		this.workers.add(worker);
+		worker.awaitListedAs(NodeState.UP);
+		return worker;
+	}
+
+	/** Slow down all links, because the load balancer would avoid a single slow one. */
+	void setRoundTrip(Duration roundTrip) {
+		this.sharedWorker.link().setRoundTrip(roundTrip);
+		this.workers.forEach((worker) -> worker.link().setRoundTrip(roundTrip));
+	}
+
+	/** Start calls of all models, which any worker may execute. */
+	Traffic callAnyWorker() {
+		return call(Map.of(), Model.values());
+	}
+
+	/** Start calls of all models, which no other worker can take over. */
+	Traffic callOnly(Worker worker) {
+		return call(worker.tags(), Model.values());
+	}
+
+	/** Start calls of the given models to the workers that have the given tags. */
+	Traffic call(Map<String, String> tags, Model... models) {
+		Traffic started = new Traffic(this.client, this.nodes.ledger(), List.of(models), tags);
+		this.traffic.add(started);
+		return started;
+	}
+
+	/** Undo what a test has done, even if it has failed. */
+	void reset() throws IOException {
+		this.traffic.forEach(Traffic::close);
+		this.traffic.clear();
+		setRoundTrip(Duration.ZERO);
+		this.router.rotate(TestNodes.CA, TestNodes.BOTH_CAS);
+		while (!this.workers.isEmpty()) {
+			Worker worker = this.workers.remove(0);
+			worker.close();
+			worker.awaitNotCallable();
+		}
+	}
+
+	@Override
+	public void close() throws IOException {
+		this.nodes.close();
+		if (this.sharedWorker != null) {
+			this.sharedWorker.close();
+		}
+	}
+
+}

@@ -1,0 +1,74 @@
+package io.rpcnet.behaviour;
+
+import java.nio.file.Path;
+import java.util.List;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.TestCertificates;
+import io.rpcnet.client.ImportRpcClients;
+
+/**
+ * Starts nodes with mutual TLS and gossip. Each node initially trusts two certificate
+ * authorities (CAs), as during a CA rotation.
+ */
+final class TestNodes implements AutoCloseable {
+
+	static final TestCertificates OLD_CA = new TestCertificates();
+
+	static final TestCertificates CA = new TestCertificates();
+
+	static final List<TestCertificates> BOTH_CAS = List.of(OLD_CA, CA);
+
+	// No timeout may end a call or a connection while a test waits
+	private final NodesExtension nodes = NodesExtension.withTls()
+		.properties("rpcnet.server.ssl.bundle=node", "rpcnet.client.timeout=5m", "rpcnet.client.wait-for-worker=5m",
+				"rpcnet.client.keepalive-max-lifetime=5m", "rpcnet.lifecycle.drain-timeout=2m",
+				"rpcnet.lifecycle.stream-drain-timeout=2m", "spring.lifecycle.timeout-per-shutdown-phase=3m");
+
+	private final Ledger ledger = new Ledger();
+
+	Ledger ledger() {
+		return this.ledger;
+	}
+
+	TestNode start(Class<?> application, String name, String... arguments) {
+		return start(application, name, CA, List.of(arguments));
+	}
+
+	TestNode start(Class<?> application, String name, TestCertificates issuer, List<String> arguments) {
+		Path directory = this.nodes.newDirectory();
+		ConfigurableApplicationContext context = this.nodes.start(application,
+				(builder) -> builder.properties(TestNode.writeBundle(directory, name, issuer, BOTH_CAS))
+					.properties("rpcnet.node.label=" + name)
+					.initializers((starting) -> starting.getBeanFactory().registerSingleton("ledger", this.ledger)),
+				arguments.toArray(String[]::new));
+		return new TestNode(name, context, directory);
+	}
+
+	@Override
+	public void close() {
+		this.nodes.close();
+	}
+
+	@EnableAutoConfiguration
+	@ImportRpcClients(types = Jobs.class)
+	static class CallerApplication {
+
+	}
+
+	@EnableAutoConfiguration
+	static class DirectorApplication {
+
+	}
+
+	@EnableAutoConfiguration
+	@Import(JobsService.class)
+	static class WorkerApplication {
+
+	}
+
+}
