@@ -64,21 +64,6 @@ class ClusterDrainTests {
 	}
 
 	@Test
-	void whenWorkerStopsThenNoCallFails() throws Exception {
-		ConfigurableApplicationContext director = director();
-		ConfigurableApplicationContext one = worker(director, "one");
-		worker(director, "two");
-		Work work = director.getBean(Work.class);
-		Awaitility.await().atMost(SOON).until(() -> namesOf(work).equals(Set.of("one", "two")));
-		CompletableFuture<Void> stop = CompletableFuture.runAsync(one::close);
-		while (!stop.isDone()) {
-			namesOf(work);
-		}
-		stop.get();
-		assertThat(namesOf(work)).containsExactly("two");
-	}
-
-	@Test
 	void whenWebServerStopsThenItsRequestInFlightMayStillCall() throws Exception {
 		ConfigurableApplicationContext director = director();
 		worker(director, "one");

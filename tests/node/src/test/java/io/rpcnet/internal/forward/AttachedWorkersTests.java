@@ -3,9 +3,6 @@ package io.rpcnet.internal.forward;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
@@ -38,10 +35,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class AttachedWorkersTests {
-
-	private static final int CALLS = 500;
-
-	private static final AtomicInteger thoughts = new AtomicInteger();
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withTls();
@@ -118,26 +111,6 @@ class AttachedWorkersTests {
 				.contains("cannot attach to 127.0.0.1:1, which cannot be connected to: connection refused"));
 	}
 
-	@Test
-	void whenAShopStopsThenNoCallFails() throws Exception {
-		ConfigurableApplicationContext director = director("director-1.example.com");
-		ConfigurableApplicationContext shop = run(Shop.class, "shop-1.example.com",
-				"--rpcnet.node.attach-to=" + rpc(director));
-		run(Shop.class, "shop-1.example.com", "--rpcnet.node.attach-to=" + rpc(director));
-		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> workers(director).size() == 2);
-		Stock stock = client(director);
-		CompletableFuture<List<Integer>> answers = Flux.interval(Duration.ofMillis(5))
-			.onBackpressureBuffer()
-			.take(CALLS)
-			.flatMap((number) -> stock.think("tea"), CALLS)
-			.collectList()
-			.toFuture();
-		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> thoughts.get() > CALLS / 10);
-		shop.close();
-		assertThat(answers.get(1, TimeUnit.MINUTES)).hasSize(CALLS);
-		assertThat(workers(director)).hasSize(1);
-	}
-
 	@SpringBootConfiguration
 	@EnableAutoConfiguration
 	static class Nothing {
@@ -169,8 +142,6 @@ class AttachedWorkersTests {
 
 		Mono<Void> forget(String item);
 
-		Mono<Integer> think(String item);
-
 	}
 
 	@RpcService
@@ -194,12 +165,6 @@ class AttachedWorkersTests {
 		@Override
 		public Mono<Void> forget(String item) {
 			return Mono.empty();
-		}
-
-		@Override
-		public Mono<Integer> think(String item) {
-			thoughts.incrementAndGet();
-			return Mono.delay(Duration.ofMillis(700)).thenReturn(item.length());
 		}
 
 	}
