@@ -13,10 +13,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.CorsEndpointProperties;
-import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
-import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -66,6 +64,7 @@ import io.rpcnet.internal.page.MethodForm;
 import io.rpcnet.internal.page.PageAnswers;
 import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
+import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.internal.tls.ChainCertificate;
@@ -166,17 +165,12 @@ public final class RpcEndpointAutoConfiguration {
 
 		@Bean
 		PageAnswers rpcPageAnswers(ObjectProvider<NodeReport> report, ObjectProvider<OtherNodes> others,
-				ObjectProvider<NodeControl> control, ObjectProvider<RpcEndpoint> endpoint,
-				EndpointAccessResolver access, Environment environment) {
+				ObjectProvider<NodeControl> control, ObjectProvider<WebEndpointsSupplier> endpoints,
+				Environment environment) {
 			boolean development = environment.getProperty("rpcnet.dev.enabled", Boolean.class, false);
 			return new PageAnswers(new AllNodes(report::getObject, others::getObject, json),
-					() -> isControllable(endpoint, access) ? control.getObject() : null,
+					new WebControl(endpoints, control::getObject),
 					development ? new MethodForm(report::getObject, others::getObject, json) : null);
-		}
-
-		private static boolean isControllable(ObjectProvider<RpcEndpoint> endpoint, EndpointAccessResolver access) {
-			return endpoint.getIfAvailable() != null
-					&& access.accessFor(EndpointId.of("rpcnet"), Access.UNRESTRICTED) == Access.UNRESTRICTED;
 		}
 
 		@Bean

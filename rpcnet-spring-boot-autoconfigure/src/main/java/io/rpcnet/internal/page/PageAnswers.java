@@ -118,7 +118,7 @@ public final class PageAnswers {
 		NodeControl control = this.control.get();
 		if (control == null) {
 			return refusal(
-					"The endpoint 'rpcnet' must be exposed, and 'management.endpoint.rpcnet.access' must be 'unrestricted'.");
+					"The endpoint 'rpcnet' must be exposed over HTTP, and 'management.endpoint.rpcnet.access' must be 'unrestricted'.");
 		}
 		Object result = control.change(action, null, null, who);
 		return (result != null) ? new Answer(OK, null, result)
