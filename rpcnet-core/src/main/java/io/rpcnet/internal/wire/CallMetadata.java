@@ -28,6 +28,8 @@ import io.rpcnet.RpcException;
  * @param token the token of this request, or null for the connection's
  * @param caller the names of the caller's certificate, one on each line, if a director
  * has forwarded the call; null otherwise
+ * @param voucher the encoded {@link Voucher} that a director has sent instead of a token,
+ * or null
  * @param fromRegion whether the call comes from a director of another region, and so must
  * not be sent to a third one
  * @param oneWay whether another region sends a one-way call as a request with a response,
@@ -39,8 +41,8 @@ import io.rpcnet.RpcException;
  */
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
 		@Nullable Duration remaining, @Nullable TraceParent trace, Map<String, String> tags,
-		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, boolean fromRegion,
-		boolean oneWay, boolean repeatable) {
+		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
+		boolean fromRegion, boolean oneWay, boolean repeatable) {
 
 	/**
 	 * The MIME type of composite metadata, the only supported type.

@@ -63,6 +63,8 @@ final class CallMetadataReader {
 
 	private @Nullable String caller;
 
+	private @Nullable String voucher;
+
 	private boolean fromRegion;
 
 	private boolean oneWay;
@@ -82,7 +84,7 @@ final class CallMetadataReader {
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remaining,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.tags, this.entries, this.token, this.caller,
-				this.fromRegion, this.oneWay, this.repeatable);
+				this.voucher, this.fromRegion, this.oneWay, this.repeatable);
 	}
 
 	private int entry(int start, int end) {
@@ -134,9 +136,20 @@ final class CallMetadataReader {
 		else if (name.equals(CallMetadata.CALLER_MIME_TYPE)) {
 			this.caller = text(from, to);
 		}
+		else if (name.equals(Voucher.MIME_TYPE)) {
+			voucher(from, to);
+		}
 		else {
 			applicationEntry(name, from, to);
 		}
+	}
+
+	private void voucher(int from, int to) {
+		if (to - from > Voucher.MAX_BYTES) {
+			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
+					"The entry %s is longer than %d bytes.".formatted(Voucher.MIME_TYPE, Voucher.MAX_BYTES));
+		}
+		this.voucher = text(from, to);
 	}
 
 	private void applicationEntry(String mimeType, int from, int to) {

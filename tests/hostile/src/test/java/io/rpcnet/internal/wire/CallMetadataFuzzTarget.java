@@ -46,11 +46,20 @@ public final class CallMetadataFuzzTarget {
 			if (metadata.trace() != null && (!metadata.trace().isValid() || metadata.trace().flags() > 0xFF)) {
 				throw new AssertionError("No trace: " + metadata);
 			}
+			if (metadata.voucher() != null) {
+				check(Voucher.decode(metadata.voucher()));
+			}
 		}
 		catch (RpcException ex) {
 			if (ex.status() != RpcStatus.INVALID_ARGUMENT) {
 				throw ex;
 			}
+		}
+	}
+
+	private static void check(Voucher voucher) {
+		if (!Voucher.decode(voucher.encode()).equals(voucher)) {
+			throw new AssertionError("A voucher that changes when it is encoded: " + voucher);
 		}
 	}
 

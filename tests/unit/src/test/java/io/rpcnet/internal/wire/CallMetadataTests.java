@@ -44,7 +44,7 @@ class CallMetadataTests {
 				Map.of("text/x.tenant", "acme"));
 		assertThat(CallMetadata.decode(written))
 			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json", Duration.ofMillis(1500), null, Map.of(),
-					Map.of("text/x.tenant", "acme"), null, null, false, false, true));
+					Map.of("text/x.tenant", "acme"), null, null, null, false, false, true));
 	}
 
 	@Test
@@ -93,7 +93,7 @@ class CallMetadataTests {
 	@Test
 	void whatIsNotSaidIsNotRead() {
 		assertThat(CallMetadata.decode(metadata())).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, null, null,
-				Map.of(), Map.of(), null, null, false, false, false));
+				Map.of(), Map.of(), null, null, null, false, false, false));
 	}
 
 	@Test
@@ -286,7 +286,8 @@ class CallMetadataTests {
 		Random random = new Random(42);
 		TraceParent trace = new TraceParent(1, 2, 3, TraceParent.SAMPLED);
 		byte[] whole = ByteBufUtil.getBytes(route.encode("id-1", 1000, trace, Map.of(),
-				Map.of("text/x.tenant", "acme", "x/y", "z"), null, RouteMetadata.Destination.OTHER_REGION));
+				Map.of("text/x.tenant", "acme", "x/y", "z", Voucher.MIME_TYPE, "name=a%40b&authority=c&permission=d"),
+				null, RouteMetadata.Destination.OTHER_REGION));
 		for (int round = 0; round < 50_000; round++) {
 			byte[] bytes = whole.clone();
 			for (int mutation = random.nextInt(8); mutation >= 0; mutation--) {
@@ -300,6 +301,9 @@ class CallMetadataTests {
 		try {
 			CallMetadata read = CallMetadata.decode(bytes);
 			assertThat(read.requestId()).matches("[A-Za-z0-9._-]{1,64}");
+			if (read.voucher() != null) {
+				assertThat(Voucher.decode(read.voucher()).authorities()).noneMatch(String::isBlank);
+			}
 		}
 		catch (RpcException ex) {
 			assertThat(ex.status()).isEqualTo(RpcStatus.INVALID_ARGUMENT);
