@@ -20,11 +20,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param attach Names of contracts that workers outside of the cluster may serve, by the
  * name in their certificate. '*' stands for any characters. Whoever serves a contract
  * sees the data of its callers.
+ * @param withholdTokens Whether to verify the tokens of calls to attached workers on this
+ * node, and send only the caller's name and permissions. If not set, tokens are relayed
+ * and a warning is logged. Calls to built-in contracts never carry a token to attached
+ * workers.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.director")
 public record DirectorProperties(@DefaultValue List<String> forward, @DefaultValue List<String> overflow,
-		@DefaultValue List<Region> regions, @DefaultValue Map<String, List<String>> attach) {
+		@DefaultValue List<Region> regions, @DefaultValue Map<String, List<String>> attach,
+		@Nullable Boolean withholdTokens) {
 
 	/**
 	 * Create the settings, copying the lists.
@@ -35,6 +40,18 @@ public record DirectorProperties(@DefaultValue List<String> forward, @DefaultVal
 		overflow = List.copyOf(overflow);
 		regions = List.copyOf(regions);
 		attach = Map.copyOf(attach);
+	}
+
+	/**
+	 * Create the settings of a director that relays tokens to attached workers.
+	 * @param forward as above
+	 * @param overflow as above
+	 * @param regions as above
+	 * @param attach as above
+	 */
+	public DirectorProperties(List<String> forward, List<String> overflow, List<Region> regions,
+			Map<String, List<String>> attach) {
+		this(forward, overflow, regions, attach, null);
 	}
 
 	/**

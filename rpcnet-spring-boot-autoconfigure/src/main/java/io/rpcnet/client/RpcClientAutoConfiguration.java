@@ -43,6 +43,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.ForwardingRuntimeHints;
@@ -90,9 +91,11 @@ public final class RpcClientAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	ClientTokens rpcClientTokens(RpcClientProperties properties, ClientSettings settings,
-			ObjectProvider<ServerProperties> server, ListableBeanFactory beans) {
+			ObjectProvider<ServerProperties> server, ObjectProvider<TokenWithholding> withholding,
+			ListableBeanFactory beans) {
 		return new TokenSettingsReader(beans).read(properties.token(), settings.contracts(),
-				() -> new ClientPropertiesReader(properties).isEncrypted(server.getObject()));
+				() -> new ClientPropertiesReader(properties).isEncrypted(server.getObject()),
+				withholding.getIfAvailable(() -> TokenWithholding.NONE));
 	}
 
 	@Bean
@@ -183,9 +186,10 @@ public final class RpcClientAutoConfiguration {
 	@Bean
 	@Lazy
 	@ImportRuntimeHints(ForwardingRuntimeHints.class)
-	ForwardingClient rpcForwardingClient(NodeConnections connections, ClientSettings settings,
+	ForwardingClient rpcForwardingClient(NodeConnections connections, ClientSettings settings, ClientTokens tokens,
 			ObjectProvider<CallMonitor> monitors, ObjectProvider<CallTracer> tracers, ObjectProvider<Regions> regions) {
-		return new ForwardingClient(connections, settings, CallMonitor.of(monitors.orderedStream().toList()),
+		return new ForwardingClient(connections, settings, tokens.withholding(),
+				CallMonitor.of(monitors.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null), regions.getIfAvailable());
 	}
 

@@ -15,11 +15,13 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.forward.AttachGrants;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.Forwarder;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.OverflowSettings;
+import io.rpcnet.internal.server.ServerRuntime;
 
 /**
  * Auto-configuration of a director.
@@ -50,6 +52,12 @@ public final class DirectorAutoConfiguration {
 	AttachedWorkers rpcAttachedWorkers(AttachGrants grants, ObjectProvider<ClusterMembership> membership,
 			ObjectProvider<RpcConnectionFactory> connections) {
 		return new AttachedWorkers(grants, membership.getIfAvailable(), connections::getObject);
+	}
+
+	@Bean
+	TokenWithholding rpcTokenWithholding(DirectorProperties properties, ObjectProvider<ServerRuntime> server) {
+		return new TokenWithholding(new DirectorPropertiesReader(properties).withholdTokens(),
+				() -> server.stream().findFirst().map(ServerRuntime::gate).orElse(null));
 	}
 
 	// Not lazy, so that an invalid value prevents startup

@@ -30,6 +30,8 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 
 	private static final String ATTACH = "rpcnet.director.attach";
 
+	private static final String WITHHOLD_TOKENS = "rpcnet.director.withhold-tokens";
+
 	private static final String OVERFLOW = "rpcnet.director.overflow";
 
 	private static final String REGIONS = "rpcnet.director.regions";
@@ -68,6 +70,18 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 	Map<String, List<String>> attach() {
 		this.properties.attach().values().forEach((names) -> names.forEach((name) -> check(ATTACH, name)));
 		return this.properties.attach();
+	}
+
+	/** Return whether the tokens of all calls are withheld from attached workers. */
+	boolean withholdTokens() {
+		Boolean withhold = this.properties.withholdTokens();
+		if (withhold == null && !this.properties.attach().isEmpty()) {
+			logger
+				.warn("Attached workers receive the tokens of their callers, and can use them to call other services. "
+						+ "Set '{}' to true to send only each caller's name and permissions, or to false to relay tokens "
+						+ "without this warning", WITHHOLD_TOKENS);
+		}
+		return Boolean.TRUE.equals(withhold);
 	}
 
 	/** Return the contracts whose calls may fail over, and the regions that take them. */

@@ -6,6 +6,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -18,6 +19,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.web.context.WebApplicationContext;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.jwt.HttpTokens;
@@ -49,6 +51,7 @@ import io.rpcnet.internal.tls.TlsContexts;
 @AutoConfiguration(after = SecurityAutoConfiguration.class)
 @ConditionalOnClass(JwtDecoder.class)
 @ConditionalOnRpcServer
+@EnableConfigurationProperties(NodeProperties.class)
 @ImportRuntimeHints(TokenRuntimeHints.class)
 public final class CallGateAutoConfiguration {
 
@@ -88,14 +91,16 @@ public final class CallGateAutoConfiguration {
 	@Bean
 	@Lazy
 	@ConditionalOnMissingBean(name = "rpcCallGate")
-	TokenGate rpcCallGate(SecurityProperties properties, AccessRules rules, ObjectProvider<TokenCallers> verifiers,
-			ObjectProvider<LocalIssuer> localIssuer, ObjectProvider<RefusedCallListener> refused) {
+	TokenGate rpcCallGate(SecurityProperties properties, NodeProperties node, AccessRules rules,
+			ObjectProvider<TokenCallers> verifiers, ObjectProvider<LocalIssuer> localIssuer,
+			ObjectProvider<RefusedCallListener> refused) {
 		TokenCallers verifier = verifiers.getIfAvailable();
 		CertificateCallers certificates = CertificateCallers.of(properties, localIssuer.getIfAvailable());
 		if (verifier == null) {
 			rules.now().requireReachable(certificates.granted());
 		}
-		return new TokenGate(verifier, certificates, properties.enforce(), refused.orderedStream().toList());
+		return new TokenGate(verifier, certificates, properties.enforce(), !node.attachTo().isEmpty(),
+				refused.orderedStream().toList());
 	}
 
 	@Bean

@@ -18,6 +18,8 @@ public final class Attempt {
 
 	private @Nullable BearerToken token;
 
+	private @Nullable String voucher;
+
 	/** In nanoseconds of {@code System.nanoTime()}. */
 	private long chosenAt;
 
@@ -41,6 +43,17 @@ public final class Attempt {
 
 	public void authenticate(@Nullable BearerToken token) {
 		this.token = token;
+	}
+
+	/** Return the voucher that is sent instead of the token, or null. */
+	public @Nullable String voucher() {
+		return this.voucher;
+	}
+
+	/** Replace the token by its voucher. */
+	public void vouch(String voucher) {
+		this.token = BearerToken.NOBODY;
+		this.voucher = voucher;
 	}
 
 	/** Return the connection to the chosen node, or null before one is chosen. */

@@ -2,6 +2,7 @@ package io.rpcnet.internal.client;
 
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -20,7 +21,10 @@ import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.credentials.CallToken;
+import io.rpcnet.internal.security.VoucherSource;
+import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -101,8 +105,9 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 	 */
 	void send(@Nullable NodeConnection given, long now) {
 		NodeConnection picked = !tryAuthenticate() ? null : (given != null) ? given : pickNode();
-		CorePublisher<Payload> responses = (picked != null) ? sendTo(picked, now)
-				: awaitTokenAndNode().flatMapMany(this::sendAfterWaiting);
+		CorePublisher<Payload> responses = (picked != null && tryWithholdToken(picked)) ? sendTo(picked, now)
+				: ((picked != null) ? Mono.just(picked) : awaitTokenAndNode()).flatMap(this::withholdToken)
+					.flatMapMany(this::sendAfterWaiting);
 		responses.subscribe(this);
 	}
 
@@ -115,6 +120,35 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 			this.attempt.authenticate(tokens.now());
 		}
 		return tokens == null || this.attempt.token() != null;
+	}
+
+	/**
+	 * Replace the attempt's token by a voucher if the node must not get the token. Return
+	 * false if the token has to be verified first.
+	 */
+	private boolean tryWithholdToken(NodeConnection connection) {
+		VoucherSource vouchers = this.call.clientMethod().vouchers();
+		BearerToken token = this.attempt.token();
+		if (vouchers == null || token == null || token.length() == 0
+				|| !AttachedMembers.isAttached(connection.node())) {
+			return true;
+		}
+		String voucher = vouchers.now(token);
+		if (voucher != null) {
+			this.attempt.vouch(voucher);
+		}
+		return voucher != null;
+	}
+
+	private Mono<NodeConnection> withholdToken(NodeConnection connection) {
+		if (tryWithholdToken(connection)) {
+			return Mono.just(connection);
+		}
+		return Objects.requireNonNull(this.call.clientMethod().vouchers())
+			.get(Objects.requireNonNull(this.attempt.token()))
+			.single()
+			.doOnNext(this.attempt::vouch)
+			.thenReturn(connection);
 	}
 
 	private @Nullable NodeConnection pickNode() {

@@ -13,6 +13,7 @@ import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.credentials.TokenSource;
+import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
@@ -30,13 +31,15 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param tokens supplies the token of each request, or null when requests carry none
  * @param ownToken the application's own token, if calls are made with it: sent with the
  * request or with the connection; otherwise null
+ * @param vouchers supplies what attached workers get instead of a token, or null if they
+ * get the token
  * @param budget limits the retries of the contract
  * @param latency the mean latency of its calls, which all copies share
  */
 public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, RouteMetadata metadata,
 		NodeSelector selector, CallSettings settings, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
-		@Nullable CallTracer tracer, @Nullable TokenSource tokens, @Nullable CachedToken ownToken, RetryBudget budget,
-		MethodLatency latency) {
+		@Nullable CallTracer tracer, @Nullable TokenSource tokens, @Nullable CachedToken ownToken,
+		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency) {
 
 	public ClientMethod {
 		interceptors = List.copyOf(interceptors);
@@ -44,12 +47,14 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 
 	public ClientMethod with(CallSettings settings) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, this.selector, settings,
-				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.budget, this.latency);
+				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.vouchers, this.budget,
+				this.latency);
 	}
 
 	public ClientMethod with(NodeSelector selector) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, selector, this.settings,
-				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.budget, this.latency);
+				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.vouchers, this.budget,
+				this.latency);
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.client;
 
+import java.util.HashMap;
 import java.util.Map;
 
 import io.netty.buffer.ByteBuf;
@@ -15,6 +16,7 @@ import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.RouteMetadata;
+import io.rpcnet.internal.wire.Voucher;
 
 /**
  * Encodes the request of a call, and decodes its responses.
@@ -43,8 +45,18 @@ final class ClientPayloads {
 				call.clientMethod()
 					.metadata()
 					.encode(call.requestId(), call.deadline().remainingMillis(now), call.traceHeader(),
-							(directors != null) ? call.tags() : Map.of(), call.metadata(), attempt.token(),
+							(directors != null) ? call.tags() : Map.of(), entries(call, attempt), attempt.token(),
 							destination(call, chosen)));
+	}
+
+	private static Map<String, String> entries(ClientCall call, Attempt attempt) {
+		String voucher = attempt.voucher();
+		if (voucher == null) {
+			return call.metadata();
+		}
+		Map<String, String> entries = new HashMap<>(call.metadata());
+		entries.put(Voucher.MIME_TYPE, voucher);
+		return entries;
 	}
 
 	private static RouteMetadata.Destination destination(ClientCall call, @Nullable NodeConnection chosen) {

@@ -25,6 +25,7 @@ import io.rpcnet.internal.credentials.TokenFile;
 import io.rpcnet.internal.credentials.TokenRelay;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.credentials.TokenText;
+import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.token.RpcTokenProvider;
 
@@ -45,10 +46,11 @@ public record TokenSettingsReader(ListableBeanFactory beans) {
 	 * @param common the settings of all contracts, or null
 	 * @param contracts the settings of single contracts, by name
 	 * @param encrypted whether connections use TLS
+	 * @param withholding decides which tokens attached workers do not get
 	 * @return the tokens, none of which is requested yet
 	 */
 	public ClientTokens read(RpcClientProperties.@Nullable Token common, Map<String, ContractSettings> contracts,
-			BooleanSupplier encrypted) {
+			BooleanSupplier encrypted, TokenWithholding withholding) {
 		Map<String, TokenSource> ofContracts = new HashMap<>();
 		Set<String> named = new HashSet<>();
 		contracts.forEach((name, contract) -> {
@@ -70,8 +72,8 @@ public record TokenSettingsReader(ListableBeanFactory beans) {
 							+ "or remove the settings under '%s' and 'rpcnet.client.contracts.<name>.token'."
 								.formatted(COMMON));
 		}
-		return (ofAll instanceof CachedToken own) ? new ClientTokens(own, null, ofContracts)
-				: new ClientTokens(null, ofAll, ofContracts);
+		return (ofAll instanceof CachedToken own) ? new ClientTokens(own, null, ofContracts, withholding)
+				: new ClientTokens(null, ofAll, ofContracts, withholding);
 	}
 
 	private @Nullable TokenSource source(RpcClientProperties.@Nullable Token token, String key) {

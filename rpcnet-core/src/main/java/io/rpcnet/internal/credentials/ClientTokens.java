@@ -16,11 +16,12 @@ import io.rpcnet.internal.net.Suspendable;
  * @param relayed gives the token of the call being handled, or null when it is not
  * relayed
  * @param ofContracts the tokens of single contracts, by name
+ * @param withholding decides which tokens attached workers do not get
  */
 public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenSource relayed,
-		Map<String, TokenSource> ofContracts) implements Suspendable, AutoCloseable {
+		Map<String, TokenSource> ofContracts, TokenWithholding withholding) implements Suspendable, AutoCloseable {
 
-	public static final ClientTokens NONE = new ClientTokens(null, null, Map.of());
+	public static final ClientTokens NONE = new ClientTokens(null, null, Map.of(), TokenWithholding.NONE);
 
 	private static final TokenSource NOBODY = (reactor) -> CallToken.NOBODY;
 

@@ -23,6 +23,7 @@ import io.rpcnet.internal.client.RetryPolicy;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.RouteMetadata;
 
@@ -43,6 +44,8 @@ final class ForwardedContract {
 
 	private final CallTracer tracer;
 
+	private final @Nullable VoucherSource vouchers;
+
 	private final RetryBudget budget;
 
 	private final Map<Interaction, ContractMethod> methods;
@@ -59,9 +62,11 @@ final class ForwardedContract {
 	 * @param retry says when repeatable calls are sent again. Others are only if they
 	 * were not executed
 	 * @param tracer creates the spans of its calls
+	 * @param vouchers supplies what attached workers get instead of a token, or null if
+	 * they get the token
 	 */
 	ForwardedContract(String name, LoadBalancingSelector workers, NodeSelector selector, RetryPolicy retry,
-			CallMonitor monitor, CallTracer tracer) {
+			CallMonitor monitor, CallTracer tracer, @Nullable VoucherSource vouchers) {
 		this.workers = workers;
 		this.selector = selector;
 		this.immediateSelector = new ImmediateSelector(workers);
@@ -69,6 +74,7 @@ final class ForwardedContract {
 		// The caller repeats the call, too
 		this.repeatable = settings(retry.limitedTo(2));
 		this.tracer = tracer;
+		this.vouchers = vouchers;
 		this.budget = new RetryBudget(retry.budgetPercent(), System.nanoTime());
 		this.methods = AnyContract.methods(name);
 		this.methods
@@ -115,8 +121,8 @@ final class ForwardedContract {
 				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, this.workers,
 						request.route(), request.version(), interaction == Interaction.FIRE_AND_FORGET),
 				request.repeatable() ? this.repeatable : this.settings, List.of(),
-				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, null, this.budget,
-				new MethodLatency(interaction != Interaction.FIRE_AND_FORGET));
+				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, null, this.vouchers,
+				this.budget, new MethodLatency(interaction != Interaction.FIRE_AND_FORGET));
 	}
 
 }

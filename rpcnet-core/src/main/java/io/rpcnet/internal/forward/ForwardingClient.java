@@ -30,6 +30,7 @@ import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.wire.TraceParent;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -58,6 +59,8 @@ public final class ForwardingClient {
 
 	private final ClientSettings settings;
 
+	private final TokenWithholding withholding;
+
 	private final CallMonitor monitor;
 
 	private final @Nullable CallTracer tracer;
@@ -77,10 +80,11 @@ public final class ForwardingClient {
 	 * @param tracer creates the spans of calls, or null without tracing
 	 * @param regions the other regions, or null if calls never leave this one
 	 */
-	public ForwardingClient(NodeConnections connections, ClientSettings settings, CallMonitor monitor,
-			@Nullable CallTracer tracer, @Nullable Regions regions) {
+	public ForwardingClient(NodeConnections connections, ClientSettings settings, TokenWithholding withholding,
+			CallMonitor monitor, @Nullable CallTracer tracer, @Nullable Regions regions) {
 		this.connections = connections;
 		this.settings = settings;
+		this.withholding = withholding;
 		this.monitor = monitor;
 		this.tracer = tracer;
 		this.regions = regions;
@@ -226,7 +230,7 @@ public final class ForwardingClient {
 		NodeSelector selector = (this.regions != null && contract.name().equals(UNKNOWN))
 				? new OverflowSelector(balancer, this.regions) : OverflowSelector.of(balancer, this.regions);
 		return new ForwardedContract(contract.name(), balancer, selector, own.retry(), this.monitor,
-				(this.tracer != null) ? this.tracer : PropagatedSpan.TRACER);
+				(this.tracer != null) ? this.tracer : PropagatedSpan.TRACER, this.withholding.of(contract.name()));
 	}
 
 	/**

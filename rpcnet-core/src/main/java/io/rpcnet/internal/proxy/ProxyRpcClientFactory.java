@@ -212,7 +212,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		return new ClientMethod(method, version, codec,
 				new RouteMetadata(method.route(), version, mimeType, settings.retry().allowsRetries()), selector,
 				settings, this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
-				this.tokens.ofRequests(contract, fixed), this.tokens.ofApplication(contract, fixed), budget,
+				this.tokens.ofRequests(contract, fixed), this.tokens.ofApplication(contract, fixed),
+				this.tokens.withholding().of(contract), budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET));
 	}
 

@@ -24,6 +24,14 @@ public interface CallGate {
 	Connection open(RpcPeer peer, @Nullable BearerToken token);
 
 	/**
+	 * Return the source of vouchers for the tokens that this gate accepts.
+	 * @return by default, a source that rejects every token
+	 */
+	default VoucherSource vouchers() {
+		return VoucherSource.WITHOUT_ISSUER;
+	}
+
+	/**
 	 * The gate for the calls of one connection. Used on its event loop.
 	 */
 	interface Connection {

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.CallIdentity;
 import io.rpcnet.internal.wire.BearerToken;
+import io.rpcnet.internal.wire.Voucher;
 
 /**
  * The identity and the permissions of a caller.
@@ -35,6 +36,15 @@ public interface Caller extends CallIdentity {
 	 * anonymous one
 	 */
 	default @Nullable String certificateNames() {
+		return null;
+	}
+
+	/**
+	 * Return what an attached worker gets instead of the token.
+	 * @return the encoded {@link Voucher}, or null unless this node has verified the
+	 * caller's token itself
+	 */
+	default @Nullable String voucher() {
 		return null;
 	}
 

@@ -22,7 +22,7 @@ final class CallerAuthentication extends AbstractAuthenticationToken {
 	/**
 	 * Create the authentication of an identified caller.
 	 * @param principal the proof: a {@code Jwt}, an {@code X509Certificate}, or the name
-	 * that a director has read from one
+	 * that a director has read from either
 	 */
 	CallerAuthentication(String name, Object principal, Collection<? extends GrantedAuthority> authorities) {
 		super(authorities);

@@ -13,14 +13,17 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.Voucher;
 
 /**
  * Identifies callers by the token of the request, else by the token of the connection,
- * else by the certificate of the connection.
+ * else by the certificate of the connection. A trusted director may identify the caller
+ * of a request that is otherwise anonymous.
  */
 public final class TokenGate implements CallGate {
 
@@ -28,6 +31,8 @@ public final class TokenGate implements CallGate {
 	private static final Caller OF_UNKNOWN_DIRECTOR = new UnverifiedCaller(BearerToken.NOBODY);
 
 	private final @Nullable TokenCallers tokens;
+
+	private final boolean attached;
 
 	private volatile Settings settings;
 
@@ -39,11 +44,14 @@ public final class TokenGate implements CallGate {
 	 * Create a gate.
 	 * @param tokens verifies tokens, or null when no token can be verified
 	 * @param enforced false to report calls that break a rule, and let them in
+	 * @param attached whether this node is an attached worker. Other nodes ignore
+	 * vouchers, with which a director could claim any permission
 	 * @param refused the listeners for refused calls
 	 */
-	public TokenGate(@Nullable TokenCallers tokens, CertificateCallers certificates, boolean enforced,
+	public TokenGate(@Nullable TokenCallers tokens, CertificateCallers certificates, boolean enforced, boolean attached,
 			List<RefusedCallListener> refused) {
 		this.tokens = tokens;
+		this.attached = attached;
 		this.settings = new Settings(certificates, enforced);
 		this.refused = List.copyOf(refused);
 	}
@@ -67,6 +75,11 @@ public final class TokenGate implements CallGate {
 		return new TokenConnection(peer, token);
 	}
 
+	@Override
+	public VoucherSource vouchers() {
+		return (this.tokens != null) ? new TokenVouchers(this.tokens) : VoucherSource.WITHOUT_ISSUER;
+	}
+
 	private final class TokenConnection implements Connection {
 
 		private final RpcPeer peer;
@@ -82,6 +95,8 @@ public final class TokenGate implements CallGate {
 		private @Nullable String forwardedNames;
 
 		private Caller forwardedCaller = Caller.NOBODY;
+
+		private @Nullable Vouched lastVouched;
 
 		private @Nullable BearerToken lastToken;
 
@@ -108,6 +123,22 @@ public final class TokenGate implements CallGate {
 			return this.forwardedCaller;
 		}
 
+		/** Check a call whose token a director has verified. */
+		private Caller admitVouched(String route, AccessRule rule, String voucher) {
+			Settings now = TokenGate.this.settings;
+			Vouched known = this.lastVouched;
+			if (known == null || known.settings() != now || !known.voucher().equals(voucher)) {
+				known = isOfDirector() ? Vouched.read(now, voucher)
+						: new Vouched(now, voucher, OF_UNKNOWN_DIRECTOR, null);
+				this.lastVouched = known;
+			}
+			Voucher.Rejection rejection = known.rejection();
+			return (rejection != null)
+					? decide(route, rule, BearerToken.NOBODY,
+							new RpcException(rejection.status(), Printable.text(rejection.reason())))
+					: decide(route, rule, known.caller());
+		}
+
 		@Override
 		public boolean isOfDirector() {
 			return TokenGate.this.settings.certificates().isDirector(this.peer.certificate());
@@ -132,6 +163,9 @@ public final class TokenGate implements CallGate {
 				return decide(route, rule, certificateCaller());
 			}
 			if (sent == BearerToken.NOBODY) {
+				if (request.voucher() != null && TokenGate.this.attached) {
+					return admitVouched(route, rule, request.voucher());
+				}
 				return decide(route, rule, (request.caller() != null) ? forwarded(request.caller()) : Caller.NOBODY);
 			}
 			TokenCallers verifier = TokenGate.this.tokens;
@@ -184,7 +218,7 @@ public final class TokenGate implements CallGate {
 			RpcException refusal = rule.refusal(caller, route);
 			if (refusal != null && caller == OF_UNKNOWN_DIRECTOR) {
 				refusal = new RpcException(refusal.status(), refusal.getMessage()
-						+ " The caller has a certificate, but '%s' does not name the director that forwarded the call."
+						+ " The caller counts as anonymous, because '%s' does not name the director that forwarded the call."
 							.formatted(SecurityKeys.DIRECTORS));
 				TokenGate.this.warnings.warn("{} forwards calls whose callers count as anonymous: {}",
 						(this.peer.certificate() != null) ? CertificateNames.nameOf(this.peer.certificate())
@@ -217,6 +251,24 @@ public final class TokenGate implements CallGate {
 			if (enforced) {
 				throw refusal;
 			}
+		}
+
+	}
+
+	/**
+	 * A voucher that was read.
+	 *
+	 * @param settings the settings that decided whether its director is trusted
+	 * @param voucher the encoded voucher
+	 * @param caller the caller
+	 * @param rejection why the director rejected the token, or null
+	 */
+	private record Vouched(Settings settings, String voucher, Caller caller, Voucher.@Nullable Rejection rejection) {
+
+		static Vouched read(Settings settings, String voucher) {
+			Voucher read = Voucher.decode(voucher);
+			return new Vouched(settings, voucher, (read.rejection() != null) ? Caller.NOBODY : VerifiedCaller.of(read),
+					read.rejection());
 		}
 
 	}

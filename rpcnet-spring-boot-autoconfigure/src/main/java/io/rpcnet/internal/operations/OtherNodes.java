@@ -26,6 +26,7 @@ import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.RouteMetadata;
+import io.rpcnet.internal.wire.Voucher;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -95,9 +96,8 @@ public final class OtherNodes {
 					"Node '%s' does not listen for calls.".formatted(node.label())));
 		}
 		String requestId = CallMetadata.newRequestId();
-		Mono<byte[]> answer = send(node.id(), node.label(), address,
-				(connection) -> request(connection, route, argument, requestId, caller))
-			.singleOrEmpty();
+		InternalRequest request = request(node, route, argument, requestId, caller);
+		Mono<byte[]> answer = send(node.id(), node.label(), address, request::send).singleOrEmpty();
 		// The connection may be one that the node has just closed
 		return answer.onErrorResume(WireErrors::isInterrupted, (lost) -> answer)
 			.timeout(PATIENCE)
@@ -145,16 +145,21 @@ public final class OtherNodes {
 				Printable.text(address), Printable.text(cause.getMessage())), cause);
 	}
 
-	private static Mono<byte[]> request(RSocket node, String route, byte[] argument, String requestId,
+	private static InternalRequest request(Node node, String route, byte[] argument, String requestId,
 			@Nullable Caller caller) {
 		String names = (caller != null) ? caller.certificateNames() : null;
 		// Without a token of the request, that of the connection or its certificate
 		// counts
 		BearerToken token = (caller != null) ? Objects.requireNonNullElse(caller.token(), BearerToken.NOBODY) : null;
 		Map<String, String> entries = (names != null) ? Map.of(CallMetadata.CALLER_MIME_TYPE, names) : Map.of();
+		// An attached worker could use the token to call any node
+		if (caller != null && caller.token() != null && AttachedMembers.isAttached(node)) {
+			String voucher = caller.voucher();
+			token = BearerToken.NOBODY;
+			entries = (voucher != null) ? Map.of(Voucher.MIME_TYPE, voucher) : Map.of();
+		}
 		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument, requestId, PATIENCE,
-				entries, token)
-			.send(node);
+				entries, token);
 	}
 
 	/**
