@@ -54,6 +54,8 @@ spring:
 rpcnet:
   director:
     forward: text.WordCount
+    # Attached workers get the name and permissions of a caller, never its token
+    withhold-tokens: true
 
 ---
 # Whoever has a certificate of the cluster's authority may call: name fewer, or an issuer of tokens.
