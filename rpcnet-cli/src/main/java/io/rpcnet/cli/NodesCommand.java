@@ -110,8 +110,7 @@ final class NodesCommand {
 			Json node = entry.at("node");
 			NodeCalls calls = calls(entry);
 			CallFigures received = calls.received();
-			table.add(node.at("label").text(),
-					node.at("id").text().startsWith("attached/") ? "attached" : node.at("role").text(),
+			table.add(node.at("label").text(), isAttached(entry) ? "attached" : node.at("role").text(),
 					isSilent(entry) ? entry.at("status").text() : node.at("state").text(),
 					node.at("applicationVersion").text(), calls.perSecond(received), received.failed(),
 					received.slowest(), String.join(", ", Catalog.names(node.at("contracts").items())));
@@ -149,7 +148,17 @@ final class NodesCommand {
 
 	/** Nodes of earlier versions answer, but have no views. */
 	private static boolean isSilent(Json entry) {
-		return !entry.at("status").isNull() && !entry.at("status").text().equals("UNIMPLEMENTED");
+		return !entry.at("status").isNull() && !entry.at("status").text().equals("UNIMPLEMENTED")
+				&& !hidesDetails(entry);
+	}
+
+	private static boolean isAttached(Json entry) {
+		return id(entry).startsWith("attached/");
+	}
+
+	/** Attached workers get no token, so many of them see an anonymous caller. */
+	private static boolean hidesDetails(Json entry) {
+		return isAttached(entry) && entry.at("status").text().equals("UNAUTHENTICATED");
 	}
 
 	private void remark(Json entry, Json state) {
@@ -159,6 +168,11 @@ final class NodesCommand {
 			this.session.terminal()
 				.say("! %s has been drained for %s. To take it back: rpcnet resume %s".formatted(label,
 						Times.describe(time), label));
+		}
+		if (hidesDetails(entry)) {
+			this.session.terminal()
+				.say("! %s shows no details: it has an earlier version, or its 'rpcnet.security.directors' does not name the director."
+					.formatted(label));
 		}
 		if (isSilent(entry)) {
 			this.session.terminal().say("! %s does not answer: %s".formatted(label, entry.at("failure").text()));
