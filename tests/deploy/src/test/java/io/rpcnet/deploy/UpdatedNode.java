@@ -76,6 +76,20 @@ final class UpdatedNode implements AutoCloseable {
 	 * Stop the node if it runs, and start it with a version.
 	 */
 	void update(String newVersion, String seeds) throws Exception {
+		start(newVersion, membership(seeds));
+	}
+
+	/**
+	 * Start the node with the samples of a build, and with other settings than those of
+	 * members.
+	 * @param built the directory of the project in which they were built
+	 */
+	void start(Path built, List<String> settings) throws Exception {
+		this.project = built;
+		start("1", settings);
+	}
+
+	private void start(String newVersion, List<String> settings) throws Exception {
 		close();
 		this.version = newVersion;
 		List<String> command = new ArrayList<>(
@@ -84,7 +98,7 @@ final class UpdatedNode implements AutoCloseable {
 						"--rpcnet.node.label=" + this.label, "--rpcnet.server.address=127.0.0.1",
 						"--rpcnet.server.port=" + this.rpcPort, "--server.address=127.0.0.1",
 						"--server.port=" + this.managementPort, "--rpcnet.cluster.port=" + this.gossipPort));
-		command.addAll(membership(seeds));
+		command.addAll(settings);
 		switch (newVersion) {
 			case FAILS_CALLS ->
 				command.addAll(List.of("--sample.slow-share=1", "--rpcnet.server.max-concurrent-requests=1"));
