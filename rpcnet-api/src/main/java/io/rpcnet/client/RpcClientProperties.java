@@ -155,8 +155,8 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * @param peerIdentities DNS names, such as *.shop.example.com, and SPIFFE IDs, such
 	 * as spiffe://example.com/shop/*. A server's certificate must have one of them. By
 	 * default any certificate of a trusted authority is accepted.
-	 * @param verifyHostNames Whether the certificate of a server at a fixed address must
-	 * be valid for the host in that address.
+	 * @param verifyHostNames Whether the certificate of a director or of a server at a
+	 * fixed address must be valid for the host in that address.
 	 */
 	public record Ssl(@Nullable Boolean enabled, @Nullable String bundle, @DefaultValue List<String> peerIdentities,
 			boolean verifyHostNames) {

@@ -77,8 +77,12 @@ final class ClusterQuestions {
 		Map<Integer, List<String>> seen = new LinkedHashMap<>();
 		for (Json node : clusters) {
 			// Each director has its own attached workers, and they see no members
-			int members = (int) node.at("view").at("members").items().stream()
-				.filter((member) -> !member.at("id").text().startsWith("attached/")).count();
+			int members = (int) node.at("view")
+				.at("members")
+				.items()
+				.stream()
+				.filter((member) -> !member.at("id").text().startsWith("attached/"))
+				.count();
 			if (members > 0) {
 				seen.computeIfAbsent(members, (key) -> new ArrayList<>()).add(label(node));
 			}

@@ -10,6 +10,8 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.AppenderBase;
 import org.slf4j.LoggerFactory;
 
+import io.rpcnet.internal.call.DroppedOneWayCalls;
+
 /**
  * Hears what is logged while inputs are taken: an input may make one line of log, and an
  * {@link Error} that only the log gets is one all the same.
@@ -37,7 +39,9 @@ public final class LogWatch extends AppenderBase<ILoggingEvent> {
 
 	@Override
 	protected synchronized void append(ILoggingEvent event) {
-		if (event.getLevel().isGreaterOrEqual(Level.WARN)) {
+		// Dropped one-way calls have a rate limit of their own
+		if (event.getLevel().isGreaterOrEqual(Level.WARN)
+				&& !event.getLoggerName().equals(DroppedOneWayCalls.class.getName())) {
 			this.lines.add(event.getFormattedMessage() + cause(event));
 		}
 		if (event.getThrowableProxy() instanceof ThrowableProxy proxy && proxy.getThrowable() instanceof Error cause) {

@@ -88,10 +88,12 @@ class RpcEndpointAutoConfigurationTests {
 
 	@Test
 	void whenUserDefinesTheEndpointThenOursStepsBack() {
-		RpcEndpoint own = new RpcEndpoint(new NodeReport(new StandardEnvironment(), Instant.EPOCH,
-				new NodeProperties("own", NodeRole.PEER, null, null, 100, Map.of()), null, new Reachability(),
-				new FailedWorkers(InstantSource.system()), "rpcnet", null, null, null, null, List::of, List::of,
-				() -> 0, List::of, null, List::of, List::of, null), new NodeControl(null, null, null, null, null));
+		RpcEndpoint own = new RpcEndpoint(
+				new NodeReport(new StandardEnvironment(), Instant.EPOCH,
+						new NodeProperties("own", NodeRole.PEER, null, null, 100, Map.of()), null, new Reachability(),
+						new FailedWorkers(InstantSource.system()), "rpcnet", null, null, null, null, List::of, List::of,
+						() -> 0, List::of, null, List::of, List::of, null),
+				new NodeControl(null, null, null, null, null));
 		this.contextRunner.withBean(Greeter.class)
 			.withBean("ownEndpoint", RpcEndpoint.class, () -> own)
 			.run((context) -> assertThat(context).getBean(RpcEndpoint.class).isSameAs(own));

@@ -75,8 +75,8 @@ class HostileDirectorTests {
 	private static RawPeer attach() throws IOException {
 		RawPeer peer = new RawPeer(director.accept());
 		assertThat(Attachment.read(peer.readFrame())).isNotNull();
-		peer.send(RawPeer.setup(60_000,
-				ByteBufPayload.create(Unpooled.EMPTY_BUFFER, Attachment.Confirmation.of("director", Set.of()).encode())));
+		peer.send(RawPeer.setup(60_000, ByteBufPayload.create(Unpooled.EMPTY_BUFFER,
+				Attachment.Confirmation.of("director", Set.of()).encode())));
 		return peer;
 	}
 

@@ -3,31 +3,42 @@ package io.rpcnet.internal.forward;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
+import io.rpcnet.Relay;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.transport.RpcServer;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link AttachedWorkers}: a shop serves calls over the connection that it has
@@ -111,6 +122,103 @@ class AttachedWorkersTests {
 				.contains("cannot attach to 127.0.0.1:1, which cannot be connected to: connection refused"));
 	}
 
+	@Test
+	void whenADirectorJoinsThenTheShopIsToldAndAttachesToIt() throws Exception {
+		ConfigurableApplicationContext first = director("director-1.example.com");
+		try (Relay balancer = new Relay()) {
+			balancer.leadTo(port(first));
+			run(Shop.class, "shop-1.example.com", "--rpcnet.node.attach-to=127.0.0.1:" + balancer.port());
+			awaitWorkers(first, 1);
+			ConfigurableApplicationContext second = director("director-2.example.com", NodesExtension.seed(first));
+			// Only a shop that knows of a missing director tries several times in a row
+			long before = balancer.accepted();
+			Awaitility.await().atMost(SOON).until(() -> balancer.accepted() >= before + 6);
+			balancer.leadTo(port(second));
+			awaitWorkers(second, 1);
+		}
+	}
+
+	@Test
+	void whenCertificateOfTheDirectorIsForAnotherHostThenTheShopDoesNotAttach(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext director = director("shop-2.example.com");
+		run(Shop.class, "shop-1.example.com", "--rpcnet.client.ssl.verify-host-names=true",
+				"--rpcnet.node.attach-to=localhost:" + port(director));
+		Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(output).contains("for another host name"));
+		assertThat(workers(director)).isEmpty();
+	}
+
+	@Test
+	void onlyTheShopRespondsToAGrantedNameOfItsCertificate() throws Exception {
+		ConfigurableApplicationContext director = run(Shop.class, "director-1.example.com",
+				"--rpcnet.node.role=director", "--rpcnet.director.forward=shop.*",
+				"--rpcnet.director.attach.[*.shops.example.com]=shop.Stock", "--rpcnet.client.wait-for-worker=100ms");
+		run(Shop.class, "member.example.com", NodesExtension.seed(director),
+				"--rpcnet.node.tags.identity=a.shops.example.com");
+		awaitWorkers(director, 1);
+		Stock stock = client(director);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> labelOf(stock, "a.shops.example.com"))
+			.withMessageContaining("none that takes calls has the tags");
+		this.nodes.start(Shop.class, this.nodes.certificate("printers.example.com", "a.shops.example.com"),
+				"--rpcnet.node.label=shop", "--rpcnet.node.attach-to=" + rpc(director));
+		Awaitility.await().atMost(SOON).ignoreExceptions().until(() -> labelOf(stock, "a.shops.example.com") != null);
+		for (int i = 0; i < 10; i++) {
+			assertThat(labelOf(stock, "a.shops.example.com")).isEqualTo("shop");
+		}
+		assertThat(labelOf(stock, "printers.example.com")).isEqualTo("shop");
+		assertThat(stock.label().block()).isEqualTo("director-1.example.com");
+	}
+
+	private static String labelOf(Stock stock, String identity) {
+		return stock.label().contextWrite(RpcContext.ofTags(Map.of("identity", identity))::putInto).block();
+	}
+
+	@Test
+	void contractThatNoWorkerExportsIsForgottenButItsCallsStillWaitForAWorker() throws Exception {
+		ConfigurableApplicationContext director = director("director-1.example.com",
+				"--rpcnet.client.wait-for-worker=1m");
+		MeterRegistry meters = director.getBean(MeterRegistry.class);
+		BooleanSupplier metered = () -> !meters.find("rpc.requests").tag("service", "shop.Stock").meters().isEmpty();
+		ConfigurableApplicationContext shop = run(Shop.class, "shop-1.example.com",
+				"--rpcnet.node.attach-to=" + rpc(director));
+		Awaitility.await().atMost(SOON).until(metered::getAsBoolean);
+		shop.stop();
+		Awaitility.await().atMost(SOON).until(() -> !metered.getAsBoolean());
+		CompletableFuture<Integer> waiting = client(director).count("tea").toFuture();
+		Awaitility.await().atMost(SOON).until(metered::getAsBoolean);
+		shop.start();
+		assertThat(waiting).succeedsWithin(SOON).isEqualTo(3);
+	}
+
+	@Test
+	void workerWithTooManyContractsIsToldTheLimit(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext director = director("director-1.example.com",
+				"--rpcnet.director.attach.[*]=shop.*");
+		run(BigShop.class, "shop-2.example.com", "--rpcnet.node.attach-to=" + rpc(director));
+		Awaitility.await()
+			.atMost(SOON)
+			.untilAsserted(
+					() -> assertThat(output).contains("exports 257 contracts, but an attached worker may serve 256"));
+	}
+
+	private static int port(ConfigurableApplicationContext director) {
+		return director.getBean(RpcServer.class).address().getPort();
+	}
+
+	private static void awaitWorkers(ConfigurableApplicationContext director, int count) {
+		Awaitility.await().atMost(SOON).until(() -> workers(director).size() == count);
+	}
+
+	@SpringBootConfiguration
+	@Import(Shop.class)
+	static class BigShop {
+
+		@Bean
+		NodeMetadataContributor contracts() {
+			return (metadata) -> IntStream.range(0, 256).forEach((number) -> metadata.contract("shop.C" + number, 1));
+		}
+
+	}
+
 	@SpringBootConfiguration
 	@EnableAutoConfiguration
 	static class Nothing {
@@ -142,10 +250,23 @@ class AttachedWorkersTests {
 
 		Mono<Void> forget(String item);
 
+		Mono<String> label();
+
 	}
 
 	@RpcService
 	static class StockService implements Stock {
+
+		private final String label;
+
+		StockService(@Value("${rpcnet.node.label}") String label) {
+			this.label = label;
+		}
+
+		@Override
+		public Mono<String> label() {
+			return Mono.just(this.label);
+		}
 
 		@Override
 		public Mono<Integer> count(String item) {

@@ -52,6 +52,19 @@ class ClusterViewTests {
 	}
 
 	@Test
+	void attachedWorkerIsListedButIsNoMemberAndOutlastsTheStartOfGossip() {
+		Node shop = TestNodes.node("shop", NodeRole.WORKER, NodeState.UP, "orders");
+		assertThat(this.view.attach(shop)).containsExactly(new NodeJoined(shop));
+		this.view.clear(this.self);
+		assertThat(this.view.all()).containsExactly(this.self, shop);
+		assertThat(this.view.workers().all()).containsExactly(shop);
+		assertThat(this.view.isAlone()).isTrue();
+		assertThat(this.view.firstOther()).isNotDone();
+		assertThat(this.view.detach(shop.id(), false)).containsExactly(new NodeFailed(shop));
+		assertThat(this.view.all()).containsExactly(this.self);
+	}
+
+	@Test
 	void nodesAreFilteredByTags() {
 		assertThat(this.view.withTags(Map.of("name", "self"))).containsExactly(this.self);
 		assertThat(this.view.withTags(Map.of("name", "other"))).isEmpty();

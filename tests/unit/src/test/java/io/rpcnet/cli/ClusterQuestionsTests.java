@@ -1,0 +1,25 @@
+package io.rpcnet.cli;
+
+import org.junit.jupiter.api.Test;
+
+import io.rpcnet.cli.json.JsonReader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ClusterQuestions}.
+ */
+class ClusterQuestionsTests {
+
+	@Test
+	void attachedWorkersAreNotComparedAsMembers() {
+		String views = """
+				[{"node":{"label":"director"},"view":{"members":[{"id":"1"},{"id":"2"},{"id":"attached/shop/3"}]}},
+				{"node":{"label":"worker"},"view":{"members":[{"id":"1"},{"id":"2"}]}},
+				{"node":{"label":"shop"},"view":{"members":[]}}]""";
+		assertThat(ClusterQuestions.members(JsonReader.read(views).items()).problems()).isEmpty();
+		assertThat(ClusterQuestions.members(JsonReader.read(views.replace("attached/shop/", "")).items()).problems())
+			.containsExactly("3 members: director", "2 members: worker");
+	}
+
+}
