@@ -25,7 +25,11 @@ import io.rpcnet.internal.log.WarningThrottle;
  * engine fetches a member's metadata before it accepts that the member is ALIVE or has
  * changed. With the cache, a suspected member is marked alive as soon as it refutes the
  * suspicion. The refresh is retried until it succeeds, and this class reports a change
- * itself. Runs on the thread of the engine.
+ * itself.
+ * <p>
+ * Concurrent fetches share one request. The engine needs a response to a request that was
+ * sent after its fetch, so a fetch that finds a request in flight causes one refresh
+ * afterwards. Runs on the thread of the engine.
  */
 final class CachingMetadataStore implements MetadataStore {
 
@@ -46,7 +50,7 @@ final class CachingMetadataStore implements MetadataStore {
 
 	private final WarningThrottle warnings = new WarningThrottle(logger);
 
-	private final Map<Member, Mono<ByteBuffer>> strangers = new HashMap<>();
+	private final Map<Member, FirstRequest> strangers = new HashMap<>();
 
 	// True if the member has changed since its metadata was requested
 	private final Map<Member, Boolean> asked = new HashMap<>();
@@ -68,7 +72,7 @@ final class CachingMetadataStore implements MetadataStore {
 		return Mono.defer(() -> {
 			Optional<ByteBuffer> known = this.store.metadata(member);
 			if (known.isEmpty()) {
-				return this.strangers.computeIfAbsent(member, this::meet);
+				return this.strangers.computeIfAbsent(member, FirstRequest::new).share();
 			}
 			ask(member);
 			return Mono.just(known.get());
@@ -76,15 +80,9 @@ final class CachingMetadataStore implements MetadataStore {
 	}
 
 	// When a network partition heals, each member discovers all members of the other side
-	private Mono<ByteBuffer> meet(Member member) {
+	private Duration jitter() {
 		long most = 2 * SPACING.toMillis() * this.strangers.size();
-		Duration delay = Duration.ofMillis(ThreadLocalRandom.current().nextLong(most + 1));
-		return Mono.delay(delay, this.engine)
-			.then(Mono.defer(() -> this.store.fetchMetadata(member)))
-			.retry(1)
-			.doOnError((ex) -> warn(member, ex))
-			.doOnTerminate(() -> this.strangers.remove(member))
-			.cache();
+		return Duration.ofMillis(ThreadLocalRandom.current().nextLong(most + 1));
 	}
 
 	private void ask(Member member) {
@@ -163,6 +161,43 @@ final class CachingMetadataStore implements MetadataStore {
 	@Override
 	public ByteBuffer removeMetadata(Member member) {
 		return this.store.removeMetadata(member);
+	}
+
+	/**
+	 * The request for the metadata of a member that the engine has not added yet.
+	 */
+	private final class FirstRequest {
+
+		private final Mono<ByteBuffer> response;
+
+		private boolean outdated;
+
+		private FirstRequest(Member member) {
+			this.response = Mono.delay(jitter(), CachingMetadataStore.this.engine)
+				.then(Mono.defer(() -> send(member)))
+				.retry(1)
+				.doOnNext((metadata) -> refreshIfOutdated(member))
+				.doOnError((ex) -> warn(member, ex))
+				.doOnTerminate(() -> CachingMetadataStore.this.strangers.remove(member))
+				.cache();
+		}
+
+		private Mono<ByteBuffer> share() {
+			this.outdated = true;
+			return this.response;
+		}
+
+		private Mono<ByteBuffer> send(Member member) {
+			this.outdated = false;
+			return CachingMetadataStore.this.store.fetchMetadata(member);
+		}
+
+		private void refreshIfOutdated(Member member) {
+			if (this.outdated) {
+				ask(member);
+			}
+		}
+
 	}
 
 }

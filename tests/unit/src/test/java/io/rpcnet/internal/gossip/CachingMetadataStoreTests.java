@@ -113,6 +113,19 @@ class CachingMetadataStoreTests {
 	}
 
 	@Test
+	void whenStrangerChangesDuringTheRequestThenItIsAskedAgain() {
+		fetch(member);
+		this.clock.advanceTimeBy(Duration.ZERO);
+		fetch(member);
+		fetch(member);
+		this.store.answer(before);
+		this.metadata.updateMetadata(member, before);
+		this.store.answer(after);
+		assertThat(this.changes).extracting(MembershipEvent::newMetadata).containsExactly(after);
+		assertThat(this.store.questions).isEmpty();
+	}
+
+	@Test
 	void manyStrangersAreAskedWithinTwoSeconds() {
 		IntStream.range(0, 50).forEach((number) -> fetch(member(number)));
 		this.clock.advanceTimeBy(Duration.ZERO);
