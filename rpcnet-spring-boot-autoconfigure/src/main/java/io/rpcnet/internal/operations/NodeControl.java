@@ -42,7 +42,7 @@ public record NodeControl(@Nullable RpcDrain drain, @Nullable RpcCertificates ce
 	 */
 	public @Nullable Object change(String action, @Nullable Integer weight, @Nullable String tags, Requester who) {
 		return switch (action) {
-			case "drain" -> record(who, action, drain(true));
+			case "drain" -> recordIfChanged(who, action, drain(true));
 			case "resume" -> record(who, action, drain(false));
 			case "reload" ->
 				record(who, action, (this.certificates != null) ? new Reload(this.certificates.reload()) : null);
@@ -89,6 +89,11 @@ public record NodeControl(@Nullable RpcDrain drain, @Nullable RpcCertificates ce
 					"Send JSON such as %s, with 'Content-Type: application/json'.".formatted(example));
 		}
 		return value;
+	}
+
+	// 'rpcnet drain --wait' repeats the action to poll the state
+	private @Nullable DrainChange recordIfChanged(Requester who, String action, @Nullable DrainChange change) {
+		return (change != null && change.changed()) ? record(who, action, change) : change;
 	}
 
 	private <T> @Nullable T record(Requester who, String action, @Nullable T change) {

@@ -6,6 +6,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Instant;
 import java.util.List;
 
 import org.awaitility.Awaitility;
@@ -123,6 +124,17 @@ class RpcWebEndpointTests {
 		assertThat(event("RPC_TAGS").getData()).containsEntry("before", "canary=,old=yes")
 			.containsEntry("after", "canary=yes,old=")
 			.hasEntrySatisfying("peer", (peer) -> assertThat(peer).asString().startsWith("/127.0.0.1:"));
+	}
+
+	@Test
+	void whenDrainIsRepeatedThenThereIsOneAuditEvent() throws Exception {
+		Instant before = Instant.now();
+		for (String action : List.of("drain", "drain", "drain", "resume")) {
+			post(SAME, action, "");
+		}
+		AuditEventRepository events = same.getBean(AuditEventRepository.class);
+		Awaitility.await().until(() -> !events.find(null, before, "RPC_RESUME").isEmpty());
+		assertThat(events.find(null, before, "RPC_DRAIN")).hasSize(1);
 	}
 
 	private static AuditEvent event(String type) {
