@@ -14,6 +14,7 @@ public final class GossipRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		WireKind.constructors()
 			.forEach((constructor) -> hints.reflection().registerConstructor(constructor, ExecutableMode.INVOKE));
+		hints.reflection().registerConstructor(PartitionCheck.EVENT, ExecutableMode.INVOKE);
 		hints.reflection().registerType(WireKind.ACK_TYPE);
 	}
 

@@ -47,8 +47,15 @@ final class LivenessTracker {
 	 * if this node is slow itself.
 	 */
 	boolean isAlive(Member member) {
+		return hasSentSince(member, this.rounds.current() - SILENT_ROUNDS + 1);
+	}
+
+	/**
+	 * Return whether a message from a member arrived in the given round or later.
+	 */
+	boolean hasSentSince(Member member, long round) {
 		LastMessage last = this.lastMessages.get(member.address());
-		return last != null && last.memberId.equals(member.id()) && this.rounds.current() - last.round < SILENT_ROUNDS;
+		return last != null && last.memberId.equals(member.id()) && last.round >= round;
 	}
 
 	/**

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import io.scalecube.cluster.Cluster;
 import io.scalecube.cluster.ClusterConfig;
 import io.scalecube.cluster.Member;
+import io.scalecube.cluster.fdetector.FailureDetector;
 import io.scalecube.cluster.fdetector.FailureDetectorImpl;
 import io.scalecube.cluster.gossip.GossipProtocolImpl;
 import io.scalecube.cluster.membership.MembershipEvent;
@@ -34,7 +35,7 @@ import io.rpcnet.internal.log.Printable;
  * Runs ScaleCube's SWIM membership protocol, which is called the engine here. The
  * engine's parts are assembled as in its own {@code ClusterImpl}, with decorators that
  * tolerate slow members: {@link LifeguardFailureDetector}, {@link FixedDelayScheduler},
- * {@link CachingMetadataStore} and {@link RemovalCheck}. The messages are unchanged, but
+ * {@link CachingMetadataStore} and {@link RemovalCheck}. {@link PartitionCheck} detects the loss of many members at once. The messages are unchanged, but
  * {@link DeduplicatingGossip} omits redundant ones.
  * <p>
  * All parts run on one thread.
@@ -66,7 +67,7 @@ public final class ScaleCubeProtocol {
 
 	private final Sinks.Many<MembershipEvent> events = Sinks.many().multicast().directBestEffort();
 
-	private final LifeguardFailureDetector detector;
+	private final FailureDetector detector;
 
 	private final DeduplicatingGossip gossip;
 
@@ -101,13 +102,15 @@ public final class ScaleCubeProtocol {
 		this.liveness = new LivenessTracker(this.rounds);
 		Transport signing = new SenderTransport(transport);
 		Scheduler fixedDelay = new FixedDelayScheduler(this.engine, this.engine::schedule);
-		this.detector = new LifeguardFailureDetector(
+		FailureDetector lifeguard = new LifeguardFailureDetector(
 				new FailureDetectorImpl(this.self, signing, changes(), config.failureDetectorConfig(), fixedDelay),
 				this.rounds, this.liveness, knownMembers.suspicions());
 		this.gossip = new DeduplicatingGossip(this.self,
 				new GossipProtocolImpl(this.self, signing, changes(), config.gossipConfig(), fixedDelay), this.rounds);
 		MetadataStore store = new MetadataStoreImpl(this.self, signing, config.metadata(), config, fixedDelay);
 		this.metadata = new CachingMetadataStore(store, this.engine, this::changed);
+		this.detector = new PartitionCheck(lifeguard, this.rounds, this.liveness, this::otherMembers,
+				(member) -> store.fetchMetadata(member).onErrorComplete().subscribe());
 		this.membership = new MembershipProtocolImpl(this.self, signing, this.detector, this.gossip, this.metadata,
 				config, new FixedDelayScheduler(this.engine, this::expire));
 		this.removalCheck = new RemovalCheck(this.rounds, this.liveness, this::sync, listener);
@@ -152,8 +155,12 @@ public final class ScaleCubeProtocol {
 		}
 	}
 
+	private List<Member> otherMembers() {
+		return List.copyOf(this.membership.otherMembers());
+	}
+
 	private void syncWithAny() {
-		List<Member> others = List.copyOf(this.membership.otherMembers());
+		List<Member> others = otherMembers();
 		if (!others.isEmpty()) {
 			sync(others.get(ThreadLocalRandom.current().nextInt(others.size())));
 		}

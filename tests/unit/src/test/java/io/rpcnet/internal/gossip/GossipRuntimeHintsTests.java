@@ -29,6 +29,8 @@ class GossipRuntimeHintsTests {
 		assertThat(WireKind.constructors()).hasSize(9)
 			.allSatisfy((Constructor<?> constructor) -> assertThat(generation.getRuntimeHints())
 				.matches(RuntimeHintsPredicates.reflection().onConstructorInvocation(constructor)));
+		assertThat(generation.getRuntimeHints())
+			.matches(RuntimeHintsPredicates.reflection().onConstructorInvocation(PartitionCheck.EVENT));
 		assertThat(generation.getRuntimeHints()).matches(RuntimeHintsPredicates.reflection()
 			.onType(TypeReference.of("io.scalecube.cluster.fdetector.PingData$AckType")));
 	}

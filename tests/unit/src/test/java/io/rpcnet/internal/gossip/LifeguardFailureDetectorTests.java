@@ -4,13 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.scalecube.cluster.Member;
-import io.scalecube.cluster.fdetector.FailureDetector;
-import io.scalecube.cluster.fdetector.FailureDetectorEvent;
 import io.scalecube.cluster.membership.MemberStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +18,7 @@ class LifeguardFailureDetectorTests {
 
 	private static final Member member = new Member("a", null, "10.0.0.1:7946", "rpcnet");
 
-	private final Sinks.Many<FailureDetectorEvent> found = Sinks.many().multicast().directBestEffort();
+	private final TestFailureDetector detector = new TestFailureDetector();
 
 	private final Rounds rounds = new Rounds(Schedulers.immediate());
 
@@ -36,7 +32,7 @@ class LifeguardFailureDetectorTests {
 	void listen() {
 		this.liveness.joined(member);
 		rounds(4);
-		new LifeguardFailureDetector(new EngineDetector(), this.rounds, this.liveness, this.suspicions).listen()
+		new LifeguardFailureDetector(this.detector, this.rounds, this.liveness, this.suspicions).listen()
 			.subscribe((event) -> this.passed.add(event.status()));
 	}
 
@@ -96,32 +92,13 @@ class LifeguardFailureDetectorTests {
 	}
 
 	private void find(MemberStatus status) {
-		this.found
-			.tryEmitNext((FailureDetectorEvent) GossipFrames.make("fdetector.FailureDetectorEvent", member, status))
-			.orThrow();
+		this.detector.find(member, status);
 	}
 
 	private void rounds(int count) {
 		for (int round = 0; round < count; round++) {
 			this.rounds.next();
 		}
-	}
-
-	private final class EngineDetector implements FailureDetector {
-
-		@Override
-		public void start() {
-		}
-
-		@Override
-		public void stop() {
-		}
-
-		@Override
-		public Flux<FailureDetectorEvent> listen() {
-			return LifeguardFailureDetectorTests.this.found.asFlux();
-		}
-
 	}
 
 }

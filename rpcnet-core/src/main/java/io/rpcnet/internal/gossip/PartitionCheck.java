@@ -1,0 +1,122 @@
+package io.rpcnet.internal.gossip;
+
+import java.lang.reflect.Constructor;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.scalecube.cluster.Member;
+import io.scalecube.cluster.fdetector.FailureDetector;
+import io.scalecube.cluster.fdetector.FailureDetectorEvent;
+import io.scalecube.cluster.membership.MemberStatus;
+import org.springframework.beans.BeanUtils;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Sinks;
+
+/**
+ * Probes all members at once when several in a row are unresponsive. The engine probes
+ * one member at a time, so a node that is cut off would need half a second for each
+ * member to notice.
+ * <p>
+ * Members that stay silent are reported as DEAD, which the engine does not gossip. If
+ * they were reported as SUSPECT, a short outage of one node would make all members refute
+ * a suspicion. Runs on the thread of the engine.
+ */
+final class PartitionCheck implements FailureDetector {
+
+	/** The constructor of the engine's event, which is not public. */
+	static final Constructor<FailureDetectorEvent> EVENT = eventConstructor();
+
+	/** How many members must be suspected without a successful probe in between. */
+	private static final int SUSPECTS = 3;
+
+	/** For how many rounds a silent member is probed. */
+	static final int ROUNDS = 12;
+
+	private final FailureDetector detector;
+
+	private final Rounds rounds;
+
+	private final LivenessTracker liveness;
+
+	private final Supplier<Collection<Member>> members;
+
+	private final Consumer<Member> probe;
+
+	private final Sinks.Many<FailureDetectorEvent> failures = Sinks.many().multicast().directBestEffort();
+
+	private final Set<Member> suspects = new HashSet<>();
+
+	// Empty unless a check is running
+	private final Set<Member> silent = new HashSet<>();
+
+	/**
+	 * Create a check.
+	 * @param detector probes one member at a time
+	 * @param members returns the other members
+	 * @param probe sends a request to a member, without waiting for the response
+	 */
+	PartitionCheck(FailureDetector detector, Rounds rounds, LivenessTracker liveness,
+			Supplier<Collection<Member>> members, Consumer<Member> probe) {
+		this.detector = detector;
+		this.rounds = rounds;
+		this.liveness = liveness;
+		this.members = members;
+		this.probe = probe;
+	}
+
+	private static Constructor<FailureDetectorEvent> eventConstructor() {
+		try {
+			return FailureDetectorEvent.class.getDeclaredConstructor(Member.class, MemberStatus.class);
+		}
+		catch (NoSuchMethodException ex) {
+			throw new IllegalStateException("This version of scalecube-cluster cannot create a FailureDetectorEvent",
+					ex);
+		}
+	}
+
+	@Override
+	public void start() {
+		this.detector.start();
+	}
+
+	@Override
+	public void stop() {
+		this.detector.stop();
+	}
+
+	@Override
+	public Flux<FailureDetectorEvent> listen() {
+		return this.detector.listen().doOnNext(this::probed).mergeWith(this.failures.asFlux().onBackpressureBuffer());
+	}
+
+	private void probed(FailureDetectorEvent event) {
+		if (event.status() != MemberStatus.SUSPECT) {
+			this.suspects.clear();
+		}
+		else if (this.silent.isEmpty() && this.suspects.add(event.member()) && this.suspects.size() == SUSPECTS) {
+			this.suspects.clear();
+			this.silent.addAll(this.members.get());
+			probeSilent(this.rounds.current());
+		}
+	}
+
+	private void probeSilent(long firstRound) {
+		this.silent.removeIf((member) -> this.liveness.hasSentSince(member, firstRound));
+		if (this.rounds.current() - firstRound >= ROUNDS) {
+			this.silent.forEach(this::fail);
+			this.silent.clear();
+		}
+		else if (!this.silent.isEmpty()) {
+			this.silent.forEach(this.probe);
+			this.rounds.after(1, () -> probeSilent(firstRound));
+		}
+	}
+
+	private void fail(Member member) {
+		this.failures.tryEmitNext(BeanUtils.instantiateClass(EVENT, member, MemberStatus.DEAD));
+	}
+
+}
