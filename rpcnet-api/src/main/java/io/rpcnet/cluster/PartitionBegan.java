@@ -10,8 +10,9 @@ import java.util.List;
  * @param seen how many nodes of {@code rpcnet.cluster.expected-role} this node sees,
  * itself included if it is one
  * @param expected how many it would see if none had failed
- * @param missing the nodes of this role that have disappeared without leaving, as last
- * known
+ * @param missing the nodes of this role that have disappeared without leaving and were
+ * not replaced, as last known; only with id, label, role and gossip address if they
+ * disappeared before this node joined
  * @since 0.1.0
  */
 public record PartitionBegan(int seen, int expected, List<Node> missing) {

@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.netty.buffer.Unpooled;
 import io.scalecube.cluster.metadata.MetadataCodec;
@@ -39,7 +41,18 @@ final class NodeCodec implements MetadataCodec {
 	}
 
 	byte[] encode(Node node) {
-		return new NodeWriter().write(FORMAT, node);
+		return new NodeWriter().write(FORMAT, node, null);
+	}
+
+	/**
+	 * Encode a node with as much of its census as fits into {@link #MAX_LENGTH}.
+	 */
+	byte[] encode(Node node, Census census) {
+		return Stream.of(census, census.withoutLost())
+			.map((candidate) -> new NodeWriter().write(FORMAT, node, candidate))
+			.filter((bytes) -> bytes.length <= MAX_LENGTH)
+			.findFirst()
+			.orElseGet(() -> encode(node));
 	}
 
 	/**
@@ -50,23 +63,36 @@ final class NodeCodec implements MetadataCodec {
 	 * decoded
 	 */
 	Node decode(String memberId, String gossipAddress, @Nullable ByteBuffer bytes) {
-		if (bytes != null && bytes.remaining() > 1 && bytes.remaining() <= MAX_LENGTH) {
-			byte[] content = new byte[bytes.remaining()];
-			bytes.duplicate().get(content);
-			if (content[0] == FORMAT) {
-				try {
-					return read(content).toNode(gossipAddress);
-				}
-				catch (RuntimeException ex) {
-					// Input of another process must not stop the thread of the engine
-				}
-			}
+		Node node = decode(bytes, (description) -> description.toNode(gossipAddress));
+		return (node != null) ? node
+				: Node.builder(memberId, gossipAddress)
+					.state(NodeState.UNREADABLE)
+					.gossipAddress(gossipAddress)
+					.weight(0)
+					.build();
+	}
+
+	/**
+	 * Decode the census in the description of a node.
+	 * @return the census, or null if there is none or it cannot be decoded
+	 */
+	@Nullable Census decodeCensus(ByteBuffer bytes) {
+		return decode(bytes, Description::toCensus);
+	}
+
+	private static <T> @Nullable T decode(@Nullable ByteBuffer bytes, Function<Description, @Nullable T> part) {
+		if (bytes == null || bytes.remaining() <= 1 || bytes.remaining() > MAX_LENGTH) {
+			return null;
 		}
-		return Node.builder(memberId, gossipAddress)
-			.state(NodeState.UNREADABLE)
-			.gossipAddress(gossipAddress)
-			.weight(0)
-			.build();
+		byte[] content = new byte[bytes.remaining()];
+		bytes.duplicate().get(content);
+		try {
+			return (content[0] == FORMAT) ? part.apply(read(content)) : null;
+		}
+		catch (RuntimeException ex) {
+			// Input of another process must not stop the thread of the engine
+			return null;
+		}
 	}
 
 	private static Description read(byte[] content) {
@@ -113,7 +139,8 @@ final class NodeCodec implements MetadataCodec {
 	record Description(String id, String label, String role, String state, @Nullable String zone,
 			@Nullable String region, @Nullable String rpc, @Nullable List<Contract> contracts, int weight,
 			@Nullable String version, @Nullable Map<String, String> tags, @Nullable String application,
-			@Nullable String web, @Nullable Map<String, String> entries) {
+			@Nullable String web, @Nullable Map<String, String> entries, @Nullable Map<String, String> census,
+			@Nullable List<Map<String, String>> lost) {
 
 		private Node toNode(String gossipAddress) {
 			return Node.builder(required(this.id), required(this.label))
@@ -131,6 +158,25 @@ final class NodeCodec implements MetadataCodec {
 				.application(text(this.application))
 				.webAddress(text(this.web))
 				.entries(texts(this.entries))
+				.build();
+		}
+
+		private @Nullable Census toCensus() {
+			if (this.census == null) {
+				return null;
+			}
+			NodeRole counted = NodeRole.valueOf(upper(this.census.get("role")));
+			List<Node> failed = (this.lost != null)
+					? this.lost.stream().map((node) -> toLostNode(node, counted)).toList() : List.of();
+			return new Census(counted, Integer.parseInt(required(this.census.get("size"))),
+					Integer.parseInt(required(this.census.get("expected"))), failed,
+					Boolean.parseBoolean(this.census.get("minority")));
+		}
+
+		private static Node toLostNode(Map<String, String> fields, NodeRole role) {
+			return Node.builder(required(fields.get("id")), required(fields.get("label")))
+				.role(role)
+				.gossipAddress(required(fields.get("gossip")))
 				.build();
 		}
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,10 @@ final class NodeReader {
 
 	private @Nullable Map<String, String> entries;
 
+	private @Nullable Map<String, String> census;
+
+	private @Nullable List<Map<String, String>> lost;
+
 	private int weight;
 
 	private NodeReader(ByteBuf data) {
@@ -49,7 +54,7 @@ final class NodeReader {
 		return new NodeCodec.Description(require(this.texts.get("id")), require(this.texts.get("label")),
 				require(this.texts.get("role")), require(this.texts.get("state")), this.texts.get("zone"),
 				this.texts.get("region"), this.texts.get("rpc"), this.contracts, this.weight, this.texts.get("version"),
-				this.tags, this.texts.get("application"), this.texts.get("web"), this.entries);
+				this.tags, this.texts.get("application"), this.texts.get("web"), this.entries, this.census, this.lost);
 	}
 
 	private static String require(@Nullable String text) {
@@ -63,19 +68,21 @@ final class NodeReader {
 		switch (name) {
 			case "id", "label", "role", "state", "zone", "region", "rpc", "version", "application", "web" ->
 				this.texts.put(name, this.in.readText());
-			case "contracts" -> this.contracts = readContracts();
+			case "contracts" -> this.contracts = readList(this::readContract);
 			case "weight" -> this.weight = readInt();
 			case "tags" -> this.tags = readTexts();
 			case "entries" -> this.entries = readTexts();
+			case "census" -> this.census = readTexts();
+			case "lost" -> this.lost = readList(this::readTexts);
 			default -> throw UnusualCborException.INSTANCE;
 		}
 	}
 
-	private List<NodeCodec.Contract> readContracts() {
-		List<NodeCodec.Contract> read = new ArrayList<>();
+	private <T> List<T> readList(Supplier<T> element) {
+		List<T> read = new ArrayList<>();
 		int count = this.in.readCount(CborOutput.ARRAY);
 		while (!this.in.skipEnd(count, read.size())) {
-			read.add(readContract());
+			read.add(element.get());
 		}
 		return read;
 	}

@@ -29,8 +29,9 @@ final class NodeWriter {
 	/**
 	 * Write a node, and return everything written.
 	 * @param format the version of the format, which precedes everything else
+	 * @param census the census of the node, or null
 	 */
-	byte[] write(int format, Node node) {
+	byte[] write(int format, Node node, @Nullable Census census) {
 		Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 		fields.put("id", node.id());
 		fields.put("label", node.label());
@@ -46,6 +47,10 @@ final class NodeWriter {
 		fields.put("application", node.application());
 		fields.put("web", node.webAddress());
 		fields.put("entries", node.entries());
+		if (census != null) {
+			fields.put("census", fields(census));
+			fields.put("lost", census.lost().stream().map(NodeWriter::identity).toList());
+		}
 		fields.values().removeIf(ObjectUtils::isEmpty);
 		this.out.writeByte(format);
 		write(fields);
@@ -61,6 +66,15 @@ final class NodeWriter {
 		fields.put("name", contract.name());
 		fields.put("version", contract.version());
 		return fields;
+	}
+
+	private static Map<String, String> fields(Census census) {
+		return Map.of("role", lower(census.role()), "size", Integer.toString(census.size()), "expected",
+				Integer.toString(census.expected()), "minority", Boolean.toString(census.minority()));
+	}
+
+	private static Map<String, String> identity(Node node) {
+		return Map.of("id", node.id(), "label", node.label(), "gossip", node.gossipAddress());
 	}
 
 	private void write(Object value) {

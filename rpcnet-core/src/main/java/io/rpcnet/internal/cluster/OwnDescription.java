@@ -27,6 +27,8 @@ final class OwnDescription {
 	/** The settings and later changes, without the additions of contributors. */
 	private volatile Node template;
 
+	private volatile @Nullable Census census;
+
 	OwnDescription(NodeCodec codec, Node template, Supplier<List<NodeMetadataContributor>> contributors) {
 		this.codec = codec;
 		this.template = template;
@@ -35,6 +37,16 @@ final class OwnDescription {
 
 	Node template() {
 		return this.template;
+	}
+
+	/**
+	 * Set the census that is encoded with the description.
+	 * @return whether it has changed
+	 */
+	boolean changeCensus(Census census) {
+		boolean changed = !census.equals(this.census);
+		this.census = census;
+		return changed;
 	}
 
 	/**
@@ -58,7 +70,8 @@ final class OwnDescription {
 	 * @throws FailureAnalyzedException if it is too long for others to read
 	 */
 	byte[] encode(Node self) {
-		byte[] metadata = this.codec.encode(self);
+		Census census = this.census;
+		byte[] metadata = (census != null) ? this.codec.encode(self, census) : this.codec.encode(self);
 		if (metadata.length <= NodeCodec.MAX_LENGTH) {
 			return metadata;
 		}

@@ -148,6 +148,17 @@ final class ScaleCubeEngine {
 	}
 
 	/**
+	 * Replace the description of this node without notifying other members.
+	 * @param self the encoded description
+	 */
+	void replace(byte[] self) {
+		ScaleCubeProtocol protocol = this.protocol;
+		if (protocol != null) {
+			protocol.replace(self).subscribe(null, (ex) -> logger.debug("Could not replace the description", ex));
+		}
+	}
+
+	/**
 	 * Tell the others that this node leaves, then close everything. Returns at once.
 	 * @param closed called when all is closed, after three seconds at the latest
 	 */

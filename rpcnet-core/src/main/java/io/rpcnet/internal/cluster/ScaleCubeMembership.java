@@ -42,7 +42,7 @@ import io.rpcnet.internal.gossip.Suspicions;
  * Process Group Membership Protocol, 2002"
  */
 public final class ScaleCubeMembership implements ClusterMembership, OwnNode, NodeDescription, Joining, AttachedMembers,
-		Suspects, SmartLifecycle, AutoCloseable {
+		Suspects, CensusExchange, SmartLifecycle, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
@@ -59,6 +59,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	private final ClusterEvents events;
 
 	private final LostMembers lost = new LostMembers(System::nanoTime);
+
+	private final MemberCensuses censuses = new MemberCensuses(this.codec);
 
 	private final CompletableFuture<Void> decided = new CompletableFuture<>();
 
@@ -152,6 +154,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 		ScaleCubeEngine engine = new ScaleCubeEngine(this.settings, this.codec);
 		this.portListener.accept(engine.port());
 		this.view.clear(at(engine, self));
+		this.censuses.clear();
 		engine.start(metadata, this.view, this.lost, (event) -> this.events.publish(() -> change(event)));
 		this.suspicions = engine.suspicions();
 		this.engine = engine;
@@ -203,6 +206,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 
 	private List<ClusterEvent> change(MembershipEvent event) {
 		Member member = event.member();
+		this.censuses.changed(event);
 		return switch (event.type()) {
 			// Without metadata, the member was already leaving when this node first heard
 			// of it
@@ -291,6 +295,19 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 			change(engine, changed);
 		}
 		return changed;
+	}
+
+	@Override
+	public synchronized void offer(Census census) {
+		ScaleCubeEngine engine = this.engine;
+		if (this.description.changeCensus(census) && engine != null) {
+			engine.replace(this.description.encode(self()));
+		}
+	}
+
+	@Override
+	public @Nullable Census censusOf(Node member) {
+		return this.censuses.at(member.gossipAddress());
 	}
 
 	@Override

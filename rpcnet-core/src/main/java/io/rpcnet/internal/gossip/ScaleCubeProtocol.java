@@ -35,7 +35,8 @@ import io.rpcnet.internal.log.Printable;
  * Runs ScaleCube's SWIM membership protocol, which is called the engine here. The
  * engine's parts are assembled as in its own {@code ClusterImpl}, with decorators that
  * tolerate slow members: {@link LifeguardFailureDetector}, {@link FixedDelayScheduler},
- * {@link CachingMetadataStore} and {@link RemovalCheck}. {@link PartitionCheck} detects the loss of many members at once. The messages are unchanged, but
+ * {@link CachingMetadataStore} and {@link RemovalCheck}. {@link PartitionCheck} detects
+ * the loss of many members at once. The messages are unchanged, but
  * {@link DeduplicatingGossip} omits redundant ones.
  * <p>
  * All parts run on one thread.
@@ -208,9 +209,17 @@ public final class ScaleCubeProtocol {
 	 * @return completes when the change has probably reached all members
 	 */
 	public Mono<Void> update(byte[] description) {
-		return Mono.<Void>fromRunnable(() -> this.metadata.updateMetadata(description))
-			.then(this.membership.updateIncarnation())
-			.subscribeOn(this.engine);
+		return replace(description).then(this.membership.updateIncarnation());
+	}
+
+	/**
+	 * Replace the description of this node without notifying other members.
+	 * @param description the encoded description
+	 * @return completes on the thread of the engine, when new requests get the
+	 * description
+	 */
+	public Mono<Void> replace(byte[] description) {
+		return Mono.<Void>fromRunnable(() -> this.metadata.updateMetadata(description)).subscribeOn(this.engine);
 	}
 
 	/**

@@ -3,11 +3,8 @@ package io.rpcnet.internal.readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -23,23 +20,25 @@ import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.NodeFailed;
 import io.rpcnet.cluster.NodeJoined;
-import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.PartitionBegan;
 import io.rpcnet.cluster.PartitionEnded;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.cluster.AttachedMembers;
+import io.rpcnet.internal.cluster.Census;
+import io.rpcnet.internal.cluster.CensusExchange;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.readiness.ExpectedNodes.Loss;
 
 /**
  * Finds out whether this node sees a majority of the expected nodes. If it does not for
  * some seconds, it is probably cut off from the others.
  * <p>
  * Nodes that have left are not expected until they return, so that a restart does not
- * count. Before this node has seen a majority for the first time, the cluster is still
- * starting. Thread-safe; no method blocks.
+ * count. Until a member has seen a majority, the cluster is still starting. A node that
+ * joins learns both from the {@link Census} of each member. Thread-safe; no method
+ * blocks.
  */
 public final class Majority implements AutoCloseable {
 
@@ -61,12 +60,13 @@ public final class Majority implements AutoCloseable {
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-	// Both by id, the oldest first
-	private final Map<String, Loss> lost = new LinkedHashMap<>();
+	private final ExpectedNodes expected;
 
-	private final Map<String, Node> left = new LinkedHashMap<>();
-
+	/** Whether this node or another member has seen a majority. */
 	private boolean formed;
+
+	/** Whether this node has not seen a majority yet. */
+	private boolean joining = true;
 
 	private @Nullable Long outnumberedSince;
 
@@ -78,6 +78,7 @@ public final class Majority implements AutoCloseable {
 			LongSupplier clock) {
 		this.size = settings.expectedSize();
 		this.role = settings.expectedRole();
+		this.expected = new ExpectedNodes(this.size);
 		this.membership = membership;
 		this.publisher = publisher;
 		this.clock = clock;
@@ -93,6 +94,9 @@ public final class Majority implements AutoCloseable {
 		Majority majority = new Majority(settings, membership, publisher, clock);
 		if (settings.expectedSize() > 0) {
 			membership.addListener(majority::changed);
+			// A call during the start makes a node join early
+			membership.nodes().all().forEach(majority::met);
+			majority.judge();
 		}
 		return majority;
 	}
@@ -112,6 +116,9 @@ public final class Majority implements AutoCloseable {
 		if (isExpected(event.node())) {
 			record(event);
 		}
+		if (event instanceof NodeJoined) {
+			met(event.node());
+		}
 		judge();
 	}
 
@@ -120,31 +127,25 @@ public final class Majority implements AutoCloseable {
 		return node.role() == this.role && !AttachedMembers.isAttached(node);
 	}
 
+	private List<Node> present() {
+		return this.membership.nodes().all().stream().filter(this::isExpected).toList();
+	}
+
 	private synchronized void record(ClusterEvent event) {
-		Node node = event.node();
-		if (event instanceof NodeFailed) {
-			this.lost.put(node.id(), new Loss(node, Instant.now().truncatedTo(ChronoUnit.SECONDS)));
-		}
-		else if (event instanceof NodeLeft) {
-			this.left.put(node.id(), node);
-		}
-		else if (event instanceof NodeJoined && !this.lost.values().removeIf((loss) -> isSame(loss.node, node))
-				&& !this.left.values().removeIf((leaver) -> isSame(leaver, node))) {
-			removeOldest(this.left);
-		}
+		this.expected.changed(event, present());
 	}
 
-	// A process that was restarted has a new id
-	private static boolean isSame(Node before, Node now) {
-		return before.id().equals(now.id()) || before.label().equals(now.label())
-				|| before.gossipAddress().equals(now.gossipAddress());
-	}
-
-	private static void removeOldest(Map<String, ?> nodes) {
-		Iterator<String> ids = nodes.keySet().iterator();
-		if (ids.hasNext()) {
-			ids.next();
-			ids.remove();
+	private synchronized void met(Node member) {
+		Census census = (this.membership instanceof CensusExchange exchange) ? exchange.censusOf(member) : null;
+		if (census == null || census.role() != this.role || census.size() != this.size) {
+			return;
+		}
+		this.expected.learn(census, present());
+		this.formed = true;
+		if (this.joining && this.minority == null) {
+			// Adding all members of a large cluster takes time, so the wait starts again,
+			// unless the member has already waited
+			this.outnumberedSince = census.minority() ? this.clock.getAsLong() - PATIENCE.toNanos() : null;
 		}
 	}
 
@@ -162,17 +163,22 @@ public final class Majority implements AutoCloseable {
 	}
 
 	private synchronized @Nullable Object update() {
-		int seen = (int) this.membership.nodes().all().stream().filter(this::isExpected).count();
-		// Others have taken the place of those that left
-		while (this.left.size() > Math.max(0, this.size - seen)) {
-			removeOldest(this.left);
+		Object event = count(present().size(), this.expected.count());
+		if (this.formed && this.membership instanceof CensusExchange exchange) {
+			exchange.offer(new Census(this.role, this.size, this.expected.count(), this.expected.lost(),
+					this.minority != null));
 		}
-		int expected = this.size - this.left.size();
+		return event;
+	}
+
+	private @Nullable Object count(int seen, int expected) {
 		if (2 * seen > expected) {
 			this.formed = true;
+			this.joining = false;
 			return end();
 		}
-		return this.formed ? begin(seen, expected) : null;
+		// If all have left gracefully, none is missing
+		return (this.formed && expected > 0) ? begin(seen, expected) : end();
 	}
 
 	private @Nullable PartitionEnded end() {
@@ -206,17 +212,13 @@ public final class Majority implements AutoCloseable {
 			return null;
 		}
 		logger.warn("{}. Missing: {}", this.minority.explanation(), missing());
-		return new PartitionBegan(seen, expected, this.lost.values().stream().map(Loss::node).toList());
+		return new PartitionBegan(seen, expected, this.expected.lost());
 	}
 
 	private String missing() {
-		String named = this.lost.values()
-			.stream()
-			.limit(MOST_NAMED)
-			.map((loss) -> "%s since %s".formatted(Printable.text(loss.node.label()), loss.time))
-			.collect(Collectors.joining(", "));
-		return (this.lost.size() > MOST_NAMED) ? named + " and %d more".formatted(this.lost.size() - MOST_NAMED)
-				: named;
+		List<Loss> losses = this.expected.losses();
+		String named = losses.stream().limit(MOST_NAMED).map(Loss::describe).collect(Collectors.joining(", "));
+		return (losses.size() > MOST_NAMED) ? named + " and %d more".formatted(losses.size() - MOST_NAMED) : named;
 	}
 
 	private String roles() {
@@ -245,10 +247,6 @@ public final class Majority implements AutoCloseable {
 			return "This node sees only %d of %d %s, so it is probably cut off from the others".formatted(this.seen,
 					this.expected, this.role);
 		}
-
-	}
-
-	private record Loss(Node node, Instant time) {
 
 	}
 

@@ -25,7 +25,9 @@ public final class FuzzedNode {
 	 */
 	public static void read(ByteBuffer content) {
 		Node node = codec.decode("id", "127.0.0.1:1", content);
-		codec.decode("id", "127.0.0.1:1", ByteBuffer.wrap(codec.encode(node)));
+		Census census = codec.decodeCensus(content);
+		codec.decode("id", "127.0.0.1:1",
+				ByteBuffer.wrap((census != null) ? codec.encode(node, census) : codec.encode(node)));
 	}
 
 	/**
@@ -33,8 +35,9 @@ public final class FuzzedNode {
 	 * @return its bytes
 	 */
 	public static byte[] seed() {
-		return codec.encode(new Node("id", "orders-1", NodeRole.WORKER, NodeState.UP, "zone", "region", "10.0.0.1:7945",
-				"10.0.0.1:7946", List.of(new NodeContract("text.WordCount", 2)), 100, "1.2.3", Map.of("gpu", "true")));
+		Node node = new Node("id", "orders-1", NodeRole.WORKER, NodeState.UP, "zone", "region", "10.0.0.1:7945",
+				"10.0.0.1:7946", List.of(new NodeContract("text.WordCount", 2)), 100, "1.2.3", Map.of("gpu", "true"));
+		return codec.encode(node, new Census(NodeRole.WORKER, 3, 2, List.of(node), true));
 	}
 
 }

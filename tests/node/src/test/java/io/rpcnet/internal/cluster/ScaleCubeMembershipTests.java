@@ -31,6 +31,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeFailed;
 import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeLeft;
+import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.ReservedPorts;
 import io.rpcnet.internal.gossip.GossipCodec;
@@ -196,6 +197,17 @@ class ScaleCubeMembershipTests {
 			.atMost(PROPAGATION_TIMEOUT)
 			.until(() -> a.membership().nodes().all().contains(b.membership().self()));
 		assertThat(a.events()).extracting((event) -> event.node().id()).containsOnly(b.membership().self().id());
+	}
+
+	@Test
+	void nodeThatJoinsGetsTheCensusOfAMember() {
+		Census census = new Census(NodeRole.DIRECTOR, 3, 2, List.of(), false);
+		TestMember a = start("a");
+		a.membership().offer(census);
+		TestMember b = start("b", a.address());
+		Node seen = b.await(NodeJoined.class, "a", PROPAGATION_TIMEOUT).node();
+		assertThat(b.membership().censusOf(seen)).isEqualTo(census);
+		assertThat(seen).isEqualTo(a.membership().self());
 	}
 
 	@Test

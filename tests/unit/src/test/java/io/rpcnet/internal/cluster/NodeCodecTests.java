@@ -13,6 +13,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.dataformat.cbor.CBORMapper;
 
 import io.rpcnet.cluster.Node;
@@ -31,6 +33,13 @@ class NodeCodecTests {
 			"10.0.0.1:7945", "10.0.0.1:7946", List.of(new NodeContract("text.WordCount", 2)), 50, "1.0",
 			Map.of("gpu", "true"));
 
+	private static final Node lost = Node.builder("id-2", "director-2")
+		.role(NodeRole.DIRECTOR)
+		.gossipAddress("10.0.0.2:7946")
+		.build();
+
+	private static final Census census = new Census(NodeRole.DIRECTOR, 3, 2, List.of(lost), true);
+
 	private final NodeCodec codec = new NodeCodec();
 
 	@Test
@@ -43,6 +52,35 @@ class NodeCodecTests {
 		Node plain = new Node("id", "label", NodeRole.CLIENT, NodeState.UP, null, null, null, "10.0.0.1:7946",
 				List.of(), 100, null, Map.of());
 		assertThat(decode(this.codec.encode(plain))).isEqualTo(plain);
+	}
+
+	@Test
+	void censusComesBackBesideTheNode() {
+		assertThat(decode(this.codec.encode(node, census))).isEqualTo(node);
+		assertThat(decodeCensus(this.codec.encode(node, census))).isEqualTo(census);
+		assertThat(decodeCensus(this.codec.encode(node))).isNull();
+	}
+
+	@Test
+	void censusTakesOnlyTheRoomThatTheNodeLeaves() {
+		assertThat(decodeCensus(this.codec.encode(nodeThatLeaves(100), census))).isEqualTo(census.withoutLost());
+		assertThat(decode(this.codec.encode(nodeThatLeaves(10), census))).isEqualTo(nodeThatLeaves(10));
+	}
+
+	private Node nodeThatLeaves(int bytes) {
+		return node.toBuilder().zone("z".repeat(NodeCodec.MAX_LENGTH - this.codec.encode(node).length - bytes)).build();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "director, 3, 4, l", "director, 3, -1, l", "director, many, 1, l", "king, 3, 1, l",
+			"director, 3, 1, ''" })
+	void whenCensusIsInvalidThenOnlyTheNodeIsRead(String role, String size, String expected, String label) {
+		byte[] bytes = format(1,
+				Map.of("id", "i", "label", "l", "role", "worker", "state", "up", "census",
+						Map.of("role", role, "size", size, "expected", expected), "lost",
+						List.of(Map.of("id", "i", "label", label, "gossip", "a:1"))));
+		assertThat(decode(bytes).state()).isEqualTo(NodeState.UP);
+		assertThat(decodeCensus(bytes)).isNull();
 	}
 
 	@Test
@@ -60,7 +98,7 @@ class NodeCodecTests {
 
 	@Test
 	void whatNodesWriteIsReadWithoutJackson() {
-		byte[] written = this.codec.encode(node);
+		byte[] written = this.codec.encode(node, census);
 		assertThat(NodeReader.read(Unpooled.wrappedBuffer(written, 1, written.length - 1)).label())
 			.isEqualTo(node.label());
 	}
@@ -73,7 +111,7 @@ class NodeCodecTests {
 					.map((contract) -> new NodeCodec.Contract(contract.name(), contract.version()))
 					.toList(),
 				node.weight(), node.applicationVersion(), node.tags(), node.application(), node.webAddress(),
-				node.entries());
+				node.entries(), null, null);
 	}
 
 	@Test
@@ -115,12 +153,13 @@ class NodeCodecTests {
 
 	@Test
 	void whenBytesAreHostileThenNodeOrUnreadable() {
-		byte[] bytes = this.codec.encode(node);
+		byte[] bytes = this.codec.encode(node, census);
 		Random random = new Random(42);
 		for (int round = 0; round < 10_000; round++) {
 			byte[] mutated = bytes.clone();
 			mutated[1 + random.nextInt(mutated.length - 1)] = (byte) random.nextInt();
 			decode(mutated);
+			decodeCensus(mutated);
 		}
 	}
 
@@ -148,6 +187,10 @@ class NodeCodecTests {
 
 	private Node decode(byte @Nullable [] bytes) {
 		return this.codec.decode("member-1", "10.0.0.1:7946", (bytes != null) ? ByteBuffer.wrap(bytes) : null);
+	}
+
+	private @Nullable Census decodeCensus(byte[] bytes) {
+		return this.codec.decodeCensus(ByteBuffer.wrap(bytes));
 	}
 
 	private void assertUnreadable(byte @Nullable [] bytes) {

@@ -1,8 +1,12 @@
 package io.rpcnet.internal.cluster;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
@@ -16,11 +20,15 @@ import io.rpcnet.cluster.WorkerRegistry;
 /**
  * Membership without gossip: a test changes the view, as the engine otherwise does.
  */
-public final class ViewMembership implements ClusterMembership {
+public final class ViewMembership implements ClusterMembership, CensusExchange {
 
 	private final ClusterView view;
 
 	private final List<Consumer<ClusterEvent>> listeners = new ArrayList<>();
+
+	private final Map<Node, Census> censuses = new HashMap<>();
+
+	private volatile @Nullable Census offered;
 
 	public ViewMembership(NodeRole role, NodeState state) {
 		this.view = new ClusterView(self(role, state));
@@ -38,6 +46,11 @@ public final class ViewMembership implements ClusterMembership {
 		tell(this.view.update(id, node));
 	}
 
+	public void join(String id, Node node, Census census) {
+		this.censuses.put(node, census);
+		join(id, node);
+	}
+
 	public void leave(String id) {
 		tell(this.view.left(id));
 		this.view.failed(id);
@@ -49,6 +62,20 @@ public final class ViewMembership implements ClusterMembership {
 
 	public void tell(List<ClusterEvent> events) {
 		events.forEach((event) -> this.listeners.forEach((listener) -> listener.accept(event)));
+	}
+
+	public @Nullable Census offered() {
+		return this.offered;
+	}
+
+	@Override
+	public void offer(Census census) {
+		this.offered = census;
+	}
+
+	@Override
+	public @Nullable Census censusOf(Node member) {
+		return this.censuses.get(member);
 	}
 
 	@Override

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -21,6 +23,7 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.PartitionBegan;
 import io.rpcnet.cluster.PartitionEnded;
 import io.rpcnet.cluster.TestNodes;
+import io.rpcnet.internal.cluster.Census;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ViewMembership;
 
@@ -119,6 +122,107 @@ class MajorityTests {
 	}
 
 	@Test
+	void whenAllHaveLeftThenNoneIsMissing() {
+		ViewMembership worker = new ViewMembership(NodeRole.WORKER, NodeState.UP);
+		Majority.of(settings(3), worker, this.published::add, this.clock::get);
+		List.of("a", "b", "c").forEach((label) -> worker.join(label, director(label)));
+		List.of("a", "b", "c").forEach(worker::leave);
+		this.clock.addAndGet(PATIENCE.toNanos());
+		worker.join("other", worker("other"));
+		assertThat(this.published).isEmpty();
+	}
+
+	@Test
+	void nodesThatWereReplacedAreNotMissing() {
+		join("b");
+		for (String label : List.of("old-1", "old-2", "old-3")) {
+			join(label);
+			fail(label);
+		}
+		join("c");
+		fail("b", "c");
+		pass(PATIENCE);
+		assertThat(missing()).containsExactly("b", "c");
+	}
+
+	@Test
+	void nodeThatRestartsAtItsAddressDoesNotReplaceOneThatLeft() {
+		join("b", "c");
+		this.membership.leave("c");
+		this.membership.join("new", director("new").toBuilder().gossipAddress("b:7946").build());
+		assertThat(this.membership.offered()).isEqualTo(census(2, false));
+	}
+
+	@Test
+	void censusIsOfferedOnceTheClusterHasFormed() {
+		pass(PATIENCE);
+		assertThat(this.membership.offered()).isNull();
+		join("b", "c");
+		this.membership.leave("b");
+		fail("c");
+		pass(PATIENCE);
+		assertThat(this.membership.offered()).isEqualTo(census(2, true, "c"));
+	}
+
+	@ParameterizedTest(name = "the member expects {0}")
+	@ValueSource(ints = { 1, 2 })
+	void nodeThatJoinsLearnsHowManyHaveLeftWhetherOrNotItWasCountedYet(int expected) {
+		this.membership.join("b", director("b"), census(expected, false));
+		assertThat(this.membership.offered()).isEqualTo(census(2, false));
+		this.membership.leave("b");
+		pass(PATIENCE);
+		assertThat(this.majority.minority()).isNull();
+	}
+
+	@Test
+	void nodeThatJoinsAMinorityIsInItAtOnce(CapturedOutput output) {
+		this.membership.join("worker", worker("worker"), census(2, true, "b", "c"));
+		assertThat(missing()).containsExactly("b", "c");
+		assertThat(output).contains("sees only 1 of 3 directors", "b since before this node joined");
+	}
+
+	@Test
+	void nodeThatJoinsDoesNotMissItsPredecessor() {
+		this.membership.join("b", director("b"), census(2, true, "self"));
+		assertThat(this.membership.offered()).isEqualTo(census(2, false));
+		assertThat(this.published).isEmpty();
+	}
+
+	@Test
+	void nodeThatJoinsAFormedClusterWaitsUntilItHasMetAllMembers() {
+		for (String label : List.of("worker-1", "worker-2", "worker-3")) {
+			this.membership.join(label, worker(label), census(3, false));
+			pass(PATIENCE.minusMillis(1));
+		}
+		assertThat(this.published).isEmpty();
+		pass(Duration.ofMillis(1));
+		assertThat(this.majority.minority()).isNotNull();
+	}
+
+	@Test
+	void nodeThatHasJoinedEarlyLearnsAsWell() {
+		this.membership.join("worker", worker("worker"), census(3, true));
+		assertThat(watch(3).minority()).isNotNull();
+	}
+
+	@Test
+	void censusDoesNotOverrideLossesThatThisNodeHasSeen() {
+		join("b", "c");
+		fail("b", "c");
+		this.membership.join("worker", worker("worker"), census(1, false, "other"));
+		pass(PATIENCE);
+		assertThat(missing()).containsExactly("b", "c");
+	}
+
+	@Test
+	void censusOfOtherSettingsIsIgnored() {
+		this.membership.join("a", worker("a"), new Census(NodeRole.DIRECTOR, 5, 5, List.of(), true));
+		this.membership.join("b", worker("b"), new Census(NodeRole.WORKER, 3, 3, List.of(), true));
+		pass(PATIENCE);
+		assertThat(this.published).isEmpty();
+	}
+
+	@Test
 	void otherRolesDoNotCount() {
 		join("b", "c");
 		this.membership.join("worker", TestNodes.node("worker", NodeRole.WORKER, NodeState.UP));
@@ -200,6 +304,19 @@ class MajorityTests {
 		this.clock.addAndGet(time.toNanos());
 		this.membership.join("client", TestNodes.node("client", NodeRole.CLIENT, NodeState.UP));
 		this.membership.leave("client");
+	}
+
+	private List<String> missing() {
+		return ((PartitionBegan) this.published.get(0)).missing().stream().map(Node::label).toList();
+	}
+
+	private static Census census(int expected, boolean minority, String... lost) {
+		return new Census(NodeRole.DIRECTOR, 3, expected, Stream.of(lost).map(MajorityTests::director).toList(),
+				minority);
+	}
+
+	private static Node worker(String label) {
+		return TestNodes.node(label, NodeRole.WORKER, NodeState.UP);
 	}
 
 	private static Node director(String label) {
