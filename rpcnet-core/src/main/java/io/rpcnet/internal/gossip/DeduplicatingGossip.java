@@ -1,8 +1,5 @@
 package io.rpcnet.internal.gossip;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,9 +7,7 @@ import java.util.Map;
 
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.gossip.GossipProtocol;
-import io.scalecube.cluster.membership.MemberStatus;
 import io.scalecube.cluster.transport.api.Message;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -64,7 +59,7 @@ final class DeduplicatingGossip implements GossipProtocol {
 		while (oldest.hasNext() && isOver(oldest.next())) {
 			oldest.remove();
 		}
-		for (Member member : alive(message)) {
+		for (Member member : MembershipRecords.of(message).alive()) {
 			this.gossiped.remove(member.id());
 			if (!member.equals(this.self)) {
 				this.gossiped.put(member.id(), this.rounds.current());
@@ -82,50 +77,12 @@ final class DeduplicatingGossip implements GossipProtocol {
 	}
 
 	private synchronized boolean isNews(Message message) {
-		List<Member> members = alive(message);
+		List<Member> members = MembershipRecords.of(message).alive();
 		if (members.isEmpty()) {
 			return true;
 		}
 		Long round = this.gossiped.remove(members.get(0).id());
 		return round == null || isOver(round);
-	}
-
-	private static List<Member> alive(Message message) {
-		Records records = new Records();
-		try {
-			records.writeObject(message.data());
-		}
-		catch (IOException ex) {
-			// The transport reports why the message cannot be sent
-			return List.of();
-		}
-		return records.alive;
-	}
-
-	/**
-	 * Reads membership records by serializing them, because their class is not public.
-	 */
-	private static final class Records extends ValueWriter {
-
-		private final List<Member> alive = new ArrayList<>();
-
-		private @Nullable Member subject;
-
-		Records() {
-			super(OutputStream.nullOutputStream());
-		}
-
-		@Override
-		public void writeObject(@Nullable Object value) throws IOException {
-			if (value instanceof Member member) {
-				this.subject = member;
-			}
-			else if (value == MemberStatus.ALIVE && this.subject != null) {
-				this.alive.add(this.subject);
-			}
-			super.writeObject(value);
-		}
-
 	}
 
 }
