@@ -6,10 +6,14 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.cluster.ClusterEvent;
+import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeFailed;
 import io.rpcnet.internal.net.HostAndPort;
 
@@ -31,8 +35,8 @@ final class LostMembers implements EarlierMembers {
 
 	private final LongSupplier clock;
 
-	// Addresses with the time of the loss, the oldest first
-	private final Map<String, Long> lost = new LinkedHashMap<>();
+	// By address, the oldest first
+	private final Map<String, Loss> lost = new LinkedHashMap<>();
 
 	/**
 	 * Create an empty list.
@@ -49,20 +53,28 @@ final class LostMembers implements EarlierMembers {
 		String address = event.node().gossipAddress();
 		this.lost.remove(address);
 		if (event instanceof NodeFailed) {
-			this.lost.put(address, this.clock.getAsLong());
+			this.lost.put(address, new Loss(event.node(), this.clock.getAsLong()));
 			if (this.lost.size() > MOST) {
 				this.lost.remove(this.lost.keySet().iterator().next());
 			}
 		}
 	}
 
+	/**
+	 * Return the member that was lost at an address, or null.
+	 */
+	synchronized @Nullable Node at(String address) {
+		Loss loss = this.lost.get(address);
+		return (loss != null) ? loss.node : null;
+	}
+
 	@Override
 	public synchronized List<HostAndPort> addresses() {
 		List<HostAndPort> addresses = new ArrayList<>();
-		Iterator<Map.Entry<String, Long>> entries = this.lost.entrySet().iterator();
+		Iterator<Map.Entry<String, Loss>> entries = this.lost.entrySet().iterator();
 		while (entries.hasNext()) {
-			Map.Entry<String, Long> entry = entries.next();
-			long age = this.clock.getAsLong() - entry.getValue();
+			Map.Entry<String, Loss> entry = entries.next();
+			long age = this.clock.getAsLong() - entry.getValue().time;
 			HostAndPort address = HostAndPort.parse(entry.getKey());
 			if (address == null || age > REMEMBERED) {
 				entries.remove();
@@ -72,6 +84,17 @@ final class LostMembers implements EarlierMembers {
 			}
 		}
 		return addresses;
+	}
+
+	/**
+	 * Return the addresses of all lost members.
+	 */
+	synchronized Set<String> all() {
+		return Set.copyOf(this.lost.keySet());
+	}
+
+	private record Loss(Node node, long time) {
+
 	}
 
 }

@@ -33,7 +33,7 @@ public final class NodePropertiesReader {
 	}
 
 	static Node read(NodeProperties node, String id, String application, @Nullable String version) {
-		String shown = (node.label() != null) ? node.label() : application + "-" + id.substring(0, SHORT_ID);
+		String shown = (node.label() != null) ? node.label() : defaultLabel(application, id);
 		if (!isLabel(shown)) {
 			throw (node.label() != null) ? invalid("label", shown, PRINTABLE.formatted(MAX_LABEL))
 					: new InvalidConfigurationPropertyValueException("spring.application.name", application, PRINTABLE
@@ -58,6 +58,19 @@ public final class NodePropertiesReader {
 			.tags(node.tags())
 			.application(application)
 			.build();
+	}
+
+	private static String defaultLabel(String application, String id) {
+		return application + "-" + id.substring(0, Math.min(SHORT_ID, id.length()));
+	}
+
+	/**
+	 * Return the label of a node without the part that changes with each restart.
+	 */
+	static String stableName(Node node) {
+		String application = node.application();
+		return (application != null && node.label().equals(defaultLabel(application, node.id()))) ? application
+				: node.label();
 	}
 
 	static boolean isLabel(String label) {

@@ -9,7 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import io.scalecube.cluster.ClusterConfig;
+import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
+import io.scalecube.cluster.membership.MembershipProtocolImpl;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.gossip.GossipCodec;
 import io.rpcnet.internal.gossip.GossipTransport;
 import io.rpcnet.internal.gossip.KnownMembers;
+import io.rpcnet.internal.gossip.MembershipRecords;
 import io.rpcnet.internal.gossip.ScaleCubeProtocol;
 import io.rpcnet.internal.gossip.Suspicions;
 import io.rpcnet.internal.net.AdvertisedAddress;
@@ -48,7 +51,7 @@ final class ScaleCubeEngine {
 
 	private @Nullable ScaleCubeProtocol protocol;
 
-	private @Nullable SeedJoiner joiner;
+	private volatile @Nullable SeedJoiner joiner;
 
 	/**
 	 * Bind the listener.
@@ -82,14 +85,17 @@ final class ScaleCubeEngine {
 	 * @param self the encoded description of this node
 	 * @param view the nodes of the cluster, which the listener updates
 	 * @param lost members that disappeared, and may come back
+	 * @param reused receives each SYNC_ACK
 	 * @param listener receives membership events on the thread of the engine
 	 */
-	void start(byte[] self, ClusterView view, EarlierMembers lost, Consumer<MembershipEvent> listener) {
+	void start(byte[] self, ClusterView view, EarlierMembers lost, ReusedAddresses reused,
+			Consumer<MembershipEvent> listener) {
 		try {
 			ScaleCubeProtocol protocol = new ScaleCubeProtocol(this.transport, this.codec, this.knownMembers,
 					config(self), listener);
 			this.protocol = protocol;
 			protocol.start();
+			reportResponses(reused);
 			List<HostAndPort> neighbours = this.settings.neighbours().apply(this.bound);
 			List<HostAndPort> seeds = this.settings.seeds().isEmpty() ? neighbours : this.settings.seeds();
 			this.joiner = new SeedJoiner(seeds, this.settings.earlier(), lost, this.transport, this.bound, view,
@@ -102,6 +108,18 @@ final class ScaleCubeEngine {
 					"Check that the host name of this machine can be resolved, for example by adding it to '/etc/hosts'.",
 					ex);
 		}
+	}
+
+	private void reportResponses(ReusedAddresses reused) {
+		this.transport.listen()
+			.filter((message) -> MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier()))
+			.subscribe((message) -> reused.responded(message.sender(), this::isSeed,
+					() -> MembershipRecords.of(message).all().stream().map(Member::address).toList()));
+	}
+
+	private boolean isSeed(String address) {
+		SeedJoiner joiner = this.joiner;
+		return joiner != null && joiner.isSeed(address);
 	}
 
 	/**

@@ -60,6 +60,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 
 	private final LostMembers lost = new LostMembers(System::nanoTime);
 
+	private final ReusedAddresses reused;
+
 	private final MemberCensuses censuses = new MemberCensuses(this.codec);
 
 	private final CompletableFuture<Void> decided = new CompletableFuture<>();
@@ -90,7 +92,9 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 		this.portListener = portListener;
 		this.view = new ClusterView(template);
 		this.events = new ClusterEvents(publisher);
+		this.reused = new ReusedAddresses(this.view, this.lost, settings.earlier());
 		this.events.addListener(this.lost::changed);
+		this.events.addListener(this.reused::changed);
 	}
 
 	@Override
@@ -155,7 +159,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 		this.portListener.accept(engine.port());
 		this.view.clear(at(engine, self));
 		this.censuses.clear();
-		engine.start(metadata, this.view, this.lost, (event) -> this.events.publish(() -> change(event)));
+		engine.start(metadata, this.view, this.lost, this.reused, (event) -> this.events.publish(() -> change(event)));
 		this.suspicions = engine.suspicions();
 		this.engine = engine;
 		engine.decided().thenRun(() -> this.decided.complete(null));

@@ -127,6 +127,10 @@ final class SeedJoiner {
 		return this.states.decided();
 	}
 
+	boolean isSeed(String address) {
+		return this.states.contains(address);
+	}
+
 	private boolean isLooking() {
 		return !this.seeds.isEmpty() || !this.earlier.addresses().isEmpty();
 	}

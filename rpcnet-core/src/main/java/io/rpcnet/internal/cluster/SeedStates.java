@@ -86,6 +86,15 @@ final class SeedStates {
 		stopWaitingIfAllFailed();
 	}
 
+	/**
+	 * Return whether a seed resolves to an address.
+	 */
+	boolean contains(String address) {
+		synchronized (this.states) {
+			return !at(address).isEmpty();
+		}
+	}
+
 	private List<AddressState> at(String address) {
 		return this.states.values()
 			.stream()

@@ -174,7 +174,7 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
-	void whenALostMemberReturnsThenItIsFoundWithoutSeeds() {
+	void whenALostMemberReturnsThenItIsFoundWithoutSeeds(CapturedOutput output) {
 		TestMember a = start("a");
 		TestMember b = start("b", a.address());
 		a.awaitLabels("a", "b");
@@ -184,6 +184,8 @@ class ScaleCubeMembershipTests {
 		this.members.add(back);
 		back.awaitLabels("a", "back");
 		a.awaitLabels("a", "back");
+		a.await(NodeJoined.class, "back", PROPAGATION_TIMEOUT);
+		assertThat(output).contains(b.address() + " of an earlier member now leads only to unknown members");
 	}
 
 	@Test
