@@ -2,7 +2,6 @@ package io.rpcnet.benchmarks.membership;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,22 +12,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
 import io.rpcnet.benchmarks.harness.Certificates;
-import io.rpcnet.benchmarks.harness.ClusterCalls;
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.Library;
 import io.rpcnet.benchmarks.harness.NodeProcess;
-import io.rpcnet.benchmarks.harness.Observing;
 import io.rpcnet.benchmarks.harness.Pipe;
 import io.rpcnet.benchmarks.harness.Sample;
+import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeFailed;
+import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
  * The JVM of some members of a cluster, which host nothing and call nobody. Its
@@ -41,8 +41,6 @@ public final class MembersProcess {
 
 	private static final List<String> OPTIONS = List.of("-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
 			"--enable-native-access=ALL-UNNAMED");
-
-	private static final Duration PATIENCE = Duration.ofSeconds(50);
 
 	private static final Set<String> killed = ConcurrentHashMap.newKeySet();
 
@@ -68,7 +66,10 @@ public final class MembersProcess {
 			case "start" -> start(certificates, loss, words.get(1));
 			case "see" -> see(Integer.parseInt(words.get(1)));
 			case "lost" -> lost.get();
-			case "kill" -> kill();
+			case "youngest" -> List.copyOf(members.keySet()).get(members.size() - 1);
+			case "expect-failure" -> killed.add(words.get(1));
+			case "kill" -> kill(words.get(1));
+			case "sees" -> members.values().stream().anyMatch((member) -> sees(member, words.get(1)));
 			case "use" -> Sample.take(0);
 			default -> throw new IllegalArgumentException("unknown command");
 		});
@@ -85,7 +86,6 @@ public final class MembersProcess {
 		String label = "member-%d-%d".formatted(ProcessHandle.current().pid(), started++);
 		List<String> settings = new ArrayList<>(certificates.bundle());
 		settings.addAll(List.of("--spring.main.banner-mode=off", "--logging.level.root=WARN",
-				"--spring.jmx.enabled=false", "--spring.grpc.server.enabled=false", Observing.TRACERS,
 				"--rpcnet.cluster.enabled=true", "--rpcnet.cluster.address=127.0.0.1", "--rpcnet.node.label=" + label));
 		if (!seeds.equals("-")) {
 			settings.add("--rpcnet.cluster.seeds=" + seeds);
@@ -114,27 +114,22 @@ public final class MembersProcess {
 		return members.values().stream().filter((member) -> membership(member).nodes().all().size() != size).count();
 	}
 
-	/** Kill the youngest member, and return after how many seconds all others know. */
-	private static double kill() throws Exception {
-		String label = List.copyOf(members.keySet()).get(members.size() - 1);
+	private static boolean kill(String label) throws Exception {
 		ConfigurableApplicationContext member = Objects.requireNonNull(members.remove(label));
-		killed.add(label);
-		long begin = System.nanoTime();
 		// Closes its connections without a goodbye, as the end of a process does
 		((AutoCloseable) membership(member)).close();
-		ClusterCalls.await(() -> members.values().stream().noneMatch((other) -> sees(other, label)), PATIENCE,
-				"all to know that a member was killed");
-		double seconds = (System.nanoTime() - begin) / 1e9;
 		member.close();
-		return seconds;
+		return true;
 	}
 
 	private static boolean sees(ConfigurableApplicationContext member, String label) {
 		return membership(member).nodes().all().stream().anyMatch((node) -> node.label().equals(label));
 	}
 
+	// Only what membership needs, so that hundreds of members start in minutes
 	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
+	@ImportAutoConfiguration({ SslAutoConfiguration.class, TransportAutoConfiguration.class,
+			ClusterAutoConfiguration.class })
 	static class Application {
 
 		@EventListener

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +33,16 @@ public final class Membership extends Tool {
 	/** With pauses, so many JVMs share the members, and one stands still at a time. */
 	private static final int JVMS = 10;
 
+	/** A member has two sockets for each other member, and a process has a limit. */
+	private static final int SOCKETS_PER_JVM = 18_000;
+
 	private static final Duration PAUSE = Duration.ofSeconds(5);
 
+	private static final Duration STARTING = Duration.ofMinutes(3);
+
 	private static final Duration JOINING = Duration.ofSeconds(30);
+
+	private static final Duration DETECTION = Duration.ofSeconds(50);
 
 	private static final int SEEDS = 2;
 
@@ -112,7 +120,7 @@ public final class Membership extends Tool {
 		Thread end = new Thread(() -> jvms.forEach(Jvm::close));
 		Runtime.getRuntime().addShutdownHook(end);
 		try {
-			for (int i = 0; i < (this.pauses ? JVMS : 1); i++) {
+			for (int i = 0; i < jvmCount(); i++) {
 				jvms.add(MembersProcess.start(library, certificates, this.loss));
 			}
 			String seeds = join(jvms);
@@ -122,7 +130,7 @@ public final class Membership extends Tool {
 				}
 				busy.start(this.loops);
 			}
-			Double joined = awaitOneView(jvms);
+			Double joined = awaitOneView(jvms, this.members);
 			List<Sample> before = use(jvms);
 			List<Double> known = kill(jvms, seeds);
 			if (this.kills == 0) {
@@ -137,15 +145,32 @@ public final class Membership extends Tool {
 		}
 	}
 
-	private String join(List<Jvm> jvms) throws IOException {
-		List<String> seeds = new ArrayList<>();
-		for (int i = 0; i < this.members; i++) {
-			String address = start(jvms.get(i % jvms.size()), String.join(",", seeds));
-			if (seeds.size() < SEEDS) {
-				seeds.add(address);
+	private int jvmCount() {
+		return this.pauses ? JVMS : (int) Math.ceil(2.0 * this.members * this.members / SOCKETS_PER_JVM);
+	}
+
+	private String join(List<Jvm> jvms) throws Exception {
+		List<String> addresses = new ArrayList<>();
+		while (addresses.size() < Math.min(SEEDS, this.members)) {
+			addresses.add(start(jvms.get(addresses.size() % jvms.size()), String.join(",", addresses)));
+		}
+		String seeds = String.join(",", addresses);
+		for (int first = addresses.size(); first < this.members; first += jvms.size()) {
+			int end = Math.min(first + jvms.size(), this.members);
+			startOneEach(IntStream.range(first, end).mapToObj((i) -> jvms.get(i % jvms.size())).toList(), seeds);
+			// All members share this machine, so joins must not outrun its processors
+			if (jvms.size() > 1 && end < this.members) {
+				awaitOneView(jvms, end);
 			}
 		}
-		return String.join(",", seeds);
+		return seeds;
+	}
+
+	private static void startOneEach(List<Jvm> jvms, String seeds) throws IOException {
+		jvms.forEach((jvm) -> jvm.say("start " + seeds));
+		for (Jvm jvm : jvms) {
+			jvm.hear(String.class, STARTING);
+		}
 	}
 
 	private static String start(Jvm jvm, String seeds) throws IOException {
@@ -153,12 +178,12 @@ public final class Membership extends Tool {
 	}
 
 	/** Return the seconds until all see all; null if that took too long. */
-	private @Nullable Double awaitOneView(List<Jvm> jvms) throws Exception {
+	private static @Nullable Double awaitOneView(List<Jvm> jvms, int size) throws Exception {
 		long begin = System.nanoTime();
 		while (System.nanoTime() - begin < JOINING.toNanos()) {
 			long others = 0;
 			for (Jvm jvm : jvms) {
-				others += jvm.ask("see " + this.members, Long.class);
+				others += jvm.ask("see " + size, Long.class);
 			}
 			if (others == 0) {
 				return (System.nanoTime() - begin) / 1e9;
@@ -184,11 +209,30 @@ public final class Membership extends Tool {
 	private List<Double> kill(List<Jvm> jvms, String seeds) throws Exception {
 		List<Double> known = new ArrayList<>();
 		for (int i = 0; i < this.kills; i++) {
-			known.add(jvms.get(0).ask("kill", Double.class));
+			known.add(killYoungest(jvms));
 			start(jvms.get(0), seeds);
-			awaitOneView(jvms);
+			awaitOneView(jvms, this.members);
 		}
 		return known;
+	}
+
+	/** Kill a member, and return after how many seconds no other member sees it. */
+	private static double killYoungest(List<Jvm> jvms) throws Exception {
+		String label = jvms.get(0).ask("youngest", String.class);
+		for (Jvm jvm : jvms) {
+			jvm.order("expect-failure " + label);
+		}
+		long begin = System.nanoTime();
+		jvms.get(0).order("kill " + label);
+		for (Jvm jvm : jvms) {
+			while (jvm.ask("sees " + label, Boolean.class)) {
+				if (System.nanoTime() - begin > DETECTION.toNanos()) {
+					throw new IOException("members still see a killed one after %d s".formatted(DETECTION.toSeconds()));
+				}
+				TimeUnit.MILLISECONDS.sleep(50);
+			}
+		}
+		return (System.nanoTime() - begin) / 1e9;
 	}
 
 	private static int lost(List<Jvm> jvms) throws IOException {
