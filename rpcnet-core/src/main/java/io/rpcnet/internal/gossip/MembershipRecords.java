@@ -20,21 +20,36 @@ import org.jspecify.annotations.Nullable;
 public record MembershipRecords(List<Member> all, List<Member> alive) {
 
 	public static MembershipRecords of(Message message) {
+		Collector collector = collect(message);
+		return new MembershipRecords(collector.all, collector.alive);
+	}
+
+	/**
+	 * Return an object that is equal for messages with the same members, states and
+	 * incarnations.
+	 */
+	static Object keyOf(Message message) {
+		return collect(message).records;
+	}
+
+	private static Collector collect(Message message) {
 		Collector collector = new Collector();
 		try {
 			collector.writeObject(message.data());
 		}
 		catch (IOException ex) {
 			// The transport reports why the message cannot be sent
-			return new MembershipRecords(List.of(), List.of());
+			return new Collector();
 		}
-		return new MembershipRecords(collector.all, collector.alive);
+		return collector;
 	}
 
 	/**
 	 * Reads membership records by serializing them, because their class is not public.
 	 */
 	private static final class Collector extends ValueWriter {
+
+		private final List<Object> records = new ArrayList<>();
 
 		private final List<Member> all = new ArrayList<>();
 
@@ -51,6 +66,9 @@ public record MembershipRecords(List<Member> all, List<Member> alive) {
 			}
 			else if (value == MemberStatus.ALIVE && !this.all.isEmpty()) {
 				this.alive.add(this.all.get(this.all.size() - 1));
+			}
+			else if (value != null && WireKind.ofValue(value) == WireKind.RECORD) {
+				this.records.add(value);
 			}
 			super.writeObject(value);
 		}

@@ -37,7 +37,7 @@ import io.rpcnet.internal.log.Printable;
  * tolerate slow members: {@link LifeguardFailureDetector}, {@link FixedDelayScheduler},
  * {@link CachingMetadataStore} and {@link RemovalCheck}. {@link PartitionCheck} detects
  * the loss of many members at once. The messages are unchanged, but
- * {@link DeduplicatingGossip} omits redundant ones.
+ * {@link DeduplicatingGossip} and {@link GossipThrottle} omit redundant ones.
  * <p>
  * All parts run on one thread.
  */
@@ -106,8 +106,10 @@ public final class ScaleCubeProtocol {
 		FailureDetector lifeguard = new LifeguardFailureDetector(
 				new FailureDetectorImpl(this.self, signing, changes(), config.failureDetectorConfig(), fixedDelay),
 				this.rounds, this.liveness, knownMembers.suspicions());
+		Transport throttled = new SenderTransport(transport, new GossipThrottle(this.rounds)::tryAcquire);
 		this.gossip = new DeduplicatingGossip(this.self,
-				new GossipProtocolImpl(this.self, signing, changes(), config.gossipConfig(), fixedDelay), this.rounds);
+				new GossipProtocolImpl(this.self, throttled, changes(), config.gossipConfig(), fixedDelay),
+				this.rounds);
 		MetadataStore store = new MetadataStoreImpl(this.self, signing, config.metadata(), config, fixedDelay);
 		this.metadata = new CachingMetadataStore(store, this.engine, this::changed);
 		this.detector = new PartitionCheck(lifeguard, this.rounds, this.liveness, this::otherMembers,

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.gossip;
 
+import java.util.function.Predicate;
+
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
 import reactor.core.publisher.Flux;
@@ -9,8 +11,13 @@ import reactor.core.publisher.Mono;
  * Writes the address of this node into each message, because the receiver responds to it.
  *
  * @param transport sends the messages
+ * @param filter rejects the one-way messages that are to be dropped
  */
-record SenderTransport(Transport transport) implements Transport {
+record SenderTransport(Transport transport, Predicate<Message> filter) implements Transport {
+
+	SenderTransport(Transport transport) {
+		this(transport, (message) -> true);
+	}
 
 	private Message signed(Message message) {
 		return Message.with(message).sender(address()).build();
@@ -18,7 +25,8 @@ record SenderTransport(Transport transport) implements Transport {
 
 	@Override
 	public Mono<Void> send(String address, Message message) {
-		return Mono.defer(() -> this.transport.send(address, signed(message)));
+		return Mono
+			.defer(() -> this.filter.test(message) ? this.transport.send(address, signed(message)) : Mono.empty());
 	}
 
 	@Override

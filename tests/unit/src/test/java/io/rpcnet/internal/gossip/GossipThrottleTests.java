@@ -1,0 +1,63 @@
+package io.rpcnet.internal.gossip;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.scalecube.cluster.Member;
+import io.scalecube.cluster.membership.MemberStatus;
+import io.scalecube.cluster.transport.api.Message;
+import org.junit.jupiter.api.Test;
+import reactor.core.scheduler.Schedulers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link GossipThrottle}.
+ */
+class GossipThrottleTests {
+
+	private static final Member member = new Member("a", null, "10.0.0.1:7946", "rpcnet");
+
+	private final Rounds rounds = new Rounds(Schedulers.immediate());
+
+	private final GossipThrottle throttle = new GossipThrottle(this.rounds);
+
+	@Test
+	void littleGossipIsNotLimited() {
+		for (int round = 0; round < 4; round++) {
+			assertThat(send(GossipThrottle.UNLIMITED_PER_ROUND, MemberStatus.ALIVE, 1))
+				.isEqualTo(GossipThrottle.UNLIMITED_PER_ROUND);
+			this.rounds.next();
+		}
+	}
+
+	@Test
+	void whenThereIsMuchGossipThenEachRecordIsSentAFewTimesWhoeverGossipsIt() {
+		assertThat(send(100, MemberStatus.ALIVE, 1)).isEqualTo(GossipThrottle.UNLIMITED_PER_ROUND);
+		assertThat(send(100, MemberStatus.SUSPECT, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
+		assertThat(send(100, MemberStatus.ALIVE, 2)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
+	}
+
+	@Test
+	void oldRecordsAreForgotten() {
+		send(100, MemberStatus.ALIVE, 1);
+		IntStream.rangeClosed(0, GossipThrottle.REMEMBERED_ROUNDS).forEach((round) -> this.rounds.next());
+		send(100, MemberStatus.ALIVE, 2);
+		assertThat(send(100, MemberStatus.ALIVE, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
+	}
+
+	private long send(int times, MemberStatus status, int incarnation) {
+		return IntStream.range(0, times)
+			.mapToObj((gossiper) -> gossip("id-" + gossiper, GossipFrames.record(member, status, incarnation)))
+			.filter(this.throttle::tryAcquire)
+			.count();
+	}
+
+	private static Message gossip(String gossiper, Object record) {
+		Object gossip = GossipFrames.make("gossip.Gossip", gossiper,
+				GossipFrames.message("sc/membership/gossip", record), 1L);
+		return GossipFrames.message("sc/gossip/req",
+				GossipFrames.make("gossip.GossipRequest", List.of(gossip), gossiper));
+	}
+
+}
