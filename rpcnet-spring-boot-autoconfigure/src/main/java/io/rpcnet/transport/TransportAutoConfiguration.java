@@ -6,6 +6,7 @@ import io.netty.util.NettyRuntime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWarDeployment;
@@ -133,6 +134,8 @@ public final class TransportAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = { "jakarta.servlet.ServletContextListener",
+			"org.springframework.web.context.WebApplicationContext" })
 	@ConditionalOnWarDeployment
 	static class WarConfiguration {
 

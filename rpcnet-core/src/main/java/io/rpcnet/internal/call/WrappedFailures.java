@@ -4,13 +4,17 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.security.PrivilegedActionException;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.core.retry.RetryException;
 import reactor.core.Exceptions;
+
+import io.rpcnet.RpcException;
 
 /**
  * Finds a failure inside the exceptions that futures, retries and proxies wrap around it.
@@ -42,14 +46,28 @@ public final class WrappedFailures {
 	 */
 	public static Throwable unwrap(Throwable failure) {
 		Throwable current = Exceptions.unwrap(failure);
-		for (int depth = 0; depth < MAX_DEPTH && isWrapper(current); depth++) {
-			Throwable cause = current.getCause();
+		for (int depth = 0; depth < MAX_DEPTH; depth++) {
+			Throwable cause = isWrapper(current) ? current.getCause() : commonFailure(current);
 			if (cause == null) {
 				break;
 			}
 			current = Exceptions.unwrap(cause);
 		}
 		return current;
+	}
+
+	// Operators such as zipDelayError and firstWithValue combine the failures of several
+	// calls
+	private static @Nullable Throwable commonFailure(Throwable failure) {
+		Throwable combined = (failure instanceof NoSuchElementException) ? failure.getCause() : failure;
+		if (combined == null || !Exceptions.isMultiple(combined)) {
+			return null;
+		}
+		List<Throwable> all = Exceptions.unwrapMultipleExcludingTracebacks(combined);
+		return (!all.isEmpty() && all.get(0) instanceof RpcException first
+				&& all.stream()
+					.allMatch((each) -> each instanceof RpcException other && other.status() == first.status())) ? first
+							: null;
 	}
 
 	private static boolean isWrapper(Throwable failure) {

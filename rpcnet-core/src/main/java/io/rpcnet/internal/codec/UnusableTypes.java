@@ -132,8 +132,9 @@ final class UnusableTypes {
 	private boolean canCreate(ValueInstantiator instantiator, JavaType type) {
 		return instantiator.canCreateUsingDefault() || instantiator.canCreateFromObjectWith()
 				|| instantiator.canCreateUsingDelegate() || instantiator.canCreateUsingArrayDelegate()
-				|| (instantiator.canInstantiate() && (type.isTypeOrSubTypeOf(Throwable.class)
-						|| this.context.introspectBeanDescription(type).findJsonValueAccessor() != null));
+				|| (instantiator.canInstantiate()
+						&& (type.isTypeOrSubTypeOf(Throwable.class) || LegacyTime.of(type.getRawClass()) != null
+								|| this.context.introspectBeanDescription(type).findJsonValueAccessor() != null));
 	}
 
 	private static String abstractType(JavaType type) {

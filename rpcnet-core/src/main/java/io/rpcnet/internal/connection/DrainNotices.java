@@ -1,12 +1,14 @@
 package io.rpcnet.internal.connection;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import io.rpcnet.internal.frame.FrameConnection;
  */
 public final class DrainNotices {
 
-	/** How long a drain waits for a client, unless it is a director of this worker. */
+	/** How long a drain waits for a silent client, unless this node is attached to it. */
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	/** Marks a connection that was told of no drain yet. */
@@ -36,7 +38,7 @@ public final class DrainNotices {
 	 * Send notices to all clients that accept them, and to those that connect later.
 	 * @param left returns the time left until connections are closed
 	 * @return tells whether the connected clients have received the notice, so that their
-	 * last requests have arrived
+	 * last requests have arrived. For one thread at a time
 	 */
 	public BooleanSupplier begin(Supplier<Duration> left) {
 		// Set this before reading the connections. add() does the reverse, so that no
@@ -44,17 +46,11 @@ public final class DrainNotices {
 		this.left = left;
 		List<Client> told = List.copyOf(this.clients.keySet());
 		told.forEach((client) -> tell(client, left));
-		long late = System.nanoTime() + PATIENCE.toNanos();
-		CompletableFuture<Void> directors = receipts(told, true);
-		CompletableFuture<Void> others = receipts(told, false);
-		return () -> directors.isDone() && (others.isDone() || System.nanoTime() - late >= 0);
-	}
-
-	private static CompletableFuture<Void> receipts(List<Client> clients, boolean directors) {
-		return CompletableFuture.allOf(clients.stream()
-			.filter((client) -> client.director() == directors)
-			.map((client) -> ControlFrames.roundTrip(client.connection()).toFuture())
-			.toArray(CompletableFuture<?>[]::new));
+		List<Receipt> missing = told.stream().map(Receipt::new).collect(Collectors.toCollection(ArrayList::new));
+		return () -> {
+			missing.removeIf(Receipt::isSettled);
+			return missing.isEmpty();
+		};
 	}
 
 	/**
@@ -101,6 +97,36 @@ public final class DrainNotices {
 			ControlFrames.push(connection, DrainNotice.encodeExpiry());
 		}
 		return told != null;
+	}
+
+	/** The echo that proves that a client has received the notice. */
+	private static final class Receipt {
+
+		private final Client client;
+
+		private final CompletableFuture<Void> echo;
+
+		private int reads;
+
+		private long heard = System.nanoTime();
+
+		private Receipt(Client client) {
+			this.client = client;
+			this.reads = client.connection().reads();
+			this.echo = ControlFrames.roundTrip(client.connection()).toFuture();
+		}
+
+		// On a slow link, the echo waits behind the client's requests
+		private boolean isSettled() {
+			int now = this.client.connection().reads();
+			if (now != this.reads) {
+				this.reads = now;
+				this.heard = System.nanoTime();
+			}
+			return this.echo.isDone()
+					|| (!this.client.director() && System.nanoTime() - this.heard >= PATIENCE.toNanos());
+		}
+
 	}
 
 	private record Client(FrameConnection connection, boolean director) {

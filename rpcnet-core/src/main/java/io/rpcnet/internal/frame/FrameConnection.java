@@ -7,6 +7,7 @@ import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -101,6 +102,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	private boolean broken;
 
 	private volatile boolean receiving;
+
+	private final AtomicInteger reads = new AtomicInteger();
 
 	public FrameConnection(Channel channel, FrameLimits limits) {
 		this(channel, limits, new WarningThrottle(logger));
@@ -393,6 +396,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	@Override
 	public void channelReadComplete(ChannelHandlerContext context) {
 		this.sender.endRead();
+		this.reads.lazySet(this.reads.getPlain() + 1);
 		boolean unfinished = this.streams.held() > 0;
 		// Read first, as writing a volatile field costs more
 		if (this.receiving != unfinished) {
@@ -406,6 +410,14 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	public boolean isReceiving() {
 		return this.receiving && this.channel.isActive();
+	}
+
+	/**
+	 * Return a number that changes whenever bytes arrive. May be called on any thread.
+	 * @return the number of reads
+	 */
+	public int reads() {
+		return this.reads.get();
 	}
 
 	@Override

@@ -389,6 +389,10 @@ public final class FrameSender {
 		return this.fragments.bytes() + ((buffer != null) ? buffer.totalPendingWriteBytes() : 0);
 	}
 
+	UnsentOneWayCalls oneWayCalls() {
+		return this.oneWay;
+	}
+
 	/**
 	 * Return whether an upload still makes progress: the operating system has taken
 	 * queued bytes since the last call, or the peer may still be receiving fragments.

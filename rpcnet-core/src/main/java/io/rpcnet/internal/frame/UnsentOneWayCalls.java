@@ -1,5 +1,6 @@
 package io.rpcnet.internal.frame;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -30,6 +31,10 @@ final class UnsentOneWayCalls {
 
 	/** The requests that end in the bytes of the next write. */
 	private int pending;
+
+	private boolean hasWritten;
+
+	private long lastWritten;
 
 	UnsentOneWayCalls(Channel channel, Consumer<RpcException> listener) {
 		this.channel = channel;
@@ -74,10 +79,17 @@ final class UnsentOneWayCalls {
 		}
 		this.pending = 0;
 		return this.channel.newPromise().addListener((written) -> {
+			this.hasWritten = true;
+			this.lastWritten = System.nanoTime();
 			if (!written.isSuccess()) {
 				lose(requests);
 			}
 		});
+	}
+
+	/** Return whether the operating system has taken a request within some time. */
+	boolean hasWrittenWithin(Duration time) {
+		return this.hasWritten && System.nanoTime() - this.lastWritten < time.toNanos();
 	}
 
 	/** Report all requests that were not passed to the channel, which has closed. */

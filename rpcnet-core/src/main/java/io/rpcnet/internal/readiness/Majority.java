@@ -113,6 +113,10 @@ public final class Majority implements AutoCloseable {
 	}
 
 	private void changed(ClusterEvent event) {
+		// Workers that are attached to this node alone say nothing about the others
+		if (AttachedMembers.isAttached(event.node())) {
+			return;
+		}
 		if (isExpected(event.node())) {
 			record(event);
 		}
@@ -122,7 +126,6 @@ public final class Majority implements AutoCloseable {
 		judge();
 	}
 
-	// Workers that are attached to this node alone say nothing about the others
 	private boolean isExpected(Node node) {
 		return node.role() == this.role && !AttachedMembers.isAttached(node);
 	}

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.server;
 
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import io.micrometer.context.ContextSnapshot;
@@ -101,11 +102,16 @@ final class HandlerInvoker {
 			// Kotlin's Unit is not a result
 			case SUSPENDING -> (declared.type() != null) ? method.invokeSuspending(arguments)
 					: method.invokeSuspending(arguments).ignoreElement();
-			case FUTURE ->
-				blockingResult(call, arguments).flatMap((future) -> Mono.fromDirect(method.publisher(future)));
+			case FUTURE -> blockingResult(call, arguments).flatMap((future) -> await(method, future));
 			case PLAIN -> blockingResult(call, arguments);
 		};
 		return declared.optional() ? result.mapNotNull(HandlerInvoker::unwrap) : result;
+	}
+
+	// Cancelling a future skips its remaining stages, and hides their failure
+	private static Mono<Object> await(ServiceMethod method, Object future) {
+		return (!method.isInterruptedOnCancel() && future instanceof CompletionStage<?> stage)
+				? Mono.fromFuture(stage.toCompletableFuture(), true) : Mono.fromDirect(method.publisher(future));
 	}
 
 	private static Flux<Object> reactiveResults(ServerCall call, Supplier<@Nullable Object[]> arguments) {

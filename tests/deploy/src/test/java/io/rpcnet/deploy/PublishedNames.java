@@ -40,7 +40,8 @@ final class PublishedNames {
 
 	private static final Pattern ENDPOINT = Pattern.compile("/actuator((?:/[A-Za-z]+)+)");
 
-	private static final String RETRIES = "rpc_retries_total";
+	/** These appear with the first retry or loss, which the demo may not have. */
+	private static final Set<String> OCCASIONAL = Set.of("rpc_retries_total", "rpc_oneway_dropped_total");
 
 	private final HttpClient http = HttpClient.newHttpClient();
 
@@ -69,14 +70,13 @@ final class PublishedNames {
 		}
 	}
 
-	/** A call may not have been sent again, whatever happened to the workers. */
 	private boolean isMeterThere(String meter) {
-		return this.meters.contains(meter) || meter.equals(RETRIES);
+		return this.meters.contains(meter) || OCCASIONAL.contains(meter);
 	}
 
 	void assertTagsAreThoseOfTheManual() throws IOException {
-		assertThat(ROW.matcher(Files.readString(MANUAL.resolve("metrics.adoc"))).results()).hasSize(14)
-			.filteredOn((row) -> !row.group(1).equals(RETRIES) || this.meters.contains(RETRIES))
+		assertThat(ROW.matcher(Files.readString(MANUAL.resolve("metrics.adoc"))).results()).hasSize(15)
+			.filteredOn((row) -> !OCCASIONAL.contains(row.group(1)) || this.meters.contains(row.group(1)))
 			.allSatisfy((row) -> assertThat(tags(row.group(1))).as(row.group(1)).isEqualTo(words(CODE, row.group(2))));
 	}
 

@@ -81,6 +81,8 @@ class Bank {
 
 		Mono<Void> failLater();
 
+		Mono<Void> failElsewhere();
+
 		Mono<Void> failReactively();
 
 		Mono<String> ping();
@@ -100,6 +102,8 @@ class Bank {
 
 		CompletableFuture<Void> failLater() throws InterruptedException;
 
+		CompletableFuture<Void> failElsewhere();
+
 		Mono<Void> failReactively();
 
 		Mono<String> ping();
@@ -114,6 +118,8 @@ class Bank {
 		final Queue<String> left = new ConcurrentLinkedQueue<>();
 
 		volatile CountDownLatch open = new CountDownLatch(1);
+
+		final CompletableFuture<Void> elsewhere = new CompletableFuture<>();
 
 		void pass() throws InterruptedException {
 			this.entered.add(RpcContext.current());
@@ -193,6 +199,12 @@ class Bank {
 		public CompletableFuture<Void> failLater() throws InterruptedException {
 			this.gate.pass();
 			return CompletableFuture.failedFuture(new IllegalStateException("The ledger is closed"));
+		}
+
+		@Override
+		public CompletableFuture<Void> failElsewhere() {
+			this.gate.entered.add(RpcContext.current());
+			return this.gate.elsewhere;
 		}
 
 		@Override

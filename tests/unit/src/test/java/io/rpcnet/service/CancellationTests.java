@@ -191,6 +191,16 @@ class CancellationTests {
 	}
 
 	@Test
+	void futureOfACancelledCallContinuesAndItsFailureIsLogged(CapturedOutput output) {
+		Disposable call = usual.accounts().failElsewhere().subscribe();
+		Awaitility.await().atMost(SOON).until(() -> usual.gate().elsewhere.getNumberOfDependents() > 0);
+		call.dispose();
+		usual.finishHandlers();
+		usual.gate().elsewhere.completeExceptionally(new IllegalStateException("The export has failed"));
+		awaitLog(output, "'bank.Accounts.failElsewhere' " + LATE_FAILURE, "The export has failed");
+	}
+
+	@Test
 	void failureOfACancelledPublisherIsLogged(CapturedOutput output) {
 		cancel(usual.accounts().failReactively());
 		awaitLog(output, "'bank.Accounts.failReactively' " + LATE_FAILURE);

@@ -164,7 +164,8 @@ class AttachedWorkersTests {
 		for (int i = 0; i < 10; i++) {
 			assertThat(labelOf(stock, "a.shops.example.com")).isEqualTo("shop");
 		}
-		assertThat(labelOf(stock, "printers.example.com")).isEqualTo("shop");
+		assertThat(workers(director)).extracting((worker) -> worker.tags().get("identity"))
+			.contains("printers.example.com");
 		assertThat(stock.label().block()).isEqualTo("director-1.example.com");
 	}
 

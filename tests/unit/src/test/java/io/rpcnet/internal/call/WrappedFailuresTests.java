@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.Cache;
 import org.springframework.core.retry.RetryException;
 import reactor.core.Exceptions;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -40,6 +41,21 @@ class WrappedFailuresTests {
 				new PrivilegedActionException(FAILURE), new RetryException("Exhausted", FAILURE),
 				new Cache.ValueRetrievalException("tea", null, FAILURE), new ServletException(FAILURE),
 				Exceptions.retryExhausted("Exhausted", FAILURE), Exceptions.bubble(FAILURE));
+	}
+
+	@Test
+	void combinedFailuresAreUnwrappedIfTheyHaveOneStatus() {
+		RpcException missing = new RpcException(RpcStatus.NOT_FOUND, "No tea");
+		Mono<String> failed = Mono.error(missing);
+		Mono<String> alike = Mono.error(new RpcException(RpcStatus.NOT_FOUND, "No coffee"));
+		Mono<String> other = Mono.error(new RpcException(RpcStatus.UNAVAILABLE, "No shop"));
+		assertThat(unwrapped(Mono.zipDelayError(failed, alike))).isSameAs(missing);
+		assertThat(unwrapped(Mono.firstWithValue(failed, alike))).isSameAs(missing);
+		assertThat(unwrapped(Mono.zipDelayError(failed, other))).isNotInstanceOf(RpcException.class);
+	}
+
+	private static Throwable unwrapped(Mono<?> call) {
+		return WrappedFailures.unwrap(call.materialize().block().getThrowable());
 	}
 
 	@Test

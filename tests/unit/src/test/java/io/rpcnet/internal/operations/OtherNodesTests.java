@@ -25,8 +25,8 @@ class OtherNodesTests {
 			.iterator();
 		Node node = Node.builder("id", "worker").rpcAddress("127.0.0.1:1").build();
 		StepVerifier
-			.withVirtualTime(
-					() -> new OtherNodes((address) -> connections.next()).ask(node, "a.B.c", new byte[0], null))
+			.withVirtualTime(() -> new OtherNodes((address) -> connections.next(), (id) -> Mono.never()).ask(node,
+					"a.B.c", new byte[0], null))
 			.verifyErrorMessage("Node 'worker' cannot be reached at 127.0.0.1:1: refused");
 	}
 
