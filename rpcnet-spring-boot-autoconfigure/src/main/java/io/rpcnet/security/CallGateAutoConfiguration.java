@@ -96,11 +96,12 @@ public final class CallGateAutoConfiguration {
 			ObjectProvider<RefusedCallListener> refused) {
 		TokenCallers verifier = verifiers.getIfAvailable();
 		CertificateCallers certificates = CertificateCallers.of(properties, localIssuer.getIfAvailable());
-		if (verifier == null) {
+		TokenGate gate = new TokenGate(verifier, certificates, properties.enforce(), !node.attachTo().isEmpty(),
+				refused.orderedStream().toList());
+		if (!gate.acceptsAnyPermission(properties)) {
 			rules.now().requireReachable(certificates.granted());
 		}
-		return new TokenGate(verifier, certificates, properties.enforce(), !node.attachTo().isEmpty(),
-				refused.orderedStream().toList());
+		return gate;
 	}
 
 	@Bean

@@ -229,6 +229,10 @@ final class DirectorLinks implements Closeable, DirectorLink.Listener {
 			connectSoon();
 			return;
 		}
+		if (incomplete && this.repeats == MOST_REPEATS) {
+			this.warnings.warn("This worker has not reached all directors through {}: {}", this.settings.directors(),
+					"'rpcnet.node.attach-to' must name each director, or a load balancer before all of them");
+		}
 		// One attempt follows each pause, until something changes
 		Duration pause = min(this.look, incomplete ? LONGEST_SEARCH : LONGEST_LOOK);
 		connectIn(pause.toMillis());

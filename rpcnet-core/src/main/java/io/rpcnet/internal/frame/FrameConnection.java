@@ -395,8 +395,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	@Override
 	public void channelReadComplete(ChannelHandlerContext context) {
-		this.sender.endRead();
 		this.reads.lazySet(this.reads.getPlain() + 1);
+		this.sender.endRead();
 		boolean unfinished = this.streams.held() > 0;
 		// Read first, as writing a volatile field costs more
 		if (this.receiving != unfinished) {

@@ -53,7 +53,7 @@ public final class SecurityRefresh {
 			CertificateCallers certificates = CertificateCallers.of(read.properties(),
 					this.localIssuer.getIfAvailable());
 			if (gate != null) {
-				if (!gate.verifiesTokens()) {
+				if (!gate.acceptsAnyPermission(read.properties())) {
 					decisions.requireReachable(certificates.granted());
 				}
 				gate.use(certificates, read.properties().enforce());

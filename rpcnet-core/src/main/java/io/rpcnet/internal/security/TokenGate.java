@@ -19,6 +19,7 @@ import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.Voucher;
+import io.rpcnet.security.SecurityProperties;
 
 /**
  * Identifies callers by the token of the request, else by the token of the connection,
@@ -64,10 +65,13 @@ public final class TokenGate implements CallGate {
 	}
 
 	/**
-	 * Return whether tokens can grant permissions here.
+	 * Return whether callers can have other permissions than those of certificates: from
+	 * tokens, or from the vouchers of a trusted director.
+	 * @param properties the settings, which name the trusted directors
+	 * @return false if only certificates grant permissions
 	 */
-	boolean verifiesTokens() {
-		return this.tokens != null;
+	public boolean acceptsAnyPermission(SecurityProperties properties) {
+		return this.tokens != null || (this.attached && !properties.directors().isEmpty());
 	}
 
 	@Override

@@ -123,6 +123,14 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	void shopThatTrustsADirectorNeedsNoIssuerForItsRules() {
+		ConfigurableApplicationContext shop = run(Shop.class, "shop-1.example.com",
+				"--rpcnet.node.attach-to=127.0.0.1:1", "--rpcnet.security.directors=director-1.example.com",
+				"--rpcnet.security.contracts[shop.Stock].permissions=stock:read");
+		assertThat(shop.isRunning()).isTrue();
+	}
+
+	@Test
 	void whenADirectorJoinsThenTheShopIsToldAndAttachesToIt() throws Exception {
 		ConfigurableApplicationContext first = director("director-1.example.com");
 		try (Relay balancer = new Relay()) {

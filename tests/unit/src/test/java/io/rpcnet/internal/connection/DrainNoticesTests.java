@@ -3,8 +3,10 @@ package io.rpcnet.internal.connection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
@@ -87,6 +89,23 @@ class DrainNoticesTests {
 				late.send(setup);
 				assertThat(isToldBeforeItsAnswer(late, 1)).isEqualTo(told);
 			}
+		}
+	}
+
+	@Test
+	void drainWaitsUntilAClientThatIsStillSendingHasEchoedTheKeepalive() throws IOException {
+		try (TestListener listener = new TestListener(null); RawPeer client = RawPeer.connect(listener.port())) {
+			client.send(setUp(ByteBufUtil.getBytes(DrainNotice.encodeRequest())));
+			isToldBeforeItsAnswer(client, 1);
+			BooleanSupplier received = listener.notices().begin(() -> SOON);
+			assertThat(next(client)).isEqualTo(FrameType.METADATA_PUSH);
+			ByteBuf keepalive = client.readFrame();
+			isToldBeforeItsAnswer(client, 3);
+			assertThat(received.getAsBoolean()).isFalse();
+			client.send(RawPeer.framed(KeepAliveFrameCodec.encode(FrameAllocator.INSTANCE, false, 0,
+					KeepAliveFrameCodec.data(keepalive))));
+			isToldBeforeItsAnswer(client, 5);
+			assertThat(received.getAsBoolean()).isTrue();
 		}
 	}
 
