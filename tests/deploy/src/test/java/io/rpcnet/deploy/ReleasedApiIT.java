@@ -13,6 +13,7 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,11 @@ class ReleasedApiIT {
 	}
 
 	private static List<JApiClass> incompatible(List<JApiClass> classes) {
-		return classes.stream().filter((type) -> !type.isBinaryCompatible() || !type.isSourceCompatible()).toList();
+		// The comparison includes package-private constructors, and this filter removes
+		// them
+		List<JApiClass> visible = new ArrayList<>(classes);
+		new OutputFilter(options()).filter(visible);
+		return visible.stream().filter((type) -> !type.isBinaryCompatible() || !type.isSourceCompatible()).toList();
 	}
 
 	private static String report(List<JApiClass> classes) {
