@@ -104,7 +104,7 @@ public final class DrainNotices {
 
 		private final Client client;
 
-		private final CompletableFuture<Void> echo;
+		private final CompletableFuture<@Nullable Void> echo;
 
 		private int reads;
 
