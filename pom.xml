@@ -83,7 +83,7 @@
 		<test.groups/>
 		<test.excluded-groups>soak | fuzz | hostile | whole</test.excluded-groups>
 		<it.groups/>
-		<it.excluded-groups>prometheus | compose | hosts | browser | released | whole</it.excluded-groups>
+		<it.excluded-groups>prometheus | compose | hosts | kubernetes | browser | released | whole</it.excluded-groups>
 		<guide.write>false</guide.write>
 		<config.dir>${maven.multiModuleProjectDirectory}/.mvn</config.dir>
 		<!-- Netty 4.2 loads native code, which JDK 24 and later warn about unless allowed. JDK 17 knows the option, too.
@@ -392,7 +392,7 @@
 			</modules>
 			<properties>
 				<test.excluded-groups>soak | fuzz | hostile</test.excluded-groups>
-				<it.excluded-groups>prometheus | compose | hosts | browser | released</it.excluded-groups>
+				<it.excluded-groups>prometheus | compose | hosts | kubernetes | browser | released</it.excluded-groups>
 			</properties>
 		</profile>
 		<profile>
@@ -462,6 +462,8 @@
 			<id>kubernetes</id>
 			<properties>
 				<test.groups>kubernetes</test.groups>
+				<it.groups>kubernetes</it.groups>
+				<it.excluded-groups/>
 			</properties>
 		</profile>
 		<profile>

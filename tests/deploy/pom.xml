@@ -63,9 +63,6 @@
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
 					<forkCount>${test.processes}</forkCount>
-					<excludes>
-						<exclude>**/Kubernetes*IT.java</exclude>
-					</excludes>
 				</configuration>
 				<executions>
 					<execution>
@@ -112,10 +109,6 @@
 						<configuration>
 							<!-- All classes share one cluster. -->
 							<forkCount>1</forkCount>
-							<includes>
-								<include>**/Kubernetes*IT.java</include>
-							</includes>
-							<excludes combine.self="override"/>
 						</configuration>
 					</plugin>
 				</plugins>

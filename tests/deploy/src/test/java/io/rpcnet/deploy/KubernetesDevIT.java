@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the {@code dev} overlay and the greeter's overlay on Kubernetes:
  * {@code ./mvnw -Pkubernetes verify}.
  */
+@Tag("kubernetes")
 class KubernetesDevIT {
 
 	private static final String APPLY = "kubectl apply -k deploy/kubernetes/dev";
@@ -84,6 +86,21 @@ class KubernetesDevIT {
 		cluster.kubectl("rollout resume deployment/greeter");
 		assertThat(cluster.sh("revoke-on-kubernetes greeter")).contains(cluster.serial(stolen) + " is revoked");
 		cluster.assertRejected(stolen);
+	}
+
+	@Test
+	void revocationThatFailsAfterTheAppendResumesTheWaitForThePods() throws Exception {
+		String withoutLogs = """
+				cd %s
+				{ echo '#!/bin/sh'; echo "case \\$3 in logs) exit 1 ;; esac; exec $(command -v kubectl) \\"\\$@\\""; } >kubectl
+				chmod +x kubectl
+				PATH=$PWD:$PATH revoke-on-kubernetes --timeout 2 --serial 7e57
+				"""
+			.formatted(cluster.directory());
+		assertThat(cluster.run(withoutLogs).err()).contains("did not log");
+		assertThat(cluster.run(withoutLogs).err()).contains("did not log");
+		assertThat(cluster.sh("revoke-on-kubernetes --serial 7e57")).contains("7E57 is revoked");
+		assertThat(cluster.run(withoutLogs).out()).contains("7E57 is revoked");
 	}
 
 	@Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * of the guide: {@code ./mvnw -Pkubernetes verify}. Each test starts with three directors
  * and three workers.
  */
+@Tag("kubernetes")
 class KubernetesProdIT {
 
 	private static final String DIRECTOR = "rpcnet-director";

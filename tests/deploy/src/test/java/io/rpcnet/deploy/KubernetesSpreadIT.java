@@ -3,6 +3,7 @@ package io.rpcnet.deploy;
 import java.util.List;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -13,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code ./mvnw -Pkubernetes verify}. By free resources alone, it would put all of them
  * on a large machine.
  */
+@Tag("kubernetes")
 class KubernetesSpreadIT {
 
 	private static final int LARGE = 64;
