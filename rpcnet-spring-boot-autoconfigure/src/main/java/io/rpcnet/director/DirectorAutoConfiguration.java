@@ -19,7 +19,6 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.forward.AttachGrants;
 import io.rpcnet.internal.forward.AttachedWorkers;
-import io.rpcnet.internal.forward.DirectorList;
 import io.rpcnet.internal.forward.Forwarder;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.OverflowSettings;
@@ -53,12 +52,13 @@ public final class DirectorAutoConfiguration {
 	@Bean
 	AttachedWorkers rpcAttachedWorkers(AttachGrants grants, ObjectProvider<ClusterMembership> membership,
 			ObjectProvider<RpcConnectionFactory> connections) {
-		return new AttachedWorkers(grants, membership.getIfAvailable(), connections::getObject);
+		return new AttachedWorkers(grants, DirectorPropertiesReader.requireMembership(membership.getIfAvailable()),
+				connections::getObject);
 	}
 
 	@Bean
-	DirectorNotices rpcDirectorNotices(ObjectProvider<ClusterMembership> membership) {
-		return DirectorList.notices(DirectorPropertiesReader.requireMembership(membership.getIfAvailable()));
+	DirectorNotices rpcDirectorNotices(AttachedWorkers workers) {
+		return workers.notices();
 	}
 
 	@Bean

@@ -60,7 +60,11 @@ final class DirectorSpreader {
 		this.busy = next.isPresent();
 		if (next.isPresent()) {
 			Duration pause = this.search.pause();
-			open.get(next.getAsInt()).move(this::isUnreached).subscribe(null, null, () -> checkIn(pause));
+			int workers = reached.get(next.getAsInt()).workers();
+			// Calls would fail on a new director until the workers have attached to it
+			open.get(next.getAsInt())
+				.move((director) -> director.workers() >= workers && isUnreached(director))
+				.subscribe(null, null, () -> checkIn(pause));
 		}
 	}
 

@@ -40,6 +40,8 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 
 	private static final String DIRECTORS = "message/x.rpcnet.attached-to.v0";
 
+	private static final String WORKERS = "message/x.rpcnet.attached-workers.v0";
+
 	private static final String REPLACING = "message/x.rpcnet.replacing.v0";
 
 	/** The most directors that a worker reads from a confirmation. */
@@ -110,8 +112,13 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 	 * @param directors how many directors the cluster has
 	 * @param ids their ids; empty from a director of an earlier version, which takes no
 	 * changes of the description
+	 * @param workers how many workers are attached to the director; sent only to clients
 	 */
-	public record Confirmation(String director, int directors, Set<String> ids) {
+	public record Confirmation(String director, int directors, Set<String> ids, int workers) {
+
+		public Confirmation(String director, int directors, Set<String> ids) {
+			this(director, directors, ids, 0);
+		}
 
 		/**
 		 * Create the confirmation of a director.
@@ -127,10 +134,16 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 			return new Confirmation(director, ids.size(), ids);
 		}
 
+		/** Return this confirmation with the number of attached workers. */
+		public Confirmation withWorkers(int workers) {
+			return new Confirmation(this.director, this.directors, this.ids, workers);
+		}
+
 		ByteBuf encode() {
-			return writeLines(Unpooled.buffer(), CONFIRMATION,
+			ByteBuf out = writeLines(Unpooled.buffer(), CONFIRMATION,
 					Stream.concat(Stream.of(this.director, String.valueOf(this.directors)), this.ids.stream())
 						.toList());
+			return (this.workers > 0) ? writeLines(out, WORKERS, List.of(String.valueOf(this.workers))) : out;
 		}
 
 		/**
@@ -145,8 +158,17 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 		/** Return the confirmation in composite metadata, or null if there is none. */
 		static @Nullable Confirmation decode(ByteBuf metadata) {
 			List<String> lines = readLines(metadata, CONFIRMATION);
-			return (lines != null && lines.size() >= 2 && lines.get(1).matches("[1-9][0-9]{0,3}")) ? new Confirmation(
-					lines.get(0), Integer.parseInt(lines.get(1)), Set.copyOf(lines.subList(2, lines.size()))) : null;
+			if (lines == null || lines.size() < 2 || !lines.get(1).matches("[1-9][0-9]{0,3}")) {
+				return null;
+			}
+			return new Confirmation(lines.get(0), Integer.parseInt(lines.get(1)),
+					Set.copyOf(lines.subList(2, lines.size())), readWorkers(metadata));
+		}
+
+		private static int readWorkers(ByteBuf metadata) {
+			List<String> lines = readLines(metadata, WORKERS);
+			return (lines != null && !lines.isEmpty() && lines.get(0).matches("[0-9]{1,9}"))
+					? Integer.parseInt(lines.get(0)) : 0;
 		}
 
 	}

@@ -25,6 +25,7 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.connection.Attachment;
 import io.rpcnet.internal.connection.Attachments;
+import io.rpcnet.internal.connection.DirectorNotices;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.WorkerLink;
 import io.rpcnet.internal.frame.FrameConnection;
@@ -51,7 +52,9 @@ public final class AttachedWorkers implements Attachments {
 
 	private final @Nullable AttachedMembers members;
 
-	private final @Nullable DirectorList directors;
+	private final DirectorList directors;
+
+	private final DirectorNotices notices;
 
 	private final Supplier<RpcConnectionFactory> connections;
 
@@ -64,14 +67,23 @@ public final class AttachedWorkers implements Attachments {
 	/**
 	 * Create the registry.
 	 * @param grants the contracts that workers may serve
-	 * @param membership the membership of this node, or null if it has none
+	 * @param membership the membership of this node
 	 */
-	public AttachedWorkers(AttachGrants grants, @Nullable ClusterMembership membership,
+	public AttachedWorkers(AttachGrants grants, ClusterMembership membership,
 			Supplier<RpcConnectionFactory> connections) {
 		this.admission = new WorkerAdmission(grants, this.warnings);
 		this.members = (membership instanceof AttachedMembers known) ? known : null;
-		this.directors = (membership != null) ? DirectorList.follow(membership, this::announce) : null;
+		this.directors = new DirectorList(membership);
+		this.notices = new DirectorNotices(() -> this.directors.confirmation().withWorkers(this.workers.size()));
 		this.connections = connections;
+		this.directors.onChange(this::announce);
+	}
+
+	/**
+	 * Return the notices that inform clients of the directors and the attached workers.
+	 */
+	public DirectorNotices notices() {
+		return this.notices;
 	}
 
 	/**
@@ -121,7 +133,7 @@ public final class AttachedWorkers implements Attachments {
 	@Override
 	public void attach(FrameConnection connection, RpcPeer worker, Attachment request) {
 		try {
-			if (this.members == null || this.directors == null) {
+			if (this.members == null) {
 				throw new RpcException(RpcStatus.UNIMPLEMENTED, "This node is not a member of a cluster.");
 			}
 			Node node = this.admission.admit(worker, request.node());
@@ -142,6 +154,7 @@ public final class AttachedWorkers implements Attachments {
 
 	private void announce(Attachment.Confirmation directors) {
 		this.workers.values().forEach((worker) -> worker.link.announce(directors));
+		this.notices.changed();
 	}
 
 	/** One link of a worker. Runs on the event loop of the link. */

@@ -11,19 +11,18 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.connection.Attachment;
-import io.rpcnet.internal.connection.DirectorNotices;
 
 /**
  * The directors of the cluster, as they are announced to attached workers and clients.
  * Thread-safe.
  */
-public final class DirectorList {
+final class DirectorList {
 
 	private final ClusterMembership membership;
 
 	private Attachment.@Nullable Confirmation confirmation;
 
-	private DirectorList(ClusterMembership membership) {
+	DirectorList(ClusterMembership membership) {
 		this.membership = membership;
 	}
 
@@ -31,23 +30,7 @@ public final class DirectorList {
 	 * Follow the directors.
 	 * @param listener receives the list after each event of a director
 	 */
-	static DirectorList follow(ClusterMembership membership, Consumer<Attachment.Confirmation> listener) {
-		DirectorList list = new DirectorList(membership);
-		list.onChange(listener);
-		return list;
-	}
-
-	/**
-	 * Create the notices that keep clients informed of the directors.
-	 */
-	public static DirectorNotices notices(ClusterMembership membership) {
-		DirectorList list = new DirectorList(membership);
-		DirectorNotices notices = new DirectorNotices(list::confirmation);
-		list.onChange((directors) -> notices.changed());
-		return notices;
-	}
-
-	private void onChange(Consumer<Attachment.Confirmation> listener) {
+	void onChange(Consumer<Attachment.Confirmation> listener) {
 		this.membership.addListener((event) -> {
 			if (event.node().role() == NodeRole.DIRECTOR) {
 				listener.accept(read());

@@ -5,12 +5,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
@@ -21,6 +25,7 @@ import io.rpcnet.Relay;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -38,6 +43,9 @@ class SpreadConnectionsTests {
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withGossip();
+
+	@RegisterExtension
+	private final NodesExtension tlsNodes = NodesExtension.withTls();
 
 	@AutoClose
 	private final Relay balancer;
@@ -69,6 +77,46 @@ class SpreadConnectionsTests {
 		await(() -> connections(first) == 2 && connections(second) == 1);
 	}
 
+	@Test
+	void connectionMovesToANewDirectorOnlyAfterTheWorkerHasAttachedToIt() throws IOException {
+		try (Relay ofWorker = new Relay()) {
+			ConfigurableApplicationContext first = startDirectorOfAttachedWorkers("--rpcnet.node.label=first");
+			ofWorker.leadTo(port(first));
+			this.balancer.leadTo(port(first));
+			ConfigurableApplicationContext worker = this.tlsNodes.start(Server.class, certificate(),
+					"--rpcnet.node.attach-to=127.0.0.1:" + ofWorker.port());
+			await(() -> first.getBean(ClusterMembership.class).nodes().all().size() == 2);
+			Counter counter = this.tlsNodes.start(Client.class, certificate(), client()).getBean(Counter.class);
+			await(() -> this.balancer.accepted() >= 3 && counter.process() != 0);
+			ConfigurableApplicationContext second = startDirectorOfAttachedWorkers(NodesExtension.seed(first));
+			this.balancer.leadTo(port(second));
+			long accepted = this.balancer.accepted();
+			// A second attempt shows that the first has not moved a connection
+			await(() -> counter.process() != 0 && this.balancer.accepted() >= accepted + 2);
+			ofWorker.leadTo(port(second));
+			await(() -> counter.process() != 0 && forwardedCalls(second) > 0);
+			worker.close();
+		}
+	}
+
+	private ConfigurableApplicationContext startDirectorOfAttachedWorkers(String argument) {
+		return this.tlsNodes.start(Director.class, certificate(), "--rpcnet.node.role=director",
+				"--rpcnet.director.forward=spread.Counter", "--rpcnet.director.attach.[*]=spread.Counter", argument);
+	}
+
+	private Consumer<SpringApplicationBuilder> certificate() {
+		return this.tlsNodes.certificate("localhost");
+	}
+
+	private static long forwardedCalls(ConfigurableApplicationContext director) {
+		return director.getBean(MeterRegistry.class)
+			.getMeters()
+			.stream()
+			.filter((meter) -> meter instanceof Timer && "spread.Counter".equals(meter.getId().getTag("service")))
+			.mapToLong((meter) -> ((Timer) meter).count())
+			.sum();
+	}
+
 	// Servers that are not directors announce nothing, like directors of earlier versions
 	@Test
 	void whenServersAnnounceNothingThenTheyAreToldApartByTheirUptime() {
@@ -84,12 +132,14 @@ class SpreadConnectionsTests {
 
 	private Counter connectTo(ConfigurableApplicationContext server) {
 		this.balancer.leadTo(port(server));
-		Counter counter = this.nodes
-			.start(Client.class, "--rpcnet.cluster.enabled=false", "--rpcnet.client.timeout=10m",
-					"--rpcnet.client.directors=127.0.0.1:" + this.balancer.port())
-			.getBean(Counter.class);
+		Counter counter = this.nodes.start(Client.class, client()).getBean(Counter.class);
 		await(() -> connections(server) >= 3);
 		return counter;
+	}
+
+	private String[] client() {
+		return new String[] { "--rpcnet.cluster.enabled=false", "--rpcnet.client.timeout=10m",
+				"--rpcnet.client.directors=127.0.0.1:" + this.balancer.port() };
 	}
 
 	private static void await(Callable<Boolean> condition) {
@@ -133,6 +183,11 @@ class SpreadConnectionsTests {
 	@EnableAutoConfiguration
 	@Import(CounterService.class)
 	static class Server {
+
+	}
+
+	@EnableAutoConfiguration
+	static class Director {
 
 	}
 

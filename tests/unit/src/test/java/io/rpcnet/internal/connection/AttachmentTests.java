@@ -39,6 +39,12 @@ class AttachmentTests {
 	}
 
 	@Test
+	void clientReadsTheNumberOfAttachedWorkers() {
+		Attachment.Confirmation notice = Attachment.Confirmation.of("a", Set.of("b")).withWorkers(1200);
+		assertThat(Attachment.Confirmation.decode(notice.encode())).isEqualTo(notice);
+	}
+
+	@Test
 	void damagedMetadataIsReadOrIgnored() {
 		Random random = new Random(60);
 		Attachment.Confirmation sent = Attachment.Confirmation.of("a", Set.of("b", "c"));
