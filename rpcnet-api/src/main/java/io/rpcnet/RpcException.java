@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
  * server.
  * <p>
  * A handler throws or emits this exception to fail a call deliberately. The caller
- * receives the status, the message and the type. Stack traces and causes are never sent.
+ * receives the status, the message, the type and the details. Stack traces and causes are
+ * never sent.
  * <p>
  * A client receives this exception for every failed call, including when the server
- * rejects the call, the connection is lost, or no node is available.
+ * rejects the call, the connection is lost, or no node is available. The only exceptions
+ * are the {@link RpcError business errors} that the method declares.
  *
  * @since 0.1.0
  */
@@ -27,6 +29,10 @@ public class RpcException extends RuntimeException {
 	private final @Nullable String requestId;
 
 	private final @Nullable Duration retryAfter;
+
+	transient @Nullable Object details;
+
+	boolean businessError;
 
 	/**
 	 * Create an exception that is retryable if its status is retryable by default.
@@ -50,7 +56,7 @@ public class RpcException extends RuntimeException {
 	}
 
 	/**
-	 * Create an exception with all details except the retry delay.
+	 * Create an exception with all fields except the retry delay.
 	 * @param status the status of the call
 	 * @param message what happened, what was expected and how to fix it
 	 * @param type the error type, such as {@code rpcnet/not_found} or an
@@ -66,7 +72,7 @@ public class RpcException extends RuntimeException {
 	}
 
 	/**
-	 * Create an exception with all details.
+	 * Create an exception with all fields.
 	 * @param status the status of the call
 	 * @param message what happened, what was expected and how to fix it
 	 * @param type the error type, such as {@code rpcnet/not_found} or an
@@ -128,6 +134,51 @@ public class RpcException extends RuntimeException {
 	 */
 	public @Nullable Duration retryAfter() {
 		return this.retryAfter;
+	}
+
+	/**
+	 * Set the data that the caller reads with {@link #details(Class)}. It is sent as JSON
+	 * of at most 16 KB. If it is larger or cannot be serialized, the server logs a
+	 * warning and sends the error without it.
+	 * @param details a value of any type that a contract method could return
+	 * @return this exception
+	 */
+	public RpcException withDetails(Object details) {
+		this.details = details;
+		return this;
+	}
+
+	/**
+	 * Return the data of the error: the value that the handler has set with
+	 * {@link #withDetails}, the properties of a {@link RpcError business error}, or a
+	 * {@link ValidationFailure}. Unknown fields are ignored, so check {@link #type()}
+	 * first.
+	 * @param <T> the type of the details
+	 * @param type the class to deserialize to, such as a record or {@code Map}. In the
+	 * application that has set the details, it must be a class of that value
+	 * @return the details, or null if there are none
+	 * @throws IllegalArgumentException if the details do not match the class
+	 */
+	@SuppressWarnings("unchecked")
+	public <T> @Nullable T details(Class<T> type) {
+		if (this.details instanceof InternalRpcException.EncodedDetails encoded) {
+			return (T) encoded.read(type);
+		}
+		if (this.details != null && !type.isInstance(this.details)) {
+			throw new IllegalArgumentException(
+					"The details are a %s, not a %s".formatted(this.details.getClass().getName(), type.getName()));
+		}
+		return (T) this.details;
+	}
+
+	/**
+	 * Return whether the handler threw a {@link RpcError business error}. Callers receive
+	 * it in this form if their contract does not declare it, and so do interceptors and
+	 * broadcasts.
+	 * @return whether the failure is a business error
+	 */
+	public boolean isBusinessError() {
+		return this.businessError;
 	}
 
 	/**

@@ -6,8 +6,7 @@ import java.util.Locale;
  * The status of a failed call. Each status has its own RSocket error code, so that any
  * RSocket client can distinguish them.
  * <p>
- * For business errors, use {@link #INVALID_ARGUMENT} or {@link #NOT_FOUND} with an
- * application-defined {@link RpcException#type() type}.
+ * For business errors, declare an exception that is annotated with {@link RpcError}.
  *
  * @since 0.1.0
  */

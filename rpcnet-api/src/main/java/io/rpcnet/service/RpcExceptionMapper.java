@@ -8,7 +8,8 @@ import io.rpcnet.RpcException;
  * Maps exceptions thrown by handlers to the failures that callers receive. Beans of this
  * type are consulted in the order set by {@code @Order}. An exception that none of them
  * maps reaches the caller as {@link io.rpcnet.RpcStatus#INTERNAL}, without any detail. An
- * {@link RpcException} is sent as is and not passed to mappers.
+ * {@link RpcException} or a declared {@link io.rpcnet.RpcError business error} is sent as
+ * is and not passed to mappers.
  *
  * @since 0.1.0
  */
@@ -20,7 +21,7 @@ public interface RpcExceptionMapper {
 	 * block.
 	 * @param failure the exception that the handler threw or emitted
 	 * @return the failure for the caller, which receives its status, message, type,
-	 * retryability and retry delay; null to try the next mapper
+	 * details, retryability and retry delay; null to try the next mapper
 	 */
 	@Nullable RpcException map(Throwable failure);
 

@@ -91,9 +91,21 @@ final class DescribeCommand {
 		for (Json method : methods) {
 			String version = several ? "  (version %s)".formatted(method.at("version").text()) : "";
 			this.session.terminal()
-				.print(this.session.json() ? method.toString() : Method.of(method).describe() + version);
+				.print(this.session.json() ? method.toString()
+						: Method.of(method).describe() + errors(method) + version);
 		}
 		return !methods.isEmpty();
+	}
+
+	private static String errors(Json method) {
+		List<String> errors = method.at("errors").items().stream().map(DescribeCommand::error).toList();
+		return errors.isEmpty() ? "" : "  throws " + String.join(", ", errors);
+	}
+
+	private static String error(Json error) {
+		Json details = error.at("details");
+		return error.at("type").text()
+				+ (details.at("properties").fields().isEmpty() ? "" : " " + Schema.of(details).describe());
 	}
 
 }

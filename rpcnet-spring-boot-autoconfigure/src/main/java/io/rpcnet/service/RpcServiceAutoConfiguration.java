@@ -41,6 +41,7 @@ import io.rpcnet.internal.export.HealthService;
 import io.rpcnet.internal.export.JsonSchemas;
 import io.rpcnet.internal.export.RetryableContracts;
 import io.rpcnet.internal.export.ServiceBeans;
+import io.rpcnet.internal.export.UnannotatedExceptions;
 import io.rpcnet.internal.log.MdcAccessor;
 import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeReport;
@@ -134,6 +135,11 @@ public final class RpcServiceAutoConfiguration {
 	@Bean
 	RetryableContracts rpcRetryableContracts(RouteTable routes, ConfigurableListableBeanFactory beans) {
 		return new RetryableContracts(routes.contracts(), beans);
+	}
+
+	@Bean
+	UnannotatedExceptions rpcUnannotatedExceptions(RouteTable routes) {
+		return new UnannotatedExceptions(routes.contracts());
 	}
 
 	@Bean

@@ -19,8 +19,9 @@ import io.rpcnet.internal.web.ReactiveFailures;
 import io.rpcnet.internal.web.ServletFailures;
 
 /**
- * Auto-configuration that maps an {@code RpcException} thrown by a web controller to the
- * matching HTTP status. The application's exception handlers take precedence.
+ * Auto-configuration that maps an {@code RpcException} or a business error thrown by a
+ * web controller to the matching HTTP status. The application's exception handlers take
+ * precedence.
  *
  * @since 0.1.0
  */

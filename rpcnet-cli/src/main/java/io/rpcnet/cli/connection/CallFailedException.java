@@ -32,8 +32,13 @@ public final class CallFailedException extends RuntimeException {
 	 */
 	static CallFailedException of(Json error) {
 		String status = error.at("status").text();
-		return new CallFailedException("%s: %s".formatted(status, error.at("message").text()),
-				withAdvice(error, Advice.after(status)));
+		boolean business = error.at("business").isTrue();
+		// The message of a validation failure already lists its details
+		boolean shown = !error.at("details").fields().isEmpty() && error.at("details").at("violations").isNull();
+		return new CallFailedException(
+				"%s%s: %s%s".formatted(status, business ? " " + error.at("type").text() : "",
+						error.at("message").text(), shown ? " " + error.at("details") : ""),
+				withAdvice(error, business ? "" : Advice.after(status)));
 	}
 
 	private static Json withAdvice(Json error, String advice) {

@@ -67,7 +67,8 @@ final class ClientFailures {
 	/** Return the failure of an attempt as the caller would get it. */
 	static RpcException decode(ClientCall call, Throwable failure) {
 		return WireErrors.decode(UserCodeErrors.described(failure), call.requestId(),
-				call.clientMethod().contractMethod().idempotent());
+				call.clientMethod().contractMethod().idempotent(),
+				call.clientMethod().codec().errors().details()::encoded);
 	}
 
 	static RpcException deadlineExceeded(ClientCall call, @Nullable Throwable cause) {

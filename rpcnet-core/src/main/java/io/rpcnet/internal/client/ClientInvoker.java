@@ -29,22 +29,38 @@ public final class ClientInvoker {
 	/**
 	 * Call a method.
 	 * @return the return value of the Java method
+	 * @throws Throwable the failure of a blocking call, which may be a declared checked
+	 * exception
 	 */
-	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments) {
+	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments) throws Throwable {
 		ReactiveAdapter adapter = method.contractMethod().result().adapter();
 		if (adapter == null) {
 			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(method, arguments)
 					: await(method, single(method, arguments));
 		}
-		return adapter.fromPublisher(
-				method.contractMethod().result().many() ? many(method, arguments) : single(method, arguments));
+		return adapter
+			.fromPublisher(method.contractMethod().result().many() ? withDeclaredErrors(method, many(method, arguments))
+					: withDeclaredErrors(method, single(method, arguments)));
+	}
+
+	private static Mono<Object> withDeclaredErrors(ClientMethod method, Mono<Object> result) {
+		return hasDeclaredErrors(method) ? result.onErrorMap(method.codec().errors()::decode) : result;
+	}
+
+	private static Flux<Object> withDeclaredErrors(ClientMethod method, Flux<Object> results) {
+		return hasDeclaredErrors(method) ? results.onErrorMap(method.codec().errors()::decode) : results;
+	}
+
+	// The response of a node to a broadcast holds an RpcException
+	private static boolean hasDeclaredErrors(ClientMethod method) {
+		return !method.contractMethod().errors().isEmpty() && method.selector().hasChoice();
 	}
 
 	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments) {
 		Object continuation = arguments[arguments.length - 1];
-		return (method.contractMethod().resultType() != null)
-				? Coroutines.await(single(method, arguments), continuation)
-				: Coroutines.awaitCompletion(single(method, arguments), continuation);
+		Mono<Object> result = withDeclaredErrors(method, single(method, arguments));
+		return (method.contractMethod().resultType() != null) ? Coroutines.await(result, continuation)
+				: Coroutines.awaitCompletion(result, continuation);
 	}
 
 	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments) {
@@ -64,7 +80,7 @@ public final class ClientInvoker {
 		return ClientMethodFlux.of(method, arguments);
 	}
 
-	private static @Nullable Object await(ClientMethod method, Mono<Object> result) {
+	private static @Nullable Object await(ClientMethod method, Mono<Object> result) throws Throwable {
 		if (Schedulers.isInNonBlockingThread()) {
 			throw new IllegalStateException(
 					("'%s' returns a plain value, so calling it blocks, but the thread %s must not block. "
@@ -75,7 +91,7 @@ public final class ClientInvoker {
 		return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
 	}
 
-	private static @Nullable Object block(ClientMethod method, Mono<Object> result) {
+	private static @Nullable Object block(ClientMethod method, Mono<Object> result) throws Throwable {
 		// Reactor would send the request, and only then notice the interrupt
 		if (Thread.currentThread().isInterrupted()) {
 			throw new RpcException(RpcStatus.CANCELLED,
@@ -87,7 +103,7 @@ public final class ClientInvoker {
 		}
 		catch (RpcException ex) {
 			showCaller(ex);
-			throw ex;
+			throw hasDeclaredErrors(method) ? method.codec().errors().decode(ex) : ex;
 		}
 		catch (RuntimeException ex) {
 			if (ex.getCause() instanceof InterruptedException) {

@@ -12,11 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.contract.KotlinDefaults;
 
 /**
@@ -44,6 +46,7 @@ public final class ContractHints {
 			if (defaults != null) {
 				hints.registerMethod(defaults, ExecutableMode.INVOKE);
 			}
+			method.errors().forEach((error) -> register(error, hints, bound));
 			for (Type payload : payloads(method)) {
 				if (PayloadCodecs.isMessage(payload)) {
 					registerMessage((Class<?>) payload, hints);
@@ -55,6 +58,14 @@ public final class ContractHints {
 		}
 		addPermittedSubtypes(bound, contract.type().getClassLoader());
 		bind(bound, hints);
+	}
+
+	private static void register(DeclaredError error, ReflectionHints hints, Set<Type> bound) {
+		for (Class<?> owner = error.exception(); owner != Throwable.class; owner = owner.getSuperclass()) {
+			hints.registerType(owner, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS,
+					MemberCategory.INVOKE_DECLARED_METHODS, MemberCategory.ACCESS_DECLARED_FIELDS);
+		}
+		error.properties().forEach((property) -> bound.add(property.type()));
 	}
 
 	private static List<Type> payloads(ContractMethod method) {

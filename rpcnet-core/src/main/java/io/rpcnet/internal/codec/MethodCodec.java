@@ -41,11 +41,14 @@ public final class MethodCodec {
 
 	private final @Nullable ValueCodec result;
 
+	private final MethodErrors errors;
+
 	/**
 	 * Prepare the codecs of a method.
 	 * @throws IllegalArgumentException if the format cannot represent one of its types
 	 */
-	MethodCodec(ContractMethod method, PayloadCodec codec) {
+	MethodCodec(ContractMethod method, PayloadCodec codec, MethodErrors errors) {
+		this.errors = errors;
 		List<Type> types = method.values().stream().map(Parameter::type).toList();
 		this.mimeType = codec.mimeType();
 		this.values = method.values();
@@ -206,6 +209,11 @@ public final class MethodCodec {
 	 */
 	public @Nullable ValueCodec result() {
 		return this.result;
+	}
+
+	/** Return the codec of errors, which is the same for all formats. */
+	public MethodErrors errors() {
+		return this.errors;
 	}
 
 }

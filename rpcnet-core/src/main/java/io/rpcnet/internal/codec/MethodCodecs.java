@@ -35,6 +35,8 @@ public final class MethodCodecs {
 
 	private final Lazy<MethodCodec> first;
 
+	private final MethodErrors errors;
+
 	/**
 	 * Prepare the formats of a method.
 	 * @param method the method
@@ -42,7 +44,10 @@ public final class MethodCodecs {
 	 * @throws FailureAnalyzedException if none of them can represent the method's types
 	 */
 	public MethodCodecs(ContractMethod method, List<PayloadCodec> codecs) {
-		codecs.forEach((codec) -> this.formats.put(codec.mimeType(), new Lazy<>(() -> Preparation.of(method, codec))));
+		MethodErrors errors = new MethodErrors(method, new DetailsCodec(codecs));
+		this.errors = errors;
+		codecs.forEach(
+				(codec) -> this.formats.put(codec.mimeType(), new Lazy<>(() -> Preparation.of(method, codec, errors))));
 		this.first = new Lazy<>(() -> first(method));
 		boolean builtIn = method.route().startsWith(Contract.BUILT_IN);
 		if (!builtIn) {
@@ -54,6 +59,11 @@ public final class MethodCodecs {
 	private static boolean mayWait(PayloadCodec codec, boolean builtIn) {
 		return !KotlinDetector.isKotlinReflectPresent()
 				&& (codec instanceof LazyFormat || (builtIn && codec instanceof DefaultFormat));
+	}
+
+	/** Return the codec of errors, which is the same for all formats. */
+	public MethodErrors errors() {
+		return this.errors;
 	}
 
 	/**
@@ -163,9 +173,9 @@ public final class MethodCodecs {
 	 */
 	private record Preparation(@Nullable MethodCodec codec, @Nullable String reason) {
 
-		static Preparation of(ContractMethod method, PayloadCodec payloads) {
+		static Preparation of(ContractMethod method, PayloadCodec payloads, MethodErrors errors) {
 			try {
-				return new Preparation(new MethodCodec(method, payloads), null);
+				return new Preparation(new MethodCodec(method, payloads, errors), null);
 			}
 			catch (IllegalArgumentException ex) {
 				return new Preparation(null, ex.getMessage());

@@ -52,7 +52,7 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 	 */
 	public static List<Contract> exportedBy(Class<?> serviceType) {
 		List<Class<?>> interfaces = Arrays.stream(ClassUtils.getAllInterfacesForClass(serviceType))
-			.filter((candidate) -> FOREIGN_PACKAGES.stream().noneMatch(candidate.getName()::startsWith))
+			.filter((candidate) -> !isOfFramework(candidate))
 			.<Class<?>>map((candidate) -> candidate)
 			.toList();
 		List<Class<?>> annotated = interfaces.stream()
@@ -63,6 +63,10 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 		}
 		List<Class<?>> callable = interfaces.stream().filter((candidate) -> !candidates(candidate).isEmpty()).toList();
 		return ((!callable.isEmpty()) ? callable : List.<Class<?>>of(serviceType)).stream().map(Contract::of).toList();
+	}
+
+	static boolean isOfFramework(Class<?> type) {
+		return FOREIGN_PACKAGES.stream().anyMatch(type.getName()::startsWith);
 	}
 
 	/**

@@ -22,10 +22,11 @@ import org.springframework.core.ReactiveAdapter;
  * identity, or -1
  * @param idempotent whether repeating a call has no further effect
  * @param timeout the time limit of a call, or null for the default of the client
+ * @param errors the business errors, subclasses before their superclasses
  */
 public record ContractMethod(String route, Method javaMethod, Interaction interaction, Result result,
 		List<Parameter> values, @Nullable Stream stream, int contextPosition, int callerPosition, boolean idempotent,
-		@Nullable Duration timeout) {
+		@Nullable Duration timeout, List<DeclaredError> errors) {
 
 	/**
 	 * Return the name of the contract.

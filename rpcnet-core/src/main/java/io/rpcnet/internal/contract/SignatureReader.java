@@ -98,7 +98,8 @@ final class SignatureReader {
 		RpcMethod annotation = this.method.getAnnotation(RpcMethod.class);
 		return new ContractMethod(this.route, this.method, interaction(result, annotation), result,
 				List.copyOf(this.values), this.stream, this.contextPosition, this.callerPosition,
-				annotation != null && annotation.idempotent(), timeout(annotation));
+				annotation != null && annotation.idempotent(), timeout(annotation),
+				DeclaredError.of(this.type, this.method, this.route));
 	}
 
 	private void refuseUnknownKotlin() {
@@ -228,7 +229,7 @@ final class SignatureReader {
 	}
 
 	private Type concrete(ResolvableType candidate, String what) {
-		Type type = known(candidate, 0);
+		Type type = known(candidate);
 		if (type == null) {
 			throw refused("the type of %s is not known: %s".formatted(what, candidate),
 					"Use a concrete type instead of type variables, raw types and wildcards with 'super'.");
@@ -246,6 +247,10 @@ final class SignatureReader {
 	 * into {@code List<? extends Shape>}, and {@code List<Any>} into {@code List<?>}.
 	 * @return the type, or null if a part of it is not known
 	 */
+	static @Nullable Type known(ResolvableType candidate) {
+		return known(candidate, 0);
+	}
+
 	private static @Nullable Type known(ResolvableType candidate, int depth) {
 		if (isUnbounded(candidate.getType())) {
 			return Object.class;

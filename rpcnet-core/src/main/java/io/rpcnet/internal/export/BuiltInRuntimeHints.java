@@ -1,9 +1,11 @@
 package io.rpcnet.internal.export;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
+import io.rpcnet.ValidationFailure;
 import io.rpcnet.internal.codec.ContractHints;
 import io.rpcnet.internal.contract.Contract;
 
@@ -16,6 +18,7 @@ public final class BuiltInRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		ContractHints.register(Contract.of(Health.class), hints.reflection());
 		ContractHints.register(Contract.of(Catalog.class), hints.reflection());
+		new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), ValidationFailure.class);
 	}
 
 }

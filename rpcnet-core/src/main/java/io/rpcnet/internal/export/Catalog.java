@@ -82,10 +82,23 @@ interface Catalog {
 	 * @param parameterNames the names of the values that are sent first. Absent if there
 	 * are none, or the compiler has left them out
 	 * @param idempotent true if a call may be repeated. Absent otherwise
+	 * @param errors the business errors, sorted by type. Absent if there are none
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record MethodEntry(String name, String interaction, @Nullable JsonNode parameters, @Nullable JsonNode request,
-			@Nullable JsonNode response, @Nullable List<String> parameterNames, @Nullable Boolean idempotent) {
+			@Nullable JsonNode response, @Nullable List<String> parameterNames, @Nullable Boolean idempotent,
+			@Nullable List<ErrorEntry> errors) {
+
+	}
+
+	/**
+	 * A business error.
+	 *
+	 * @param type the {@code type} of the ERROR frame
+	 * @param status the name of its status
+	 * @param details the schema of its {@code details}
+	 */
+	record ErrorEntry(String type, String status, JsonNode details) {
 
 	}
 

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.export;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,7 +46,7 @@ public final class CatalogService implements Catalog {
 		});
 		// Called on event loops, which must not wait for each other
 		this.names = () -> describe(contracts.get(), (method) -> new MethodEntry(method.javaMethod().getName(),
-				method.interaction().toString(), null, null, null, null, null));
+				method.interaction().toString(), null, null, null, null, null, null));
 		this.forwarded = forwarded;
 		this.other = other;
 	}
@@ -92,7 +93,16 @@ public final class CatalogService implements Catalog {
 		List<String> names = method.values().stream().map(ContractMethod.Parameter::name).toList();
 		return new MethodEntry(name, interaction, (stream != null) ? values : null,
 				(stream != null) ? schemas.payload(stream.type()) : values, result,
-				(names.isEmpty() || names.contains(null)) ? null : names, method.idempotent() ? true : null);
+				(names.isEmpty() || names.contains(null)) ? null : names, method.idempotent() ? true : null,
+				method.errors().isEmpty() ? null : errors(method, schemas));
+	}
+
+	private static List<ErrorEntry> errors(ContractMethod method, JsonSchemas schemas) {
+		return method.errors()
+			.stream()
+			.map((error) -> new ErrorEntry(error.type(), error.status().name(), schemas.details(error)))
+			.sorted(Comparator.comparing(ErrorEntry::type))
+			.toList();
 	}
 
 	private static @Nullable JsonNode values(ContractMethod method, JsonSchemas schemas) {

@@ -9,6 +9,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.DeclaredError;
 
 /**
  * Describes payloads as JSON Schemas, derived from how the mapper serializes them.
@@ -51,6 +52,19 @@ public record JsonSchemas(ObjectMapper mapper) {
 		ArrayNode items = array.putArray("prefixItems");
 		types.forEach((type) -> items.add(writer.describe(this.mapper.constructType(type))));
 		return document(writer.complete(array));
+	}
+
+	/**
+	 * Return the schema of the details of a business error.
+	 */
+	ObjectNode details(DeclaredError error) {
+		SchemaWriter writer = new SchemaWriter(this.mapper);
+		ObjectNode object = JsonNodeFactory.instance.objectNode().put("type", "object");
+		ObjectNode properties = object.putObject("properties");
+		error.properties()
+			.forEach((property) -> properties.set(property.name(),
+					writer.describe(this.mapper.constructType(property.type()))));
+		return document(writer.complete(object));
 	}
 
 	private static ObjectNode document(ObjectNode schema) {

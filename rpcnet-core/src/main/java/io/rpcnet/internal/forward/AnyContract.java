@@ -51,7 +51,7 @@ interface AnyContract {
 			.methods()
 			.forEach((method) -> methods.put(method.interaction(),
 					new ContractMethod(contract + ".*", method.javaMethod(), method.interaction(), method.result(),
-							method.values(), method.stream(), -1, -1, false, null)));
+							method.values(), method.stream(), -1, -1, false, null, List.of())));
 		return methods;
 	}
 

@@ -9,11 +9,13 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import reactor.core.Exceptions;
 
+import io.rpcnet.InternalRpcException;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.call.WrappedFailures;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.internal.wire.NotExecutedException;
@@ -41,9 +43,14 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 		Throwable unwrapped = unwrap(failure);
 		Throwable described = UserCodeErrors.described(unwrapped);
 		Throwable reason = WrappedFailures.unwrap(described);
+		RpcException declared = (called != null) ? map(called.errors()::encode, reason) : null;
+		if (declared != null) {
+			return declared;
+		}
 		if (reason instanceof RpcException known) {
 			// Before the call has begun, only this node can have refused it
-			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
+			return !call.hasBegun() ? known : isOfNestedCall(known)
+					? InternalRpcException.copyDetails(known, new NestedCallException(known)) : own(known);
 		}
 		// The handler's own scope is closed if it threw, and mappers may log, too
 		try (CallLogScope scope = call.openLogScope()) {
@@ -57,7 +64,8 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 
 	private static RpcException own(RpcException thrown) {
 		boolean known = thrown instanceof InterruptedCallException || thrown instanceof NestedCallException;
-		return (thrown.status() == RpcStatus.ABORTED && !known) ? new InterruptedCallException(thrown) : thrown;
+		return (thrown.status() == RpcStatus.ABORTED && !known)
+				? InternalRpcException.copyDetails(thrown, new InterruptedCallException(thrown)) : thrown;
 	}
 
 	private static boolean isOfNestedCall(RpcException failure) {
@@ -79,8 +87,8 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 	private static RpcException mapUnexpected(Throwable described, MonitoredServerCall call) {
 		RpcException disclosed = WireErrors.disclose(described);
 		if (disclosed.status() == RpcStatus.INTERNAL) {
-			logger.error("Call to '{}' failed with {}, request id {}", Printable.text(call.route()), disclosed.status(),
-					call.requestId(), Printable.thrown(described));
+			logger.error("Call to '{}' failed with {}, request id {}{}", Printable.text(call.route()),
+					disclosed.status(), call.requestId(), advice(described), Printable.thrown(described));
 			String node = call.labels().worker();
 			return new RpcException(RpcStatus.INTERNAL,
 					"The handler of '%s' failed: look for the request id '%s' in the log of %s.".formatted(
@@ -89,6 +97,30 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 					described);
 		}
 		return disclosed;
+	}
+
+	private static String advice(Throwable unexpected) {
+		return (DeclaredError.annotatedClass(WrappedFailures.unwrap(unexpected)) == null) ? ""
+				: ". To send an exception with @RpcError, declare it in the throws clause of the contract's method";
+	}
+
+	/**
+	 * Encode the details of a failure. Never throws.
+	 * @return the JSON, or null if there are no details or they cannot be sent
+	 */
+	@SuppressWarnings("try")
+	@Nullable String details(RpcException failure, @Nullable ServiceMethod called, MonitoredServerCall call) {
+		try {
+			return (called != null) ? called.errors().details().json(failure) : null;
+		}
+		catch (Throwable ex) {
+			try (CallLogScope scope = call.openLogScope()) {
+				logger.warn("The error '{}' of '{}' is sent without its details, request id {}",
+						Printable.text(failure.type()), Printable.text(call.route()), call.requestId(),
+						UserCodeErrors.logged(ex));
+			}
+			return null;
+		}
 	}
 
 	/**

@@ -1,7 +1,10 @@
 package io.rpcnet.internal.server;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import jakarta.validation.ConstraintViolation;
@@ -17,6 +20,9 @@ import org.springframework.validation.method.ParameterValidationResult;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.ValidationFailure;
+import io.rpcnet.ValidationFailure.Violation;
+import io.rpcnet.internal.codec.DetailsCodec;
 
 /**
  * Tells a caller which of its arguments violate a constraint of the called method.
@@ -30,6 +36,9 @@ final class InvalidArguments {
 
 	private static final int MOST = 10;
 
+	/** More bytes than the names and the punctuation of a violation take. */
+	private static final int JSON_OVERHEAD = 32;
+
 	private InvalidArguments() {
 	}
 
@@ -38,7 +47,7 @@ final class InvalidArguments {
 	 * about the arguments.
 	 */
 	static @Nullable RpcException map(Throwable failure, ServiceMethod called) {
-		List<String> broken = List.of();
+		List<Violation> broken = List.of();
 		if (failure instanceof MethodValidationResult result) {
 			broken = isOf(result, called)
 					? result.getParameterValidationResults().stream().flatMap(InvalidArguments::describe).toList()
@@ -47,11 +56,36 @@ final class InvalidArguments {
 		else if (constraintsPresent) {
 			broken = Constraints.describe(failure, called);
 		}
-		return broken.isEmpty() ? null : new RpcException(RpcStatus.INVALID_ARGUMENT, message(broken), failure);
+		List<Violation> sorted = broken.stream()
+			.sorted(Comparator.comparing(Violation::field).thenComparing(Violation::message))
+			.toList();
+		return sorted.isEmpty() ? null
+				: new RpcException(RpcStatus.INVALID_ARGUMENT, message(sorted), failure).withDetails(details(sorted));
 	}
 
-	private static String message(List<String> broken) {
-		String first = String.join("; ", broken.stream().sorted().limit(MOST).toList());
+	private static ValidationFailure details(List<Violation> broken) {
+		List<Violation> fitting = new ArrayList<>();
+		long bytes = JSON_OVERHEAD;
+		for (Violation violation : broken) {
+			bytes += JSON_OVERHEAD + maxJsonBytes(violation.field()) + maxJsonBytes(violation.message());
+			if (bytes > DetailsCodec.MAX_BYTES) {
+				break;
+			}
+			fitting.add(violation);
+		}
+		return new ValidationFailure(List.copyOf(fitting));
+	}
+
+	// An escape sequence has at most six bytes
+	private static long maxJsonBytes(String text) {
+		return text.chars().mapToLong((c) -> (c < ' ' || c > '~' || c == '"' || c == '\\') ? 6 : 1).sum();
+	}
+
+	private static String message(List<Violation> broken) {
+		String first = broken.stream()
+			.limit(MOST)
+			.map((violation) -> "'%s' %s".formatted(violation.field(), violation.message()))
+			.collect(Collectors.joining("; "));
 		return "Invalid arguments: %s%s.".formatted(first,
 				(broken.size() > MOST) ? "; and " + (broken.size() - MOST) + " more" : "");
 	}
@@ -66,20 +100,20 @@ final class InvalidArguments {
 				&& method.equals(called.contractMethod().name());
 	}
 
-	private static Stream<String> describe(ParameterValidationResult result) {
+	private static Stream<Violation> describe(ParameterValidationResult result) {
 		String parameter = result.getMethodParameter().getParameterName();
 		if (result instanceof ParameterErrors errors) {
 			return Stream.concat(
 					errors.getFieldErrors()
 						.stream()
-						.map((error) -> line(parameter + "." + error.getField(), error.getDefaultMessage())),
-					errors.getGlobalErrors().stream().map((error) -> line(parameter, error.getDefaultMessage())));
+						.map((error) -> violation(parameter + "." + error.getField(), error.getDefaultMessage())),
+					errors.getGlobalErrors().stream().map((error) -> violation(parameter, error.getDefaultMessage())));
 		}
-		return result.getResolvableErrors().stream().map((error) -> line(parameter, error.getDefaultMessage()));
+		return result.getResolvableErrors().stream().map((error) -> violation(parameter, error.getDefaultMessage()));
 	}
 
-	private static String line(@Nullable String what, @Nullable String rule) {
-		return "'%s' %s".formatted(what, rule);
+	private static Violation violation(@Nullable String field, @Nullable String message) {
+		return new Violation(String.valueOf(field), String.valueOf(message));
 	}
 
 	/**
@@ -87,7 +121,7 @@ final class InvalidArguments {
 	 */
 	private static final class Constraints {
 
-		private static List<String> describe(Throwable failure, ServiceMethod called) {
+		private static List<Violation> describe(Throwable failure, ServiceMethod called) {
 			if (failure instanceof ItemValidator.InvalidItemException item) {
 				return item.getConstraintViolations()
 					.stream()
@@ -102,9 +136,9 @@ final class InvalidArguments {
 				.toList() : List.of();
 		}
 
-		private static String describe(String stream, ConstraintViolation<?> violation) {
+		private static Violation describe(String stream, ConstraintViolation<?> violation) {
 			String path = violation.getPropertyPath().toString();
-			return line(path.isEmpty() ? stream : stream + "." + path, violation.getMessage());
+			return violation(path.isEmpty() ? stream : stream + "." + path, violation.getMessage());
 		}
 
 		private static boolean isOfArgument(ConstraintViolation<?> violation, ServiceMethod called) {
@@ -114,9 +148,9 @@ final class InvalidArguments {
 					&& isCalled(violation.getRootBeanClass(), first.getName(), called);
 		}
 
-		private static String describe(ConstraintViolation<?> violation) {
+		private static Violation describe(ConstraintViolation<?> violation) {
 			String path = violation.getPropertyPath().toString();
-			return line(path.substring(path.indexOf('.') + 1), violation.getMessage());
+			return violation(path.substring(path.indexOf('.') + 1), violation.getMessage());
 		}
 
 	}

@@ -376,6 +376,11 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 		return this.runtime.failures().map(failure, this.method, this);
 	}
 
+	/** Return the details of a failure as JSON, or null if none are sent. */
+	@Nullable String details(RpcException failure) {
+		return this.runtime.failures().details(failure, this.method, this);
+	}
+
 	@Override
 	public String requestId() {
 		CallMetadata known = this.metadata;

@@ -38,7 +38,8 @@ final class ServerFailures {
 		RpcException mapped = end(call, failure);
 		// A nested failure shows that an interceptor has already called other nodes
 		boolean unexecuted = call.isHandlerRejected() && !(mapped instanceof NestedCallException);
-		return WireErrors.encode(unexecuted ? NotExecutedException.of(mapped) : mapped, call.requestId());
+		return WireErrors.encode(unexecuted ? NotExecutedException.of(mapped) : mapped, call.requestId(),
+				call.details(mapped));
 	}
 
 	/**
@@ -68,7 +69,8 @@ final class ServerFailures {
 
 	// Validation and method security reject a call inside the proxy of the service
 	private static boolean isRejection(RpcException failure) {
-		return failure.status() == RpcStatus.INVALID_ARGUMENT || AccessFailures.isRefusal(failure);
+		return (failure.status() == RpcStatus.INVALID_ARGUMENT && !failure.isBusinessError())
+				|| AccessFailures.isRefusal(failure);
 	}
 
 	/** End a one-way call that a drain has cut off. */

@@ -25,6 +25,7 @@ import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.MethodCodecs;
+import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.security.AccessRule;
@@ -148,6 +149,10 @@ final class ServiceMethod {
 
 	@Nullable MethodCodec codec(String mimeType) {
 		return this.codecs.find(mimeType);
+	}
+
+	MethodErrors errors() {
+		return this.codecs.errors();
 	}
 
 	Set<String> mimeTypes() {

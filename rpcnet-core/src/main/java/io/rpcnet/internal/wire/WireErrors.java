@@ -3,20 +3,28 @@ package io.rpcnet.internal.wire;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.rsocket.RSocketErrorException;
 import io.rsocket.exceptions.CustomRSocketException;
 import io.rsocket.frame.ErrorFrameCodec;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
+import io.rpcnet.InternalRpcException;
+import io.rpcnet.InternalRpcException.EncodedDetails;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 
@@ -26,7 +34,11 @@ import io.rpcnet.RpcStatus;
  */
 public final class WireErrors {
 
-	private static final JsonMapper json = JsonMapper.builder().build();
+	// Details pass through a tree, which must keep every digit
+	private static final JsonMapper json = JsonMapper.builder()
+		.enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+		.build();
 
 	/**
 	 * Matches rsocket-java's message for a request that failed with a reserved error
@@ -71,7 +83,21 @@ public final class WireErrors {
 	 * @return the exception that RSocket sends as an ERROR frame
 	 */
 	public static RSocketErrorException encode(RpcException failure, @Nullable String requestId) {
-		return new CustomRSocketException(failure.status().errorCode(), data(failure, requestId));
+		return encode(failure, requestId, null);
+	}
+
+	/**
+	 * Encode the failure of a request with its details.
+	 * @param details the details as JSON, or null for none
+	 * @return the exception that RSocket sends as an ERROR frame
+	 */
+	public static RSocketErrorException encode(RpcException failure, @Nullable String requestId,
+			@Nullable String details) {
+		ObjectNode data = tree(failure, requestId);
+		if (details != null) {
+			data.putRawValue("details", new RawValue(details));
+		}
+		return new CustomRSocketException(failure.status().errorCode(), data.toString());
 	}
 
 	/**
@@ -139,6 +165,10 @@ public final class WireErrors {
 	 * @return the data as JSON
 	 */
 	public static String data(RpcException failure, @Nullable String requestId) {
+		return tree(failure, requestId).toString();
+	}
+
+	private static ObjectNode tree(RpcException failure, @Nullable String requestId) {
 		ObjectNode node = json.createObjectNode();
 		String id = (failure.requestId() != null) ? failure.requestId() : requestId;
 		node.put("status", failure.status().name());
@@ -157,7 +187,10 @@ public final class WireErrors {
 		if (failure instanceof NotExecutedException) {
 			node.put("executed", false);
 		}
-		return node.toString();
+		if (failure.isBusinessError()) {
+			node.put("business", true);
+		}
+		return node;
 	}
 
 	/**
@@ -197,13 +230,23 @@ public final class WireErrors {
 	}
 
 	/**
-	 * Convert the failure of a call that was sent.
+	 * Convert the failure of a call that was sent, without its details.
 	 * @param failure the failure from RSocket
 	 * @param requestId the request id
 	 * @param idempotent whether the call may be repeated
 	 * @return the exception for the caller
 	 */
 	public static RpcException decode(Throwable failure, String requestId, boolean idempotent) {
+		return decode(failure, requestId, idempotent, null);
+	}
+
+	/**
+	 * Convert the failure of a call that was sent.
+	 * @param details wraps the JSON of the details, or null to ignore them
+	 * @return the exception for the caller
+	 */
+	public static RpcException decode(Throwable failure, String requestId, boolean idempotent,
+			@Nullable Function<String, EncodedDetails> details) {
 		if (failure instanceof RpcException known) {
 			return (known.requestId() != null) ? known : withId(known, requestId);
 		}
@@ -211,7 +254,7 @@ public final class WireErrors {
 			return new RpcException(RpcStatus.ABORTED, LOST, RpcStatus.ABORTED.type(), idempotent, requestId, failure);
 		}
 		if (failure instanceof RSocketErrorException error) {
-			return decode(error, requestId, idempotent);
+			return decodeFrame(error, requestId, idempotent, details);
 		}
 		return new RpcException(RpcStatus.INTERNAL, unforeseen(failure), RpcStatus.INTERNAL.type(), false, requestId,
 				failure);
@@ -241,17 +284,38 @@ public final class WireErrors {
 	}
 
 	private static RpcException withId(RpcException failure, String requestId) {
-		return new RpcException(failure.status(), String.valueOf(failure.getMessage()), failure.type(),
-				failure.isRetryable(), requestId, failure.retryAfter(), failure);
+		return InternalRpcException.copyDetails(failure,
+				new RpcException(failure.status(), String.valueOf(failure.getMessage()), failure.type(),
+						failure.isRetryable(), requestId, failure.retryAfter(), failure));
 	}
 
-	private static RpcException decode(RSocketErrorException error, String requestId, boolean idempotent) {
+	private static RpcException decodeFrame(RSocketErrorException error, String requestId, boolean idempotent,
+			@Nullable Function<String, EncodedDetails> details) {
 		RpcStatus status = RpcStatus.ofErrorCode(error.errorCode());
 		JsonNode node = parse(error.getMessage());
 		boolean retryable = isInterrupted(error, node) ? idempotent : status.isRetryable();
-		return new RpcException(status, message(node, error), node.path("type").asString(status.type()),
+		RpcException decoded = new RpcException(status, message(node, error), node.path("type").asString(status.type()),
 				node.path("retryable").asBoolean(retryable), node.path("requestId").asString(requestId),
 				retryAfter(node.path("retryAfterMillis")), error);
+		if (details != null && node.hasNonNull("details")) {
+			decoded.withDetails(details.apply(node.get("details").toString()));
+		}
+		boolean business = node.path("business").asBoolean(false)
+				&& (status == RpcStatus.INVALID_ARGUMENT || status == RpcStatus.NOT_FOUND);
+		return business ? InternalRpcException.markAsBusinessError(decoded) : decoded;
+	}
+
+	/**
+	 * Split the details of a business error.
+	 * @param details a JSON object
+	 * @return the JSON of each field
+	 * @throws IllegalArgumentException if the details are not an object
+	 */
+	public static Map<String, String> fields(String details) {
+		JsonNode object = json.readTree(details);
+		Assert.isTrue(object.isObject(), "The details are not a JSON object");
+		return object.propertyStream()
+			.collect(Collectors.toMap(Map.Entry::getKey, (field) -> field.getValue().toString()));
 	}
 
 	private static @Nullable Duration retryAfter(JsonNode millis) {
@@ -269,7 +333,7 @@ public final class WireErrors {
 			JsonNode node = json.readTree((data != null) ? data : "");
 			return (node instanceof ObjectNode object) ? object : json.createObjectNode();
 		}
-		catch (JacksonException ex) {
+		catch (JacksonException | NumberFormatException ex) {
 			// Other RSocket servers send plain text
 			return json.createObjectNode();
 		}

@@ -1,8 +1,13 @@
 package io.rpcnet.internal.web;
 
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -11,13 +16,19 @@ import org.slf4j.event.Level;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
+import org.springframework.web.util.UriUtils;
 
+import io.rpcnet.InternalRpcException;
+import io.rpcnet.RpcError;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.WrappedFailures;
+import io.rpcnet.internal.contract.DeclaredError;
+import io.rpcnet.internal.contract.ErrorProperty;
 import io.rpcnet.internal.log.Printable;
 
 /**
- * Finds the answer to an HTTP request that fails with an {@link RpcException}.
+ * Finds the answer to an HTTP request that fails with an {@link RpcException} or a
+ * business error.
  *
  * @param relaying whether calls are made with the token of the request, so that a refused
  * call means a refused user
@@ -31,7 +42,29 @@ public record HttpFailures(boolean relaying) {
 	 * @return the exception, or null if there is another reason
 	 */
 	static @Nullable RpcException of(Throwable failure) {
-		return (WrappedFailures.unwrap(failure) instanceof RpcException call) ? call : null;
+		Throwable reason = WrappedFailures.unwrap(failure);
+		Class<?> annotated = DeclaredError.annotatedClass(reason);
+		if (annotated != null) {
+			return ofBusinessError(reason, annotated);
+		}
+		return (reason instanceof RpcException call) ? call : null;
+	}
+
+	private static RpcException ofBusinessError(Throwable error, Class<?> annotated) {
+		RpcError annotation = annotated.getAnnotation(RpcError.class);
+		Map<String, @Nullable Object> details = new LinkedHashMap<>();
+		ErrorProperty.of(annotated).forEach((property) -> details.put(property.name(), property.get(error)));
+		// A typed client adds the failure of the call to the exception that it rebuilds
+		String requestId = Arrays.stream(error.getSuppressed())
+			.flatMap((suppressed) -> Stream
+				.ofNullable((suppressed instanceof RpcException call) ? call.requestId() : null))
+			.findFirst()
+			.orElse(null);
+		return InternalRpcException
+			.markAsBusinessError(new RpcException(annotation.status(),
+					Objects.requireNonNullElse(error.getMessage(), annotation.type()), annotation.type(), false,
+					requestId, error))
+			.withDetails(details);
 	}
 
 	/**
@@ -46,12 +79,28 @@ public record HttpFailures(boolean relaying) {
 			.setCause(failure)
 			.log("{} failed with the HTTP status {}", Printable.text(request), status);
 		if (status.is4xxClientError()) {
-			problem.setDetail(failure.getMessage());
+			describe(failure, problem);
 		}
 		if (failure.requestId() != null) {
 			problem.setProperty("requestId", failure.requestId());
 		}
 		return new Answer(problem, headers(status, failure));
+	}
+
+	private static void describe(RpcException failure, ProblemDetail problem) {
+		problem.setDetail(failure.getMessage());
+		if (failure.isBusinessError()) {
+			problem.setType(relativeUri(failure.type()));
+		}
+		Object details = failure.details(Object.class);
+		if (details != null) {
+			problem.setProperty("details", details);
+		}
+	}
+
+	// The type comes from the network, and must not become a link to another site
+	private static URI relativeUri(String type) {
+		return URI.create(UriUtils.encode(type, StandardCharsets.UTF_8).replaceAll("(?<=.)%2F", "/"));
 	}
 
 	private static Map<String, String> headers(HttpStatus status, RpcException failure) {
@@ -66,7 +115,7 @@ public record HttpFailures(boolean relaying) {
 		// A handler of this application may refuse the user itself
 		boolean ofUser = this.relaying || failure.requestId() == null;
 		return switch (failure.status()) {
-			case INVALID_ARGUMENT -> HttpStatus.BAD_REQUEST;
+			case INVALID_ARGUMENT -> failure.isBusinessError() ? HttpStatus.CONFLICT : HttpStatus.BAD_REQUEST;
 			case NOT_FOUND -> HttpStatus.NOT_FOUND;
 			case UNAUTHENTICATED -> ofUser ? HttpStatus.UNAUTHORIZED : HttpStatus.INTERNAL_SERVER_ERROR;
 			case PERMISSION_DENIED -> ofUser ? HttpStatus.FORBIDDEN : HttpStatus.INTERNAL_SERVER_ERROR;

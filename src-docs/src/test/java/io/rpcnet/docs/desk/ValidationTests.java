@@ -1,5 +1,6 @@
 package io.rpcnet.docs.desk;
 
+import java.util.Collections;
 import java.util.List;
 
 import jakarta.validation.Valid;
@@ -21,11 +22,13 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.ValidationFailure;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.docs.desk.Reservations.Wish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /**
  * Tests for what a caller learns of rules that are broken, whichever exception Spring
@@ -41,12 +44,20 @@ class ValidationTests {
 			assertThat(reservations.reserve("ada", new Wish("tea", 1))).isEqualTo("1 of tea for ada");
 			assertFails(() -> reservations.reserve("", new Wish("tea", 0)), RpcStatus.INVALID_ARGUMENT,
 					"Invalid arguments: 'customer' must not be blank; 'wish.pieces' must be greater than 0.");
+			assertThat(violations(reservations, new Wish("tea", 0)))
+				.containsExactly(new ValidationFailure.Violation("wish.pieces", "must be greater than 0"));
 			assertFails(() -> reservations.cancel("ada"), RpcStatus.INTERNAL,
 					"The handler of 'shop.Reservations.cancel' failed");
 			assertFails(() -> reservations.reserve("ada", new Wish("unwritten", 1)), RpcStatus.INTERNAL,
 					"The handler of 'shop.Reservations.reserve' failed");
 			assertItemsAreValidated(application.getBean(RpcClientFactory.class).create(Deliveries.class));
 		}
+	}
+
+	private static List<ValidationFailure.Violation> violations(Reservations reservations, Wish wish) {
+		return catchThrowableOfType(RpcException.class, () -> reservations.reserve("ada", wish))
+			.details(ValidationFailure.class)
+			.violations();
 	}
 
 	private static void assertItemsAreValidated(Deliveries deliveries) {
@@ -57,6 +68,10 @@ class ValidationTests {
 		assertFails(deliveries.accept(parcels)::block, RpcStatus.INVALID_ARGUMENT, invalid);
 		assertFails(deliveries.batches(parcels.buffer())::block, RpcStatus.INVALID_ARGUMENT, invalid);
 		assertFails(deliveries.annotatedTwice(parcels)::blockLast, RpcStatus.INVALID_ARGUMENT, invalid);
+		List<Parcel> many = Collections.nCopies(1000, new Parcel(0));
+		assertThat(catchThrowableOfType(RpcException.class, deliveries.batches(Flux.just(many))::block)
+			.details(ValidationFailure.class)
+			.violations()).isNotEmpty();
 		assertFails(deliveries.express(parcels)::block, RpcStatus.INVALID_ARGUMENT,
 				"Invalid arguments: 'parcels.weight' must be less than or equal to 10.");
 	}

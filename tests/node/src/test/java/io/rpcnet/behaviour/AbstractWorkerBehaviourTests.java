@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.Node;
@@ -25,6 +26,7 @@ import io.rpcnet.lifecycle.RpcDrain;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * The guarantee that holds for every kind of worker: each call is executed exactly once
@@ -79,6 +81,17 @@ abstract class AbstractWorkerBehaviourTests {
 			.untilAsserted(() -> assertThat(worker.listed()).extracting(Node::weight).containsExactly(101));
 		traffic.awaitNewCallsOn(worker);
 		traffic.assertExecutedExactlyOnce();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = "ONE_WAY", mode = EnumSource.Mode.EXCLUDE)
+	void businessErrorArrivesAsItself(Model model) {
+		String id = this.cluster.ledger().newId(model);
+		this.cluster.ledger().holdUntil(id, Mono.error(new JobRejectedException(id)));
+		assertThatExceptionOfType(JobRejectedException.class)
+			.isThrownBy(() -> model.call(this.cluster.client(), id, Mono.empty()).block(SOON))
+			.satisfies((ex) -> assertThat(ex.getId()).isEqualTo(id));
+		assertThat(this.cluster.ledger().executions(id)).hasSize(1);
 	}
 
 	@Test

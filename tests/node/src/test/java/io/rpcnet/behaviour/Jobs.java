@@ -13,15 +13,15 @@ import io.rpcnet.RpcMethod;
 interface Jobs {
 
 	/** Respond with the id of the call. */
-	Mono<String> request(String id);
+	Mono<String> request(String id) throws JobRejectedException;
 
 	@RpcMethod(oneway = true)
 	Mono<Void> oneWay(String id);
 
 	/** Emit the id of the call, and then {@code "end"}. */
-	Flux<String> stream(String id);
+	Flux<String> stream(String id) throws JobRejectedException;
 
 	/** Echo the items, of which the first is the id of the call. */
-	Flux<String> channel(Flux<String> items);
+	Flux<String> channel(Flux<String> items) throws JobRejectedException;
 
 }

@@ -47,6 +47,14 @@ final class TestCluster implements AutoCloseable {
 		return this.router;
 	}
 
+	Jobs client() {
+		return this.client;
+	}
+
+	Ledger ledger() {
+		return this.nodes.ledger();
+	}
+
 	Worker sharedWorker() {
 		return this.sharedWorker;
 	}

@@ -32,6 +32,7 @@ import org.springframework.context.annotation.Import;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcError;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.transport.RpcServer;
@@ -191,6 +192,13 @@ class RpcNetCommandTests {
 	}
 
 	@Test
+	void showsBusinessErrorsWithTheirDetails() {
+		assertPrints(run("describe", "shop.Orders"), "place() -> nothing  throws shop/closed { days: integer }");
+		assertThat(run("call", "shop.Orders.place").err())
+			.matches("rpcnet: INVALID_ARGUMENT shop/closed: Closed\\. \\{\"days\":2} \\(request \\w+\\)\n");
+	}
+
+	@Test
 	void measuresMethodsThatMayBeRepeated() {
 		assertThat(run("bench", "shop.Stock.clear", "item=tea", "count=0").err()).contains("add --yes");
 		CommandRun measured = run("bench", "shop.Stock.count", "tea", "--rate", "50", "--seconds", "1");
@@ -237,8 +245,34 @@ class RpcNetCommandTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import({ StockService.class, EarlierPriceService.class, PriceService.class })
+	@Import({ StockService.class, Orders.class, EarlierPriceService.class, PriceService.class })
 	static class Shop {
+
+	}
+
+	@RpcService
+	@RpcContract(name = "shop.Orders")
+	static class Orders {
+
+		public void place() throws ClosedException {
+			throw new ClosedException(2);
+		}
+
+	}
+
+	@RpcError(type = "shop/closed")
+	static class ClosedException extends Exception {
+
+		private final int days;
+
+		ClosedException(int days) {
+			super("Closed.");
+			this.days = days;
+		}
+
+		int getDays() {
+			return this.days;
+		}
 
 	}
 

@@ -34,6 +34,7 @@ import reactor.util.retry.Retry;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcError;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
@@ -76,6 +77,15 @@ class RpcProblemAutoConfigurationTests {
 		else {
 			assertThat(response.body()).doesNotContain("No tea").contains("\"requestId\":");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/declared", "/undeclared" })
+	void businessErrorIsAConflictWithItsTypeAndDetails(String path) throws Exception {
+		HttpResponse<String> response = get(path, "*/*");
+		assertThat(response.statusCode()).isEqualTo(409);
+		assertThat(response.body()).contains("\"type\":\"shop/out-of-stock\"", "\"detail\":\"Only 2 left\"",
+				"\"details\":{\"left\":2}", "\"requestId\":");
 	}
 
 	@Test
@@ -175,6 +185,31 @@ class RpcProblemAutoConfigurationTests {
 
 		int fail(String mapped) throws Exception;
 
+		int take() throws OutOfStockException;
+
+	}
+
+	@RpcContract(name = "problem.Stock")
+	interface PlainStock {
+
+		int take();
+
+	}
+
+	@RpcError(type = "shop/out-of-stock")
+	static class OutOfStockException extends Exception {
+
+		private final int left;
+
+		OutOfStockException(int left) {
+			super("Only %d left".formatted(left));
+			this.left = left;
+		}
+
+		int getLeft() {
+			return this.left;
+		}
+
 	}
 
 	@RpcService
@@ -194,6 +229,11 @@ class RpcProblemAutoConfigurationTests {
 		}
 
 		@Override
+		public int take() throws OutOfStockException {
+			throw new OutOfStockException(2);
+		}
+
+		@Override
 		public int count(RpcStatus failure) {
 			throw new RpcException(failure, "No tea: " + failure);
 		}
@@ -209,6 +249,16 @@ class RpcProblemAutoConfigurationTests {
 		@GetMapping("/stock/{failure}")
 		int stock(@PathVariable RpcStatus failure) {
 			return this.stock.count(failure);
+		}
+
+		@GetMapping("/declared")
+		int declared() throws OutOfStockException {
+			return this.stock.take();
+		}
+
+		@GetMapping("/undeclared")
+		int undeclared() {
+			return shop.getBean(RpcClientFactory.class).create(PlainStock.class).take();
 		}
 
 		@GetMapping("/future")

@@ -1,0 +1,154 @@
+package io.rpcnet.internal.contract;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+import io.rpcnet.RpcError;
+import io.rpcnet.RpcStatus;
+
+/**
+ * An exception with {@link RpcError} that a method declares.
+ *
+ * @param exception the class of the exception
+ * @param type the error type on the wire
+ * @param status the status of the call
+ * @param properties the properties that are sent as details
+ * @param constructor creates the exception for the caller
+ */
+public record DeclaredError(Class<?> exception, String type, RpcStatus status, List<ErrorProperty> properties,
+		ErrorConstructor constructor) {
+
+	private static final Pattern TYPE = Pattern.compile("(?!rpcnet/)[A-Za-z0-9][A-Za-z0-9._/-]{0,127}");
+
+	/**
+	 * Read the business errors of a method.
+	 * @param contract the type that has the method, which resolves type variables
+	 * @return the errors, subclasses before their superclasses
+	 * @throws FailureAnalyzedException if callers could not rebuild one of them
+	 */
+	static List<DeclaredError> of(Class<?> contract, Method method, String route) {
+		Map<String, DeclaredError> errors = new TreeMap<>();
+		thrownBy(contract, method).filter((thrown) -> thrown.isAnnotationPresent(RpcError.class)).forEach((thrown) -> {
+			try {
+				DeclaredError error = of(thrown);
+				DeclaredError other = errors.put(error.type(), error);
+				if (other != null) {
+					throw new IllegalArgumentException("%s has the same type, '%s'. Give each exception a unique type"
+						.formatted(other.exception().getName(), error.type()));
+				}
+			}
+			catch (IllegalArgumentException ex) {
+				throw unusable(thrown, route, String.valueOf(ex.getMessage()));
+			}
+		});
+		return errors.values()
+			.stream()
+			.sorted(Comparator.comparingLong((error) -> -hierarchy(error.exception()).count()))
+			.toList();
+	}
+
+	/** Return the classes in the {@code throws} clause of a method. */
+	public static Stream<Class<?>> thrownBy(Class<?> contract, Method method) {
+		return Arrays.stream(method.getGenericExceptionTypes())
+			.<Class<?>>map(
+					(thrown) -> ResolvableType.forType(GenericTypeResolver.resolveType(thrown, contract)).toClass())
+			.distinct();
+	}
+
+	private static DeclaredError of(Class<?> exception) {
+		RpcError annotation = exception.getAnnotation(RpcError.class);
+		Assert.isTrue(TYPE.matcher(annotation.type()).matches(),
+				() -> ("its type is '%s'. Use 1 to 128 letters, digits, '.', '_', '-' or '/', such as "
+						+ "'shop/out-of-stock', without the prefix 'rpcnet/'")
+					.formatted(annotation.type()));
+		Assert.isTrue(annotation.status() == RpcStatus.INVALID_ARGUMENT || annotation.status() == RpcStatus.NOT_FOUND,
+				() -> "its status is %s. Use INVALID_ARGUMENT or NOT_FOUND".formatted(annotation.status()));
+		Assert.isTrue(!Modifier.isAbstract(exception.getModifiers()),
+				"it is abstract. Annotate and declare each of its subclasses instead");
+		Assert.isTrue(!ClassUtils.isInnerClass(exception), "it is an inner class. Make it static");
+		List<ErrorProperty> properties = ErrorProperty.of(exception);
+		// A Class would let the server load any class in the caller
+		properties.forEach((property) -> Assert.isTrue(property.rawType() != Class.class,
+				() -> ("its property '%s' is a Class or has a raw generic type. Use a concrete type, or make the "
+						+ "field transient")
+					.formatted(property.name())));
+		return new DeclaredError(exception, annotation.type(), annotation.status(), properties,
+				ErrorConstructor.find(exception, properties));
+	}
+
+	/**
+	 * Create the failure of an application that declares an error which cannot be sent.
+	 * @param problem the reason and the fix, without a full stop
+	 */
+	public static FailureAnalyzedException unusable(Class<?> exception, String route, String problem) {
+		return new FailureAnalyzedException(
+				"'%s' declares the business error %s, which callers cannot rebuild: %s.".formatted(route,
+						exception.getName(), problem),
+				"Correct the class, or remove @RpcError so that callers receive an RpcException.");
+	}
+
+	/**
+	 * Return the class of a failure or its nearest superclass that has {@link RpcError},
+	 * or null.
+	 */
+	public static @Nullable Class<?> annotatedClass(Throwable failure) {
+		return hierarchy(failure.getClass()).filter((type) -> type.isAnnotationPresent(RpcError.class))
+			.findFirst()
+			.orElse(null);
+	}
+
+	private static Stream<Class<?>> hierarchy(Class<?> type) {
+		return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass);
+	}
+
+	/**
+	 * Create the exception. Runs application code.
+	 * @param values the properties by name. A missing one keeps its default value
+	 */
+	public Throwable create(@Nullable String message, Map<String, @Nullable Object> values) {
+		Throwable created = this.constructor.call(message, values);
+		String inner = (message != null && this.constructor.takesMessage()) ? undecorated(message, created.getMessage())
+				: null;
+		Throwable result = (inner != null) ? this.constructor.call(inner, values) : created;
+		for (ErrorProperty property : this.properties) {
+			Method setter = property.setter();
+			if (setter != null && values.containsKey(property.name())
+					&& !this.constructor.names().contains(property.name())) {
+				setter.setAccessible(true);
+				ReflectionUtils.invokeMethod(setter, result, values.get(property.name()));
+			}
+		}
+		return result;
+	}
+
+	/**
+	 * Remove the text that a constructor adds to its message, as in
+	 * {@code super("Rejected: " + message)}, because the server has already added it.
+	 * @return the original argument, or null if the constructor adds nothing
+	 */
+	private static @Nullable String undecorated(String sent, @Nullable String created) {
+		if (created == null || created.length() <= sent.length()) {
+			return null;
+		}
+		int start = created.lastIndexOf(sent);
+		int end = 2 * sent.length() + start - created.length();
+		return (start >= 0 && start <= end) ? sent.substring(start, end) : null;
+	}
+
+}
