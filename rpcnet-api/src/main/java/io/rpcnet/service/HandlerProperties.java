@@ -8,13 +8,14 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for blocking handlers, bound to {@code
- * rpcnet.server.handlers}. Reactive handlers run on event loops and are not affected.
+ * Configuration properties for handlers, bound to {@code rpcnet.server.handlers}. Only
+ * the concurrency limits affect reactive handlers, which run on event loops.
  *
  * @param maxThreads Maximum number of threads that run blocking handlers. When all
  * threads are busy, additional calls wait in a queue. Has no effect if
  * 'spring.threads.virtual.enabled' is true, because each call then runs on its own
- * virtual thread. Must be at least 1. Defaults to 10 per processor.
+ * virtual thread. Must be at least 1. Defaults to 10 per processor, plus 8 reserve
+ * threads for other contracts when one contract has filled the pool.
  * @param queueCapacity Maximum number of calls to blocking handlers that can wait in the
  * queue, per thread. Additional calls fail with a retryable 'RESOURCE_EXHAUSTED' error.
  * Has no effect if 'spring.threads.virtual.enabled' is true. Must be at least 1.
@@ -22,9 +23,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * call is cancelled or times out. Defaults to true, unless the application has a
  * 'DataSource' or a transaction manager.
  * @param contracts Handler properties for individual contracts, keyed by contract name.
- * Each entry supports 'interrupt-on-cancel', which overrides
+ * Each entry supports 'max-concurrent-requests', which limits the in-flight calls and
+ * streams of the contract, 'interrupt-on-cancel', which overrides
  * 'rpcnet.server.handlers.interrupt-on-cancel', and 'methods', a map keyed by method name
- * whose entries also support 'interrupt-on-cancel'. Case, dashes and dots in names are
+ * whose entries support the same two properties. Case, dashes and dots in names are
  * ignored.
  * @since 0.1.0
  */
@@ -55,9 +57,30 @@ public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("100
 	 * contract when their call is cancelled or times out. Defaults to
 	 * 'rpcnet.server.handlers.interrupt-on-cancel'.
 	 * @param methods Handler properties for individual methods, keyed by method name.
-	 * Each entry supports 'interrupt-on-cancel'. Case and dashes in names are ignored.
+	 * Each entry supports 'interrupt-on-cancel' and 'max-concurrent-requests'. Case and
+	 * dashes in names are ignored.
+	 * @param maxConcurrentRequests Maximum number of in-flight calls and streams of this
+	 * contract. Additional calls fail with a retryable 'RESOURCE_EXHAUSTED' error. Must
+	 * be at least 1. Unlimited by default.
 	 */
-	public record Contract(@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Method> methods) {
+	public record Contract(@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Method> methods,
+			@Nullable Integer maxConcurrentRequests) {
+
+		/**
+		 * Create an instance.
+		 */
+		@ConstructorBinding
+		public Contract {
+		}
+
+		/**
+		 * Create an instance without a concurrency limit.
+		 * @param interruptOnCancel whether to interrupt handlers, or null for the default
+		 * @param methods the properties of individual methods
+		 */
+		public Contract(@Nullable Boolean interruptOnCancel, Map<String, Method> methods) {
+			this(interruptOnCancel, methods, null);
+		}
 
 	}
 
@@ -66,8 +89,27 @@ public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("100
 	 *
 	 * @param interruptOnCancel Whether to interrupt this handler when its call is
 	 * cancelled or times out. Defaults to the value for the contract.
+	 * @param maxConcurrentRequests Maximum number of in-flight calls or streams of this
+	 * method. The limit of the contract also applies. Must be at least 1. Unlimited by
+	 * default.
 	 */
-	public record Method(@Nullable Boolean interruptOnCancel) {
+	public record Method(@Nullable Boolean interruptOnCancel, @Nullable Integer maxConcurrentRequests) {
+
+		/**
+		 * Create an instance.
+		 */
+		@ConstructorBinding
+		public Method {
+		}
+
+		/**
+		 * Create an instance without a concurrency limit.
+		 * @param interruptOnCancel whether to interrupt the handler, or null for the
+		 * default
+		 */
+		public Method(@Nullable Boolean interruptOnCancel) {
+			this(interruptOnCancel, null);
+		}
 
 	}
 

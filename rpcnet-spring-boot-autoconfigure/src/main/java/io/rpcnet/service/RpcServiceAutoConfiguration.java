@@ -11,7 +11,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -55,7 +54,9 @@ import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.RefusedCallListener;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.FailureMapper;
+import io.rpcnet.internal.server.HandlerLimits;
 import io.rpcnet.internal.server.HandlerSchedulers;
+import io.rpcnet.internal.server.HandlerSettings;
 import io.rpcnet.internal.server.InterruptPolicy;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.internal.server.RequestLimits;
@@ -83,19 +84,10 @@ public final class RpcServiceAutoConfiguration {
 	@Bean(destroyMethod = "dispose", defaultCandidate = false)
 	@ConditionalOnMissingBean(name = "rpcHandlerScheduler")
 	Scheduler rpcHandlerScheduler(Environment environment, HandlerProperties properties) {
-		int threads = (properties.maxThreads() != null) ? properties.maxThreads()
-				: Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE;
-		requirePositive(threads, "max-threads");
-		requirePositive(properties.queueCapacity(), "queue-capacity");
+		HandlerSettings.requirePositive(properties.maxThreads(), "rpcnet.server.handlers.max-threads");
+		HandlerSettings.requirePositive(properties.queueCapacity(), "rpcnet.server.handlers.queue-capacity");
 		return Threading.VIRTUAL.isActive(environment) ? HandlerSchedulers.virtual()
-				: HandlerSchedulers.bounded(threads, properties.queueCapacity());
-	}
-
-	private static void requirePositive(int value, String key) {
-		if (value < 1) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.server.handlers." + key, value,
-					"It must be at least 1.");
-		}
+				: HandlerSchedulers.bounded(properties.maxThreads(), properties.queueCapacity());
 	}
 
 	@Bean
@@ -155,7 +147,8 @@ public final class RpcServiceAutoConfiguration {
 			ObjectProvider<RouteForwarder> forwarder, Environment environment, ConfigurableListableBeanFactory beans,
 			Callers callers, HandlerProperties handlers) {
 		rules.ifAvailable(routes::protect);
-		routes.apply(InterruptPolicy.read(handlers, environment, beans, routes.contracts()));
+		HandlerSettings settings = HandlerSettings.read(environment, routes.contracts());
+		routes.apply(InterruptPolicy.read(handlers, settings, beans, routes.contracts()), new HandlerLimits(settings));
 		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
 				new FailureMapper(mappers.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),

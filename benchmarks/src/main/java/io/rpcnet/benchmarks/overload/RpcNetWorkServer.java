@@ -1,5 +1,8 @@
 package io.rpcnet.benchmarks.overload;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -10,20 +13,31 @@ import io.rpcnet.benchmarks.harness.Certificates;
 import io.rpcnet.transport.RpcServer;
 
 /**
- * This starter with a service that blocks, and as many requests at once as the work
- * needs.
+ * This starter with a service that blocks.
  */
 final class RpcNetWorkServer implements WorkServer {
 
 	private static Worker worker = Worker.POOL;
 
+	private final boolean limited;
+
+	/**
+	 * Create the server.
+	 * @param limited whether it admits only as many requests at once as the work needs
+	 */
+	RpcNetWorkServer(boolean limited) {
+		this.limited = limited;
+	}
+
 	@Override
 	public int start(Worker worker, Certificates certificates) {
 		RpcNetWorkServer.worker = worker;
-		return BootApplications
-			.start(Application.class, certificates, "--spring.grpc.server.enabled=false", "--rpcnet.server.port=0",
-					"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.bundle=node",
-					"--rpcnet.server.max-concurrent-requests=" + worker.limit())
+		List<String> arguments = new ArrayList<>(List.of("--spring.grpc.server.enabled=false", "--rpcnet.server.port=0",
+				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.bundle=node"));
+		if (this.limited) {
+			arguments.add("--rpcnet.server.max-concurrent-requests=" + worker.limit());
+		}
+		return BootApplications.start(Application.class, certificates, arguments.toArray(String[]::new))
 			.getBean(RpcServer.class)
 			.address()
 			.getPort();

@@ -11,7 +11,12 @@ enum WorkContender {
 	/**
 	 * This starter, with {@code rpcnet.server.max-concurrent-requests}.
 	 */
-	RPCNET("rpcnet", RpcNetWorkServer::new, RpcNetWorkClient::new),
+	RPCNET("rpcnet", () -> new RpcNetWorkServer(true), RpcNetWorkClient::new),
+
+	/**
+	 * This starter with its default properties.
+	 */
+	RPCNET_DEFAULT("rpcnet-default", () -> new RpcNetWorkServer(false), RpcNetWorkClient::new),
 
 	/**
 	 * Boot's gRPC starter, as it is.

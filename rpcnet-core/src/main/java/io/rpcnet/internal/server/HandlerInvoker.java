@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
+import io.rpcnet.RpcException;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.wire.BorrowedPayload;
@@ -45,6 +47,12 @@ final class HandlerInvoker {
 	 * @param subscriber receives the result
 	 */
 	static void invokeOnce(ServerCall call, Payload payload, CoreSubscriber<Object> subscriber) {
+		RpcException rejection = call.takeSlot();
+		if (rejection != null) {
+			payload.release();
+			Operators.error(subscriber, rejection);
+			return;
+		}
 		ContractMethod.Result result = call.serviceMethod().contractMethod().result();
 		if (result.style() == ResultStyle.REACTIVE && !result.optional()) {
 			invokeReactive(call, CallArguments.read(call, payload), subscriber);
@@ -63,6 +71,13 @@ final class HandlerInvoker {
 	 * @param arguments reads the arguments, on the thread that invokes the handler
 	 */
 	static Flux<Object> results(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		return (call.serviceMethod().limit() == null) ? admittedResults(call, arguments) : Flux.defer(() -> {
+			RpcException rejection = call.takeSlot();
+			return (rejection != null) ? Flux.error(rejection) : admittedResults(call, arguments);
+		});
+	}
+
+	private static Flux<Object> admittedResults(ServerCall call, Supplier<@Nullable Object[]> arguments) {
 		ServiceMethod method = call.serviceMethod();
 		ContractMethod.Result result = method.contractMethod().result();
 		if (!result.many()) {

@@ -1,85 +1,246 @@
 package io.rpcnet.internal.server;
 
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Exceptions;
-import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.call.UserCodeErrors;
 
 /**
- * A pool of threads that is disposed only after its running tasks have returned, because
- * disposing it interrupts them. Reactor's graceful disposal would wait on a thread that
- * keeps the JVM alive.
+ * The platform threads of blocking handlers. {@link HandlerQueue} decides which call runs
+ * next. Disposing the pool interrupts no task, and starts no further one.
+ * <p>
+ * Waking a thread costs more than a small call. So only one thread is being woken at any
+ * time, the one that has been idle the shortest. It wakes the next if calls are left.
+ * <p>
+ * Thread-safe. The lock is never held while application code runs or a thread is woken.
  */
 final class HandlerPool implements Scheduler {
 
-	private final Scheduler threads;
+	private static final Logger logger = LoggerFactory.getLogger(HandlerPool.class);
 
-	private final AtomicInteger running = new AtomicInteger();
+	private final HandlerQueue queue;
+
+	/** The method of the tasks that an application submits itself. */
+	private final ContractQueue.Method other;
+
+	private final ThreadFactory threads;
+
+	private final long idleNanos;
+
+	/** Runs the timers and workers that an application may request from the bean. */
+	private final Scheduler general;
+
+	/** The idle threads, the most recent first. */
+	private final Deque<PoolThread> idle = new ArrayDeque<>();
+
+	private boolean waking;
 
 	private volatile boolean disposed;
 
-	HandlerPool(Scheduler threads) {
+	HandlerPool(HandlerQueue queue, ThreadFactory threads, Duration idleTime, Scheduler general) {
+		this.queue = queue;
+		this.other = queue.addMethod("");
 		this.threads = threads;
+		this.idleNanos = idleTime.toNanos();
+		this.general = general;
+	}
+
+	synchronized ContractQueue.Method addMethod(String contract) {
+		return this.queue.addMethod(contract);
 	}
 
 	@Override
 	public Disposable schedule(Runnable task) {
-		if (this.disposed) {
-			throw Exceptions.failWithRejected();
-		}
-		return this.threads.schedule(() -> run(task));
+		return schedule(this.other, task, null);
 	}
 
-	// This counts and then reads the flag; dispose() does the reverse. So no task starts
-	// that dispose() has missed
-	private void run(Runnable task) {
-		this.running.incrementAndGet();
-		try {
-			if (!this.disposed) {
-				task.run();
+	/**
+	 * Schedule a handler.
+	 * @param call is rejected, now or later, if it would miss its deadline; null if the
+	 * handler must run however long it waits
+	 * @throws RejectedExecutionException if the queue is full, or the pool is disposed
+	 */
+	Disposable schedule(ContractQueue.Method method, Runnable handler, PoolTask.@Nullable Sheddable call) {
+		PoolTask task = new PoolTask(this, method, Schedulers.onSchedule(handler), call);
+		long now = System.nanoTime();
+		boolean admitted;
+		PoolThread chosen;
+		synchronized (this) {
+			if (this.disposed) {
+				throw Exceptions.failWithRejected();
 			}
+			admitted = this.queue.offer(task, now);
+			chosen = chooseThread();
 		}
-		finally {
-			if (this.running.decrementAndGet() == 0 && this.disposed) {
-				this.threads.dispose();
+		wake(chosen);
+		if (!admitted && call != null) {
+			call.shed();
+		}
+		return task;
+	}
+
+	synchronized void remove(PoolTask task) {
+		this.queue.remove(task);
+	}
+
+	// Each thread is running a task, idle or being woken, so the queue limits their
+	// number
+	private @Nullable PoolThread chooseThread() {
+		if (this.waking || this.queue.peek() == null) {
+			return null;
+		}
+		this.waking = true;
+		PoolThread chosen = this.idle.isEmpty() ? new PoolThread() : this.idle.removeFirst();
+		chosen.woken = true;
+		return chosen;
+	}
+
+	private void wake(@Nullable PoolThread chosen) {
+		if (chosen == null) {
+			return;
+		}
+		if (chosen.thread != null) {
+			LockSupport.unpark(chosen.thread);
+			return;
+		}
+		try {
+			this.threads.newThread(chosen).start();
+		}
+		catch (OutOfMemoryError ex) {
+			synchronized (this) {
+				this.waking = false;
 			}
+			logger.error("Cannot start a handler thread, so calls wait for the existing threads", ex);
 		}
 	}
 
 	@Override
 	public Disposable schedule(Runnable task, long delay, TimeUnit unit) {
-		return this.threads.schedule(task, delay, unit);
+		return this.general.schedule(task, delay, unit);
 	}
 
 	@Override
 	public Disposable schedulePeriodically(Runnable task, long initialDelay, long period, TimeUnit unit) {
-		return this.threads.schedulePeriodically(task, initialDelay, period, unit);
+		return this.general.schedulePeriodically(task, initialDelay, period, unit);
 	}
 
 	@Override
 	public Worker createWorker() {
-		return this.threads.createWorker();
+		return this.general.createWorker();
 	}
 
 	@Override
 	public void dispose() {
-		this.disposed = true;
-		if (this.running.get() == 0) {
-			this.threads.dispose();
+		List<PoolThread> parked;
+		synchronized (this) {
+			this.disposed = true;
+			parked = List.copyOf(this.idle);
 		}
-	}
-
-	@Override
-	public Mono<Void> disposeGracefully() {
-		return this.threads.disposeGracefully();
+		parked.forEach((each) -> LockSupport.unpark(each.thread));
+		this.general.dispose();
 	}
 
 	@Override
 	public boolean isDisposed() {
-		return this.disposed || this.threads.isDisposed();
+		return this.disposed;
+	}
+
+	private final class PoolThread implements Runnable {
+
+		private final List<PoolTask.Sheddable> late = new ArrayList<>();
+
+		/** Null until the thread has started. */
+		private volatile @Nullable Thread thread;
+
+		/** Whether this is the thread that is being woken. */
+		private volatile boolean woken;
+
+		@Override
+		public void run() {
+			this.thread = Thread.currentThread();
+			do {
+				runTasks();
+			}
+			while (awaitWakeUp());
+		}
+
+		private void runTasks() {
+			PoolTask task = next(null, 0);
+			while (task != null) {
+				long started = System.nanoTime();
+				runSafely(task::run);
+				task = next(task, started);
+			}
+		}
+
+		/** Take the next task, or join the idle threads if there is none. */
+		private @Nullable PoolTask next(@Nullable PoolTask finished, long started) {
+			long now = (finished != null) ? System.nanoTime() : 0;
+			PoolTask task;
+			PoolThread chosen;
+			synchronized (HandlerPool.this) {
+				if (finished != null) {
+					HandlerPool.this.queue.finish(finished, now - started, now, this.late);
+				}
+				else {
+					this.woken = false;
+					HandlerPool.this.waking = false;
+				}
+				task = HandlerPool.this.disposed ? null : HandlerPool.this.queue.start();
+				chosen = (task != null) ? chooseThread() : null;
+				if (task == null) {
+					HandlerPool.this.idle.addFirst(this);
+				}
+			}
+			wake(chosen);
+			if (!this.late.isEmpty()) {
+				this.late.forEach((call) -> runSafely(call::shed));
+				this.late.clear();
+			}
+			return task;
+		}
+
+		private void runSafely(Runnable step) {
+			try {
+				step.run();
+			}
+			catch (Throwable ex) {
+				UserCodeErrors.log("A task of a handler thread", ex);
+			}
+		}
+
+		/** Wait until the thread is needed. Return false if it must exit. */
+		private boolean awaitWakeUp() {
+			long end = System.nanoTime() + HandlerPool.this.idleNanos;
+			long left = HandlerPool.this.idleNanos;
+			while (!this.woken && !HandlerPool.this.disposed && left > 0) {
+				LockSupport.parkNanos(this, left);
+				Thread.interrupted();
+				left = end - System.nanoTime();
+			}
+			if (this.woken) {
+				return true;
+			}
+			synchronized (HandlerPool.this) {
+				return !HandlerPool.this.idle.removeLastOccurrence(this);
+			}
+		}
+
 	}
 
 }

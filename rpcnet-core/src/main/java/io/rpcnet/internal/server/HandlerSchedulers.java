@@ -1,8 +1,12 @@
 package io.rpcnet.internal.server;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.task.TaskExecutor;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.core.task.support.ExecutorServiceAdapter;
@@ -19,6 +23,8 @@ public final class HandlerSchedulers {
 
 	private static final int IDLE_SECONDS = 60;
 
+	private static final int RESERVE_THREADS = 8;
+
 	private HandlerSchedulers() {
 	}
 
@@ -26,8 +32,32 @@ public final class HandlerSchedulers {
 		return Schedulers.fromExecutorService(executor(new VirtualThreadTaskExecutor(NAME + "-")), NAME);
 	}
 
-	public static Scheduler bounded(int threads, int queueCapacity) {
-		return new HandlerPool(Schedulers.newBoundedElastic(threads, queueCapacity, NAME, IDLE_SECONDS, true));
+	/**
+	 * Create a pool of platform threads.
+	 * @param maxThreads a hard limit, or null for the default size and a reserve
+	 * @param queueCapacity how many calls may wait for each thread
+	 */
+	public static Scheduler bounded(@Nullable Integer maxThreads, int queueCapacity) {
+		int threads = (maxThreads != null) ? maxThreads : Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE;
+		ThreadFactory factory = threadFactory();
+		return new HandlerPool(
+				new HandlerQueue(threads, (maxThreads != null) ? 0 : RESERVE_THREADS, (long) threads * queueCapacity,
+						Runtime.getRuntime().availableProcessors()),
+				factory, Duration.ofSeconds(IDLE_SECONDS),
+				Schedulers.newBoundedElastic(threads, queueCapacity, factory, IDLE_SECONDS));
+	}
+
+	// Handler threads start each other, and must inherit nothing from a handler
+	private static ThreadFactory threadFactory() {
+		AtomicInteger number = new AtomicInteger();
+		ClassLoader loader = Thread.currentThread().getContextClassLoader();
+		return (task) -> {
+			Thread thread = new Thread(null, task, NAME + "-" + number.incrementAndGet(), 0, false);
+			thread.setDaemon(true);
+			thread.setPriority(Thread.NORM_PRIORITY);
+			thread.setContextClassLoader(loader);
+			return thread;
+		};
 	}
 
 	private static ExecutorService executor(TaskExecutor threads) {

@@ -14,7 +14,7 @@ import reactor.core.publisher.MonoSink;
  * while the task is queued, the handler never starts. If the handler is already running,
  * it counts for the limits and the drain until it returns.
  */
-final class HandlerTask extends AtomicInteger implements Runnable {
+final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Sheddable {
 
 	private static final int QUEUED = 0;
 
@@ -53,7 +53,9 @@ final class HandlerTask extends AtomicInteger implements Runnable {
 	// itself may get the same exception from other pools
 	private Disposable submit() {
 		try {
-			return this.call.serviceMethod().scheduler().schedule(this);
+			// The caller of a one-way call would not learn of a rejection
+			return this.call.serviceMethod()
+				.schedule(this, (this.call.isLimited() && !this.call.isOneWay()) ? this : null);
 		}
 		catch (RejectedExecutionException ex) {
 			this.call.recordHandlerRejected();
@@ -75,6 +77,21 @@ final class HandlerTask extends AtomicInteger implements Runnable {
 		}
 		else if (this.call.serviceMethod().isInterruptedOnCancel()) {
 			this.call.interrupt(scheduled);
+		}
+	}
+
+	@Override
+	public long deadline() {
+		return this.call.deadline();
+	}
+
+	@Override
+	public void shed() {
+		if (compareAndSet(QUEUED, DONE)) {
+			this.sink.error(this.call.context().isExpired() ? this.call.deadlineExceeded()
+					: this.call.reject(("The server is overloaded, and would not finish the call to '%s' before its "
+							+ "deadline: try again later, or on another node.")
+						.formatted(this.call.route())));
 		}
 	}
 

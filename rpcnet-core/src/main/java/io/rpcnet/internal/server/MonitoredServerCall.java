@@ -74,7 +74,11 @@ abstract class MonitoredServerCall implements MonitoredCall {
 		return this.progress != null;
 	}
 
-	/** Return whether the handler scheduler rejected the handler, and it never ran. */
+	final boolean hasEnded() {
+		return this.ended != 0;
+	}
+
+	/** Return whether a limit or the scheduler rejected the handler, and it never ran. */
 	final boolean isHandlerRejected() {
 		return this.progress == Progress.HANDLER_REJECTED;
 	}
@@ -186,7 +190,8 @@ abstract class MonitoredServerCall implements MonitoredCall {
 	}
 
 	/**
-	 * How far an accepted call has come. Only blocking handlers leave the first state.
+	 * How far an accepted call has come. Only blocking or rejected handlers leave the
+	 * first state.
 	 */
 	private enum Progress {
 

@@ -59,7 +59,9 @@ public final class RequestLimits {
 		 * still running.
 		 * @return frees the slots, to be run once
 		 */
-		Runnable hold(ContractMethod method) {
+		Runnable hold(ServiceMethod called) {
+			ContractMethod method = called.contractMethod();
+			HandlerLimits.Limit limit = called.limit();
 			boolean counted = method.interaction() != Interaction.REQUEST_CHANNEL
 					&& !Contract.isBuiltIn(method.route());
 			Slots total = counted ? this.shared : null;
@@ -67,11 +69,17 @@ public final class RequestLimits {
 			if (total != null) {
 				total.takeBeyondLimit();
 			}
+			if (limit != null) {
+				limit.takeBeyondLimit();
+			}
 			this.open.addCancelledHandler(method.route());
 			return () -> {
 				this.own.giveBack();
 				if (total != null) {
 					total.giveBack();
+				}
+				if (limit != null) {
+					limit.giveBack();
 				}
 				this.open.removeCancelledHandler(method.route());
 			};

@@ -220,12 +220,14 @@ public final class RouteTable {
 	}
 
 	/**
-	 * Choose which blocking handlers are interrupted when their call is cancelled.
+	 * Choose which blocking handlers are interrupted when their call is cancelled, and
+	 * how many calls each method handles at once.
 	 */
-	public void apply(InterruptPolicy policy) {
-		this.routes.values()
-			.forEach((versions) -> versions
-				.forEach((method) -> method.interruptOnCancel(policy.interrupts(method.contractMethod()))));
+	public void apply(InterruptPolicy policy, HandlerLimits limits) {
+		methods().forEach((method) -> {
+			method.interruptOnCancel(policy.interrupts(method.contractMethod()));
+			method.limit(limits.of(method.contractMethod()));
+		});
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.rpcnet.internal.server;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -37,6 +38,9 @@ import io.rpcnet.service.RpcServerInterceptor;
  */
 final class ServerCall extends MonitoredServerCall implements RpcServerInterceptor.Call {
 
+	private static final AtomicReferenceFieldUpdater<ServerCall, HandlerLimits.@Nullable Limit> TAKEN = AtomicReferenceFieldUpdater
+		.newUpdater(ServerCall.class, HandlerLimits.Limit.class, "taken");
+
 	private final ServerRuntime runtime;
 
 	private final RpcPeer peer;
@@ -59,6 +63,8 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 
 	private @Nullable MethodCodec codec;
 
+	private boolean oneWay;
+
 	private boolean limited;
 
 	private long deadline;
@@ -70,6 +76,9 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 	private volatile boolean callerFailed;
 
 	private volatile boolean abandoned;
+
+	/** The limit of the method or its contract, while this call holds a slot of it. */
+	private volatile HandlerLimits.@Nullable Limit taken;
 
 	ServerCall(ServerRuntime runtime, RpcPeer peer, ConnectionLabels connection, CallAdmission admission,
 			RequestLimits.Connection limits) {
@@ -92,6 +101,7 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 		CallLabels named = this.connection.of(found);
 		this.labels = named;
 		this.codec = this.admission.codec(found, read, interaction);
+		this.oneWay = interaction == Interaction.FIRE_AND_FORGET;
 		Duration remaining = read.remaining();
 		this.limited = remaining != null;
 		this.deadline = (remaining != null) ? started() + remaining.toNanos() : 0;
@@ -232,6 +242,7 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 
 	@Override
 	void onEnd() {
+		giveBackSlot();
 		if (this.limited && !this.abandoned && this.context != null) {
 			InternalRpcContext.liftDeadline(this.context);
 		}
@@ -289,6 +300,10 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 		return !this.runtime.interceptors().isEmpty();
 	}
 
+	boolean isOneWay() {
+		return this.oneWay;
+	}
+
 	boolean isLimited() {
 		return this.limited;
 	}
@@ -323,11 +338,49 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 	}
 
 	/**
+	 * Count this call for the concurrency limits of its method and contract, until it
+	 * ends.
+	 * @return the failure if a limit is reached, or null
+	 */
+	@Nullable RpcException takeSlot() {
+		HandlerLimits.Limit limit = serviceMethod().limit();
+		// An interceptor may invoke the handler more than once
+		if (limit == null || this.taken != null) {
+			return null;
+		}
+		HandlerLimits.Limit reached = limit.tryTake();
+		if (reached != null) {
+			return reject(reached.message());
+		}
+		if (!TAKEN.compareAndSet(this, null, limit)) {
+			limit.giveBack();
+		}
+		else if (hasEnded()) {
+			giveBackSlot();
+		}
+		return null;
+	}
+
+	private void giveBackSlot() {
+		HandlerLimits.Limit limit = (this.taken != null) ? TAKEN.getAndSet(this, null) : null;
+		if (limit != null) {
+			limit.giveBack();
+		}
+	}
+
+	/** Record that the handler will not run, and return the failure for the caller. */
+	RpcException reject(String message) {
+		recordHandlerRejected();
+		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message, RpcStatus.RESOURCE_EXHAUSTED.type(), true, null,
+				null);
+	}
+
+	/**
 	 * Let the handler count for the limits and the drain after the end of this call.
 	 * @return frees the slots, to be run once when the handler has returned
 	 */
 	Runnable holdSlots() {
-		return this.limits.hold(serviceMethod().contractMethod());
+		return this.limits.hold(serviceMethod());
 	}
 
 	/** Interrupt the running handler of this cancelled call. */

@@ -6,12 +6,14 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
+import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -48,6 +50,9 @@ final class ServiceMethod {
 
 	private final Scheduler handlers;
 
+	/** Null unless the handlers run on RpcNet's own pool. */
+	private final ContractQueue.@Nullable Method queue;
+
 	private final MethodMonitor monitor;
 
 	private final String contract;
@@ -58,6 +63,8 @@ final class ServiceMethod {
 
 	private volatile boolean interruptedOnCancel;
 
+	private volatile HandlerLimits.@Nullable Limit limit;
+
 	ServiceMethod(ContractMethod method, int version, Object service, List<PayloadCodec> formats, Scheduler handlers,
 			CallMonitor monitor) {
 		this.method = method;
@@ -67,6 +74,8 @@ final class ServiceMethod {
 		this.codecs = new MethodCodecs(method, formats);
 		this.codecs.check(method);
 		this.handlers = handlers;
+		this.queue = (handlers instanceof HandlerPool pool && HandlerInvoker.mayBlock(method))
+				? pool.addMethod(method.service()) : null;
 		this.monitor = monitor.monitor(Side.SERVER, method);
 		this.contract = method.service();
 		this.name = method.name();
@@ -124,9 +133,23 @@ final class ServiceMethod {
 		return this.monitor;
 	}
 
-	/** Return the scheduler on which the method runs if it may block. */
-	Scheduler scheduler() {
-		return this.handlers;
+	/**
+	 * Run a blocking handler on the handler scheduler.
+	 * @param call the call if it may be rejected because of its deadline, or null
+	 * @throws RejectedExecutionException if the scheduler is at capacity
+	 */
+	Disposable schedule(Runnable handler, PoolTask.@Nullable Sheddable call) {
+		return (this.queue != null) ? ((HandlerPool) this.handlers).schedule(this.queue, handler, call)
+				: this.handlers.schedule(handler);
+	}
+
+	void limit(HandlerLimits.@Nullable Limit limit) {
+		this.limit = limit;
+	}
+
+	/** Return the concurrency limits of the method and its contract, or null for none. */
+	HandlerLimits.@Nullable Limit limit() {
+		return this.limit;
 	}
 
 	void interruptOnCancel(boolean interrupt) {
