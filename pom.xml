@@ -129,6 +129,7 @@
 	netty-pkitesting (tests)   certificate authorities made for one test
 	spring-boot-micrometer-tracing-opentelemetry, micrometer-tracing-bridge-otel, opentelemetry-sdk-testing (tests)
 	                           real spans, as an application exports them
+	spring-boot-micrometer-tracing-brave, micrometer-tracing-bridge-brave (tests)  baggage with the other tracer
 	archunit (tests)           the layer rules
 	blockhound (optional, tests)  an event loop that blocks fails its test, here and where users run it
 	japicmp (tests, profile released)  compares the public API with the released one

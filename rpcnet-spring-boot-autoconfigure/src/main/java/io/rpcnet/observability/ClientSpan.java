@@ -17,18 +17,26 @@ final class ClientSpan extends ObservedSpan {
 
 	private final @Nullable TraceParent header;
 
+	private final @Nullable String baggage;
+
 	/** Why the call is about to be sent again, or null. */
 	private volatile @Nullable RetryReason repeated;
 
-	ClientSpan(Observation observation, RpcClientObservationContext context) {
+	ClientSpan(Observation observation, RpcClientObservationContext context, @Nullable String baggage) {
 		super(observation, context::ended);
 		this.context = context;
 		this.header = context.header();
+		this.baggage = baggage;
 	}
 
 	@Override
 	public @Nullable TraceParent header() {
 		return this.header;
+	}
+
+	@Override
+	public @Nullable String baggage() {
+		return this.baggage;
 	}
 
 	@Override

@@ -12,6 +12,7 @@ import io.rpcnet.CallLabels;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.observability.ObservedSpan;
 import io.rpcnet.internal.observability.PropagatedTrace;
 import io.rpcnet.internal.observability.TracePropagation;
@@ -25,11 +26,12 @@ import io.rpcnet.internal.wire.TraceParent;
  * @param serverConvention the application's convention, or null for the default
  * @param clientConvention the application's convention, or null for the default
  * @param passed passes traces on without a span, or null without a tracer
+ * @param warnings reports baggage that cannot be sent
  */
 record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		@Nullable RpcServerObservationConvention serverConvention,
-		@Nullable RpcClientObservationConvention clientConvention,
-		@Nullable TracePropagation passed) implements CallTracer {
+		@Nullable RpcClientObservationConvention clientConvention, @Nullable TracePropagation passed,
+		WarningThrottle warnings) implements CallTracer {
 
 	private static final RpcServerObservationConvention serverDefault = new DefaultRpcServerObservationConvention();
 
@@ -42,17 +44,20 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 
 	@Override
 	public @Nullable CallSpan server(ContractMethod method, String requestId, SocketAddress peer,
-			@Nullable TraceParent caller) {
-		CallSpan trace = (this.passed != null && caller != null) ? this.passed.unsampled(caller) : null;
+			@Nullable TraceParent caller, @Nullable String baggage) {
+		// Only an observation lets the propagator read the baggage
+		CallSpan trace = (this.passed != null && caller != null && baggage == null) ? this.passed.unsampled(caller)
+				: null;
 		if (trace != null) {
 			return trace;
 		}
 		RpcServerObservationContext context = new RpcServerObservationContext(method, requestId, CallLabels.peer(peer),
-				caller);
+				new TraceHeaders(caller, baggage));
 		Observation observation = Observation.createNotStarted(this.serverConvention, serverDefault, () -> context,
 				this.registry);
 		if (observation.isNoop()) {
-			return (this.passed != null && caller != null && caller.isSampled()) ? this.passed.pass(caller) : null;
+			return (this.passed != null && caller != null && (caller.isSampled() || baggage != null))
+					? this.passed.pass(caller) : null;
 		}
 		return new ObservedSpan(observation.start(), context::ended);
 	}
@@ -60,7 +65,8 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 	@Override
 	public @Nullable CallSpan client(ContractMethod method, String requestId, ContextView reactor) {
 		CallSpan handled = reactor.getOrDefault(CallSpan.class, null);
-		if (handled instanceof PropagatedTrace trace && trace.isUntouched() && trace.header().isUnsampled()) {
+		if (handled instanceof PropagatedTrace trace && trace.isUntouched() && trace.header().isUnsampled()
+				&& !trace.hasGainedBaggage()) {
 			return trace;
 		}
 		Observation parent = reactor.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
@@ -78,7 +84,9 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		if (observation.isNoop()) {
 			return (this.passed != null) ? this.passed.pass(parent) : null;
 		}
-		return new ClientSpan(observation.parentObservation(parent).start(), context);
+		observation.parentObservation(parent);
+		Observation started = (this.passed != null) ? this.passed.start(observation, parent) : observation.start();
+		return new ClientSpan(started, context, context.baggage(this.warnings));
 	}
 
 }

@@ -5,12 +5,13 @@ import io.micrometer.observation.transport.SenderContext;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
  * The context of an observation of an outgoing call, for handlers and conventions.
  * Headers that a propagator sets as {@code traceparent}, {@code b3} or {@code X-B3-…} are
- * sent in the call header.
+ * sent in the call header, and all others, such as {@code baggage}, in a metadata entry.
  *
  * @since 0.1.0
  */
@@ -33,7 +34,7 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 		this.called = called;
 		this.fullMethod = called.service() + "/" + called.name();
 		this.requestId = requestId;
-		this.headers = new TraceHeaders(null);
+		this.headers = new TraceHeaders(null, null);
 		setCarrier(this.headers);
 	}
 
@@ -88,6 +89,10 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 
 	@Nullable TraceParent header() {
 		return this.headers.written();
+	}
+
+	@Nullable String baggage(WarningThrottle warnings) {
+		return this.headers.writtenBaggage(this.called.route(), warnings);
 	}
 
 	void ended(String how) {

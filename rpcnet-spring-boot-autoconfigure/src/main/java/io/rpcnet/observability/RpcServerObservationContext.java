@@ -5,12 +5,11 @@ import io.micrometer.observation.transport.ReceiverContext;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.wire.TraceParent;
 
 /**
  * The context of an observation of a received call, for handlers and conventions.
  * Propagators find the caller's trace under the keys {@code traceparent}, {@code b3} and
- * {@code X-B3-…}.
+ * {@code X-B3-…}, and its baggage under the keys that its propagator has set.
  *
  * @since 0.1.0
  */
@@ -26,13 +25,13 @@ public final class RpcServerObservationContext extends ReceiverContext<TraceHead
 
 	private volatile @Nullable String outcome;
 
-	RpcServerObservationContext(ContractMethod called, String requestId, String peer, @Nullable TraceParent caller) {
+	RpcServerObservationContext(ContractMethod called, String requestId, String peer, TraceHeaders headers) {
 		super(TraceHeaders::get, Kind.SERVER);
 		this.called = called;
 		this.fullMethod = called.service() + "/" + called.name();
 		this.requestId = requestId;
 		this.peer = peer;
-		setCarrier(new TraceHeaders(caller));
+		setCarrier(headers);
 	}
 
 	/**

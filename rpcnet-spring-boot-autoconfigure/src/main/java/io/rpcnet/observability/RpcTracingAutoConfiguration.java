@@ -5,6 +5,7 @@ import java.util.Arrays;
 import io.micrometer.core.instrument.observation.MeterObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -18,8 +19,10 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
 
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.observability.Observers;
 import io.rpcnet.internal.observability.TracePropagation;
+import io.rpcnet.internal.wire.Baggage;
 
 /**
  * Auto-configuration of observations. Calls are observed if there is a tracer or any
@@ -45,7 +48,8 @@ public final class RpcTracingAutoConfiguration {
 		Observers observers = observers(beans);
 		boolean traced = observers.tracers() && (traces == null || traces.isTracing());
 		return new ObservationCallTracer(registry, !registry.isNoop() && (traced || observers.others()),
-				serverConvention.getIfAvailable(), clientConvention.getIfAvailable(), traces);
+				serverConvention.getIfAvailable(), clientConvention.getIfAvailable(), traces,
+				new WarningThrottle(LoggerFactory.getLogger(Baggage.class)));
 	}
 
 	private static Observers observers(ConfigurableListableBeanFactory beans) {

@@ -7,10 +7,13 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.wire.Baggage;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
- * Trace headers for propagators, in W3C's format or either of B3's. Not thread-safe.
+ * Trace headers for propagators, in W3C's format or either of B3's, and baggage. Not
+ * thread-safe.
  *
  * @see "W3C Trace Context; Zipkin's B3 propagation"
  */
@@ -19,6 +22,8 @@ final class TraceHeaders {
 	private static final String W3C = "traceparent";
 
 	private static final String B3 = "b3";
+
+	private static final String B3_PREFIX = "x-b3-";
 
 	private static final String B3_TRACE_ID = "x-b3-traceid";
 
@@ -30,20 +35,33 @@ final class TraceHeaders {
 
 	private final @Nullable TraceParent caller;
 
+	/** The headers that are not part of the trace context, by lower-case name. */
+	private Map<String, String> baggage;
+
 	private @Nullable TraceParent w3c;
 
-	private final Map<String, String> others = new HashMap<>();
+	private final Map<String, String> b3 = new HashMap<>();
 
 	/**
 	 * Create the headers.
 	 * @param caller the trace to read, or null to write one
+	 * @param baggage the baggage entry to read, or null
 	 */
-	TraceHeaders(@Nullable TraceParent caller) {
+	TraceHeaders(@Nullable TraceParent caller, @Nullable String baggage) {
 		this.caller = caller;
+		this.baggage = (baggage != null) ? Baggage.decode(baggage) : Map.of();
 	}
 
 	@Nullable String get(String key) {
-		return (this.caller != null) ? get(this.caller, key.toLowerCase(Locale.ROOT)) : null;
+		String name = key.toLowerCase(Locale.ROOT);
+		if (!name.equals(W3C) && !isB3(name)) {
+			return this.baggage.get(name);
+		}
+		return (this.caller != null) ? get(this.caller, name) : null;
+	}
+
+	private static boolean isB3(String name) {
+		return name.equals(B3) || name.startsWith(B3_PREFIX);
 	}
 
 	private static @Nullable String get(TraceParent caller, String key) {
@@ -87,9 +105,23 @@ final class TraceHeaders {
 		if (name.equals(W3C)) {
 			this.w3c = read(value.split("-"), 1);
 		}
-		else {
-			this.others.put(name, value);
+		else if (isB3(name)) {
+			this.b3.put(name, value);
 		}
+		else if (!value.isEmpty()) {
+			if (this.baggage.isEmpty()) {
+				this.baggage = new HashMap<>();
+			}
+			this.baggage.put(name, value);
+		}
+	}
+
+	/** Return the entry with all other headers that a propagator has written, or null. */
+	@Nullable String writtenBaggage(String route, WarningThrottle warnings) {
+		return this.baggage.isEmpty() ? null : Baggage.encode(this.baggage,
+				(name) -> warnings.warn("Dropped the header {}: {}", "'%s' of a call to '%s'".formatted(name, route),
+						"baggage is limited to %d bytes, and must not contain control characters"
+							.formatted(Baggage.MAX_BYTES)));
 	}
 
 	/**
@@ -100,15 +132,15 @@ final class TraceHeaders {
 		if (this.w3c != null) {
 			return this.w3c;
 		}
-		String single = this.others.get(B3);
+		String single = this.b3.get(B3);
 		return (single != null) ? read(single.split("-"), 0) : severalB3();
 	}
 
 	private @Nullable TraceParent severalB3() {
-		String traceId = this.others.get(B3_TRACE_ID);
-		String spanId = this.others.get(B3_SPAN_ID);
+		String traceId = this.b3.get(B3_TRACE_ID);
+		String spanId = this.b3.get(B3_SPAN_ID);
 		return (traceId != null && spanId != null)
-				? read(new String[] { traceId, spanId, this.others.getOrDefault(B3_SAMPLED, "0") }, 0) : null;
+				? read(new String[] { traceId, spanId, this.b3.getOrDefault(B3_SAMPLED, "0") }, 0) : null;
 	}
 
 	private static @Nullable TraceParent read(String[] parts, int from) {

@@ -36,6 +36,14 @@ public interface CallSpan {
 	@Nullable TraceParent header();
 
 	/**
+	 * Return the baggage to send to the called node.
+	 * @return the text of the metadata entry; null by default
+	 */
+	default @Nullable String baggage() {
+		return null;
+	}
+
+	/**
 	 * Record the node that the call is sent to. Does nothing by default.
 	 * @param node the label of the node
 	 */

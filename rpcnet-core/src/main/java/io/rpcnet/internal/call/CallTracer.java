@@ -26,9 +26,11 @@ public interface CallTracer {
 	 * @param requestId the id that both sides write to their logs
 	 * @param peer the address that the call came from
 	 * @param caller the span of the caller, or null if it is not known
+	 * @param baggage the text of the baggage entry, or null if there is none
 	 * @return the span, or null for none
 	 */
-	@Nullable CallSpan server(ContractMethod method, String requestId, SocketAddress peer, @Nullable TraceParent caller);
+	@Nullable CallSpan server(ContractMethod method, String requestId, SocketAddress peer, @Nullable TraceParent caller,
+			@Nullable String baggage);
 
 	/**
 	 * Start the span of a call that is about to be sent. Its parent is the current span

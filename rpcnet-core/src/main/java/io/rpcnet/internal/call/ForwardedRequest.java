@@ -4,6 +4,7 @@ import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.rpcnet.internal.wire.Baggage;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 
@@ -19,13 +20,20 @@ import io.rpcnet.internal.wire.CallMetadata;
 public record ForwardedRequest(CallMetadata metadata, String dataMimeType, BearerToken token,
 		Map<String, String> caller, SocketAddress peer) {
 
-	/** Return the entries to send: those of the application, and the caller's names. */
+	/**
+	 * Return the entries to send: those of the application, the caller's names, and the
+	 * baggage, of which this node's propagator may not know every field.
+	 */
 	public Map<String, String> entries() {
-		if (this.caller.isEmpty() || this.metadata.entries().isEmpty()) {
+		String baggage = this.metadata.baggage();
+		if (baggage == null && (this.caller.isEmpty() || this.metadata.entries().isEmpty())) {
 			return this.caller.isEmpty() ? this.metadata.entries() : this.caller;
 		}
 		Map<String, String> entries = new HashMap<>(this.metadata.entries());
 		entries.putAll(this.caller);
+		if (baggage != null) {
+			entries.put(Baggage.MIME_TYPE, baggage);
+		}
 		return entries;
 	}
 

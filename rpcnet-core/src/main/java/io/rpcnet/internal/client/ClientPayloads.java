@@ -14,6 +14,7 @@ import io.rpcnet.internal.balancer.Attempt;
 import io.rpcnet.internal.balancer.DirectorNodes;
 import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.wire.Baggage;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.Voucher;
@@ -51,11 +52,17 @@ final class ClientPayloads {
 
 	private static Map<String, String> entries(ClientCall call, Attempt attempt) {
 		String voucher = attempt.voucher();
-		if (voucher == null) {
+		String baggage = call.baggage();
+		if (voucher == null && baggage == null) {
 			return call.metadata();
 		}
 		Map<String, String> entries = new HashMap<>(call.metadata());
-		entries.put(Voucher.MIME_TYPE, voucher);
+		if (voucher != null) {
+			entries.put(Voucher.MIME_TYPE, voucher);
+		}
+		if (baggage != null) {
+			entries.putIfAbsent(Baggage.MIME_TYPE, baggage);
+		}
 		return entries;
 	}
 

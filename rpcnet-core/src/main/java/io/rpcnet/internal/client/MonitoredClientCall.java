@@ -120,6 +120,12 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		return (current != null) ? current.header() : null;
 	}
 
+	/** Return the baggage entry of requests, or null if there is none. */
+	final @Nullable String baggage() {
+		CallSpan current = this.span;
+		return (current != null) ? current.baggage() : null;
+	}
+
 	/**
 	 * Record the start of the call.
 	 * @param reactor the context of the subscriber

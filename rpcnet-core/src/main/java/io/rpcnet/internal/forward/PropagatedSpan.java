@@ -46,7 +46,7 @@ record PropagatedSpan(TraceParent header) implements CallSpan {
 
 		@Override
 		public @Nullable CallSpan server(ContractMethod method, String requestId, java.net.SocketAddress peer,
-				@Nullable TraceParent caller) {
+				@Nullable TraceParent caller, @Nullable String baggage) {
 			return null;
 		}
 

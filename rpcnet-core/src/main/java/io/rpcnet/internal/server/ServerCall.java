@@ -113,7 +113,8 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 		this.context = context(named, read);
 		CallTracer tracer = this.runtime.tracer();
 		if (tracer != null) {
-			recordSpan(tracer.server(found.contractMethod(), read.requestId(), this.peer.address(), read.trace()));
+			recordSpan(tracer.server(found.contractMethod(), read.requestId(), this.peer.address(), read.trace(),
+					read.baggage()));
 		}
 		if (remaining != null && remaining.isZero()) {
 			throw deadlineExceeded();

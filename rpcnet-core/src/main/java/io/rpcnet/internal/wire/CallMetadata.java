@@ -23,6 +23,7 @@ import io.rpcnet.RpcException;
  * @param remaining the time until the deadline when the request was sent, or null for no
  * deadline
  * @param trace the caller's span, or null if there is none
+ * @param baggage the {@link Baggage} entry, or null if there is none
  * @param tags the tags that the called node must have, for nodes that pass the call on
  * @param entries the application's own entries, text by MIME type
  * @param token the token of this request, or null for the connection's
@@ -40,7 +41,7 @@ import io.rpcnet.RpcException;
  * @see "RSocket extensions: Composite Metadata, Routing, Per-Stream Data MIME Types"
  */
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
-		@Nullable Duration remaining, @Nullable TraceParent trace, Map<String, String> tags,
+		@Nullable Duration remaining, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
 		boolean fromRegion, boolean oneWay, boolean repeatable) {
 

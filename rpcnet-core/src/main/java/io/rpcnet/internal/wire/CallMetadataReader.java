@@ -55,6 +55,8 @@ final class CallMetadataReader {
 
 	private @Nullable TraceParent zipkinTrace;
 
+	private @Nullable String baggage;
+
 	private Map<String, String> tags = Map.of();
 
 	private Map<String, String> entries = Map.of();
@@ -83,8 +85,8 @@ final class CallMetadataReader {
 		}
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remaining,
-				(this.trace != null) ? this.trace : this.zipkinTrace, this.tags, this.entries, this.token, this.caller,
-				this.voucher, this.fromRegion, this.oneWay, this.repeatable);
+				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
+				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable);
 	}
 
 	private int entry(int start, int end) {
@@ -137,19 +139,23 @@ final class CallMetadataReader {
 			this.caller = text(from, to);
 		}
 		else if (name.equals(Voucher.MIME_TYPE)) {
-			voucher(from, to);
+			requireAtMost(Voucher.MAX_BYTES, name, to - from);
+			this.voucher = text(from, to);
+		}
+		else if (name.equals(Baggage.MIME_TYPE)) {
+			requireAtMost(Baggage.MAX_BYTES, name, to - from);
+			this.baggage = text(from, to);
 		}
 		else {
 			applicationEntry(name, from, to);
 		}
 	}
 
-	private void voucher(int from, int to) {
-		if (to - from > Voucher.MAX_BYTES) {
+	private static void requireAtMost(int limit, String mimeType, int length) {
+		if (length > limit) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
-					"The entry %s is longer than %d bytes.".formatted(Voucher.MIME_TYPE, Voucher.MAX_BYTES));
+					"The entry %s is longer than %d bytes.".formatted(mimeType, limit));
 		}
-		this.voucher = text(from, to);
 	}
 
 	private void applicationEntry(String mimeType, int from, int to) {

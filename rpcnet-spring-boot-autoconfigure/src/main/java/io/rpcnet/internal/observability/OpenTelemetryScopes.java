@@ -1,5 +1,6 @@
 package io.rpcnet.internal.observability;
 
+import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
@@ -12,7 +13,7 @@ import io.rpcnet.internal.wire.TraceParent;
 
 /**
  * Opens OpenTelemetry scopes directly. Micrometer's bridge would also handle baggage,
- * which the call header does not carry.
+ * which a trace without an observation does not have.
  */
 final class OpenTelemetryScopes {
 
@@ -29,6 +30,18 @@ final class OpenTelemetryScopes {
 		// Starts from the root context: whatever else is current on this thread does not
 		// belong to the call, and the bridge would use its span as the parent
 		return Context.root().with(Span.wrap(new Caller(trace))).makeCurrent()::close;
+	}
+
+	/** Return whether this thread has a span. */
+	static boolean hasSpan() {
+		return Span.current().getSpanContext().isValid();
+	}
+
+	/** Return whether this thread has baggage or a trace state. Allocates nothing. */
+	static boolean hasBaggage() {
+		Context current = Context.current();
+		return !Baggage.fromContext(current).isEmpty()
+				|| !Span.fromContext(current).getSpanContext().getTraceState().isEmpty();
 	}
 
 	/**

@@ -25,7 +25,7 @@ final class PropagatedObservation extends NullObservation {
 	@SuppressWarnings("try")
 	private static Span span(Tracer tracer, PropagatedTrace trace) {
 		// Tracers return a span without creating one only for the current context
-		try (var scope = tracer.currentTraceContext().newScope(TracePropagation.context(tracer, trace.header()))) {
+		try (var scope = tracer.currentTraceContext().newScope(trace.context())) {
 			Span span = tracer.currentSpan();
 			return (span != null) ? span : Span.NOOP;
 		}

@@ -2,6 +2,7 @@ package io.rpcnet.internal.observability;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
+import io.micrometer.tracing.TraceContext;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Hooks;
 import reactor.util.context.Context;
@@ -20,6 +21,8 @@ public final class PropagatedTrace implements CallSpan {
 
 	private final TraceParent caller;
 
+	private volatile @Nullable TraceContext context;
+
 	private volatile @Nullable PropagatedObservation observation;
 
 	PropagatedTrace(TracePropagation traces, TraceParent caller) {
@@ -35,6 +38,11 @@ public final class PropagatedTrace implements CallSpan {
 		return this.observation == null;
 	}
 
+	/** Return whether the handler has added baggage, which only an observation sends. */
+	public boolean hasGainedBaggage() {
+		return this.traces.hasCurrentBaggage();
+	}
+
 	@Override
 	public RpcContext.Scope makeCurrent() {
 		if (Hooks.isAutomaticContextPropagationEnabled()) {
@@ -42,7 +50,16 @@ public final class PropagatedTrace implements CallSpan {
 			// observation
 			return observation().openScope()::close;
 		}
-		return this.traces.open(this.caller);
+		return this.traces.open(this);
+	}
+
+	TraceContext context() {
+		TraceContext known = this.context;
+		if (known == null) {
+			known = this.traces.handlerContext(this.caller);
+			this.context = known;
+		}
+		return known;
 	}
 
 	private Observation observation() {

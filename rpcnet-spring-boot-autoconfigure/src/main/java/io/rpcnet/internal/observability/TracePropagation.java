@@ -13,8 +13,8 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
- * Passes traces on without creating a span: unsampled ones, and all of them if calls are
- * not observed. Log lines and further calls still belong to the trace.
+ * Passes traces on without creating a span: unsampled ones without baggage, and all of
+ * them if calls are not observed. Log lines and further calls still belong to the trace.
  */
 public final class TracePropagation {
 
@@ -53,7 +53,7 @@ public final class TracePropagation {
 		}
 	}
 
-	static TraceContext context(Tracer tracer, TraceParent parent) {
+	private static TraceContext context(Tracer tracer, TraceParent parent) {
 		return tracer.traceContextBuilder()
 			.traceId(parent.traceId())
 			.spanId(parent.spanIdText())
@@ -90,7 +90,7 @@ public final class TracePropagation {
 	 * @return the trace, or null if a span must be created
 	 */
 	public @Nullable PropagatedTrace unsampled(@Nullable Observation parent) {
-		if (!this.skipsUnsampled) {
+		if (!this.skipsUnsampled || hasCurrentBaggage()) {
 			return null;
 		}
 		if (parent == null || parent instanceof PropagatedObservation || this.tracer.currentSpan() != null) {
@@ -99,17 +99,58 @@ public final class TracePropagation {
 		return remembered(parent);
 	}
 
+	/** Return whether this thread has baggage or a trace state. */
+	boolean hasCurrentBaggage() {
+		if (this.openTelemetry) {
+			return OpenTelemetryScopes.hasBaggage();
+		}
+		TraceContext current = this.tracer.currentTraceContext().context();
+		return current != null && !this.tracer.getAllBaggage(current).isEmpty();
+	}
+
 	// Most requests make several calls
 	private @Nullable PropagatedTrace remembered(Observation parent) {
 		PropagatedTrace known = parent.getContextView().get(PropagatedTrace.class);
 		if (known != null) {
-			return known;
+			// The baggage of other tracers can change during a span
+			return (this.openTelemetry || !hasBaggage(spanOf(parent))) ? known : null;
 		}
 		PropagatedTrace trace = ifUnsampled(pass(parent));
-		if (trace != null) {
-			parent.getContext().put(PropagatedTrace.class, trace);
+		if (trace == null || hasBaggageOrState(parent)) {
+			return null;
 		}
+		parent.getContext().put(PropagatedTrace.class, trace);
 		return trace;
+	}
+
+	@SuppressWarnings("try")
+	private boolean hasBaggageOrState(Observation parent) {
+		Span span = spanOf(parent);
+		if (span == null || !this.openTelemetry) {
+			return hasBaggage(span);
+		}
+		try (CurrentTraceContext.Scope scope = this.tracer.currentTraceContext().newScope(span.context())) {
+			return OpenTelemetryScopes.hasBaggage();
+		}
+	}
+
+	private boolean hasBaggage(@Nullable Span span) {
+		return span != null && !this.tracer.getAllBaggage(span.context()).isEmpty();
+	}
+
+	/**
+	 * Start the observation of an outgoing call. OpenTelemetry's propagators read baggage
+	 * only from the thread, which may not have the parent of a reactive call.
+	 */
+	@SuppressWarnings("try")
+	public Observation start(Observation call, @Nullable Observation parent) {
+		Span span = (this.openTelemetry && parent != null && !OpenTelemetryScopes.hasSpan()) ? spanOf(parent) : null;
+		if (span == null || !hasBaggage(span)) {
+			return call.start();
+		}
+		try (CurrentTraceContext.Scope scope = this.tracer.currentTraceContext().newScope(span.context())) {
+			return call.start();
+		}
 	}
 
 	private static @Nullable PropagatedTrace ifUnsampled(@Nullable PropagatedTrace trace) {
@@ -135,9 +176,10 @@ public final class TracePropagation {
 		// Takes precedence, as in tracers: an application can make a span current by
 		// itself
 		Span current = this.tracer.currentSpan();
-		if (current != null || parent == null) {
-			return current;
-		}
+		return (current != null || parent == null) ? current : spanOf(parent);
+	}
+
+	private static @Nullable Span spanOf(Observation parent) {
 		TracingContext traced = parent.getContextView().get(TracingContext.class);
 		return (traced != null) ? traced.getSpan() : null;
 	}
@@ -155,15 +197,23 @@ public final class TracePropagation {
 
 	/**
 	 * Make a trace current on this thread.
-	 * @param trace the trace and the parent span
 	 * @return the scope, to be closed on the same thread
 	 */
-	RpcContext.Scope open(TraceParent trace) {
+	RpcContext.Scope open(PropagatedTrace trace) {
 		if (this.openTelemetry) {
-			return OpenTelemetryScopes.open(trace);
+			return OpenTelemetryScopes.open(trace.header());
 		}
-		CurrentTraceContext.Scope scope = this.tracer.currentTraceContext().newScope(context(this.tracer, trace));
+		CurrentTraceContext.Scope scope = this.tracer.currentTraceContext().newScope(trace.context());
 		return scope::close;
+	}
+
+	/** Create the context in which the handler of a passed trace runs. */
+	TraceContext handlerContext(TraceParent caller) {
+		TraceContext parent = context(this.tracer, caller);
+		// Brave can add baggage only to a context of its own. An unsampled span is a
+		// no-op
+		return (this.openTelemetry || !this.skipsUnsampled || !caller.isUnsampled()) ? parent
+				: this.tracer.spanBuilder().setParent(parent).start().context();
 	}
 
 	PropagatedObservation observe(PropagatedTrace trace) {

@@ -39,7 +39,7 @@ class ClientSpanTests {
 		});
 		RpcClientObservationContext context = new RpcClientObservationContext(Contract.of(Named.class).methods().get(0),
 				"4f2a");
-		ClientSpan span = new ClientSpan(Observation.start("call", () -> context, registry), context);
+		ClientSpan span = new ClientSpan(Observation.start("call", () -> context, registry), context, null);
 		span.sentTo("one");
 		span.repeated(RetryReason.LOST);
 		span.sentTo("two");

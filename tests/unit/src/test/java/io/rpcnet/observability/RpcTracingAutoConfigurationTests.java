@@ -174,7 +174,7 @@ class RpcTracingAutoConfigurationTests {
 	}
 
 	private static CallSpan server(CallTracer tracer) {
-		return tracer.server(method, "id", new InetSocketAddress("192.0.2.1", 7), null);
+		return tracer.server(method, "id", new InetSocketAddress("192.0.2.1", 7), null, null);
 	}
 
 	private static CallSpan client(CallTracer tracer) {

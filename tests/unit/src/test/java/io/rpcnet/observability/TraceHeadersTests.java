@@ -21,7 +21,7 @@ class TraceHeadersTests {
 
 	@Test
 	void eachPropagatorReadsItsOwn() {
-		TraceHeaders headers = new TraceHeaders(sampled);
+		TraceHeaders headers = new TraceHeaders(sampled, null);
 		assertThat(headers.get("traceparent")).isEqualTo("00-" + TRACE_ID + "-" + SPAN_ID + "-01");
 		assertThat(headers.get("b3")).isEqualTo(TRACE_ID + "-" + SPAN_ID + "-1");
 		assertThat(headers.get("X-B3-TraceId")).isEqualTo(TRACE_ID);
@@ -32,7 +32,7 @@ class TraceHeadersTests {
 
 	@Test
 	void whatIsNotDecidedIsLeftOut() {
-		TraceHeaders headers = new TraceHeaders(TraceParent.of(TRACE_ID, SPAN_ID, TraceParent.UNDECIDED));
+		TraceHeaders headers = new TraceHeaders(TraceParent.of(TRACE_ID, SPAN_ID, TraceParent.UNDECIDED), null);
 		assertThat(headers.get("traceparent")).isNull();
 		assertThat(headers.get("b3")).isEqualTo(TRACE_ID + "-" + SPAN_ID);
 		assertThat(headers.get("X-B3-Sampled")).isNull();
@@ -40,7 +40,7 @@ class TraceHeadersTests {
 
 	@Test
 	void whatIsNotSampledSaysSo() {
-		TraceHeaders headers = new TraceHeaders(TraceParent.of(TRACE_ID, SPAN_ID, 0));
+		TraceHeaders headers = new TraceHeaders(TraceParent.of(TRACE_ID, SPAN_ID, 0), null);
 		assertThat(headers.get("traceparent")).endsWith("-00");
 		assertThat(headers.get("b3")).endsWith("-0");
 		assertThat(headers.get("X-B3-Sampled")).isEqualTo("0");
@@ -48,7 +48,7 @@ class TraceHeadersTests {
 
 	@Test
 	void withoutACallerNothingIsRead() {
-		assertThat(new TraceHeaders(null).get("traceparent")).isNull();
+		assertThat(new TraceHeaders(null, null).get("traceparent")).isNull();
 	}
 
 	@Test
@@ -74,7 +74,7 @@ class TraceHeadersTests {
 	}
 
 	private static TraceParent written(String... keysAndValues) {
-		TraceHeaders headers = new TraceHeaders(null);
+		TraceHeaders headers = new TraceHeaders(null, null);
 		for (int i = 0; i < keysAndValues.length; i += 2) {
 			headers.set(keysAndValues[i], keysAndValues[i + 1]);
 		}

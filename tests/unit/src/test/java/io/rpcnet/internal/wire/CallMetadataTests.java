@@ -43,8 +43,8 @@ class CallMetadataTests {
 		ByteBuf written = new RouteMetadata("a.B.c", 2, "application/json", true).encode("id-1", 1500,
 				Map.of("text/x.tenant", "acme"));
 		assertThat(CallMetadata.decode(written))
-			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json", Duration.ofMillis(1500), null, Map.of(),
-					Map.of("text/x.tenant", "acme"), null, null, null, false, false, true));
+			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json", Duration.ofMillis(1500), null, null,
+					Map.of(), Map.of("text/x.tenant", "acme"), null, null, null, false, false, true));
 	}
 
 	@Test
@@ -93,7 +93,7 @@ class CallMetadataTests {
 	@Test
 	void whatIsNotSaidIsNotRead() {
 		assertThat(CallMetadata.decode(metadata())).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, null, null,
-				Map.of(), Map.of(), null, null, null, false, false, false));
+				null, Map.of(), Map.of(), null, null, null, false, false, false));
 	}
 
 	@Test
