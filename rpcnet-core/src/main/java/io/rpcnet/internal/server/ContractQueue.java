@@ -98,7 +98,7 @@ final class ContractQueue {
 		long timeout = task.call.deadline() - now;
 		double spare = timeout - task.method.time.fastest();
 		double work = waits ? queuedWork() : 0;
-		if (waits && work / this.threads > spare) {
+		if (waits && shortestWait(work, this.waiting) > spare) {
 			recordOverload(timeout, now);
 			return false;
 		}
@@ -122,15 +122,21 @@ final class ContractQueue {
 		if (isLate(this.first, 0, now)) {
 			return this.first;
 		}
-		return isLate(this.last, queuedWork() - this.last.method.time.mean(), now) ? this.last : null;
+		return isLate(this.last, shortestWait(queuedWork() - this.last.method.time.mean(), this.waiting - 1), now)
+				? this.last : null;
 	}
 
-	private boolean isLate(PoolTask task, double workAhead, long now) {
-		if (task.call == null || workAhead / this.threads + task.method.time.fastest() <= task.call.deadline() - now) {
+	private boolean isLate(PoolTask task, double wait, long now) {
+		if (task.call == null || wait + task.method.time.fastest() <= task.call.deadline() - now) {
 			return false;
 		}
 		recordOverload(task.call.deadline() - task.arrival, now);
 		return true;
+	}
+
+	// All running calls may be about to finish, so that the first round starts at once
+	private double shortestWait(double workAhead, int callsAhead) {
+		return (callsAhead < this.threads) ? 0 : workAhead / callsAhead * (callsAhead / this.threads);
 	}
 
 	private double queuedWork() {

@@ -35,6 +35,11 @@ final class ServiceTime {
 	private long backlogMean;
 
 	/**
+	 * The mean of the backlog, less its standard error if times vary as much as the mean.
+	 */
+	private long backlogBound;
+
+	/**
 	 * Create an estimate without measurements.
 	 * @param threads the number of calls that can run at once
 	 */
@@ -45,6 +50,7 @@ final class ServiceTime {
 	void record(long nanos) {
 		this.backlogCount = Math.min(this.backlogCount + 1, AVERAGED);
 		this.backlogMean += (nanos - this.backlogMean) / this.backlogCount;
+		this.backlogBound = (long) (this.backlogMean * (1 - 1 / Math.sqrt(this.backlogCount)));
 		this.sum += nanos;
 		this.minimum = Math.min(this.minimum, nanos);
 		if (++this.count == this.roundSize) {
@@ -57,22 +63,23 @@ final class ServiceTime {
 		}
 	}
 
-	/** Estimate 0 until the next call has finished, because a new backlog has begun. */
+	/** Estimate 0 until further calls have finished, because a new backlog has begun. */
 	void beginBacklog() {
 		this.backlogCount = 0;
 		this.backlogMean = 0;
+		this.backlogBound = 0;
 	}
 
 	/** Return the mean time of a call in nanoseconds, or 0 if it is unknown. */
 	long mean() {
-		return lowest(this.means, this.backlogMean);
+		return lowest(this.means, this.backlogBound);
 	}
 
 	/**
 	 * Return the time of the fastest recent call in nanoseconds, or 0 if it is unknown.
 	 */
 	long fastest() {
-		return lowest(this.minimums, Math.min(this.minimum, this.backlogMean));
+		return lowest(this.minimums, Math.min(this.minimum, this.backlogBound));
 	}
 
 	private static long lowest(long[] values, long limit) {

@@ -43,7 +43,7 @@ class TillTests {
 
 	@RegisterExtension
 	static final GuideApplication server = GuideApplication.ofRpc(StockApplication.class,
-			"shop-node.yml,node-tags.yml,handlers.yml,interrupts.yml,limits.yml,metrics.yml");
+			"shop-node.yml,node-tags.yml,handlers.yml,interrupts.yml,contract-limits.yml,limits.yml,metrics.yml");
 
 	private static ConfigurableApplicationContext client;
 
