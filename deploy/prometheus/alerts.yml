@@ -44,6 +44,19 @@ groups:
           summary: "{{ with $labels.instance }}{{ . }} sees fewer than 3 healthy workers{{ else }}No director can be scraped{{ end }}"
           runbook_url: "https://docs.example.com/rpcnet/runbooks.html#too-few-workers"
 
+      # LowWorkerCount counts the workers of all services together. A contract's series disappears with its last worker, so this
+      # alert compares with the last day. If you retire a service, silence the alert for a day.
+      - alert: ContractWithoutWorkers
+        expr: |
+          (max by (service) (cluster_contract_workers) or max_over_time(max by (service) (cluster_contract_workers)[1d:5m]))
+          unless max by (service) (cluster_contract_workers) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No worker serves {{ $labels.service }}"
+          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-contract-has-no-workers"
+
       # External callers cannot reach the directors, even if the directors are healthy.
       - alert: BalancerWithoutDirectors
         expr: |

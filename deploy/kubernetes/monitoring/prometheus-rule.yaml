@@ -62,6 +62,16 @@ spec:
           annotations:
             summary: "{{ with $labels.instance }}{{ . }} sees fewer than 3 healthy workers{{ else }}No director can be scraped{{ end }}"
             runbook_url: "https://docs.example.com/rpcnet/runbooks.html#too-few-workers"
+        - alert: ContractWithoutWorkers
+          expr: |
+            (max by (service) (cluster_contract_workers) or max_over_time(max by (service) (cluster_contract_workers)[1d:5m]))
+            unless max by (service) (cluster_contract_workers) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "No worker serves {{ $labels.service }}"
+            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-contract-has-no-workers"
         - alert: BalancerWithoutDirectors
           expr: |
             min by (job, instance) (haproxy_backend_active_servers{proxy="directors"}) == 0

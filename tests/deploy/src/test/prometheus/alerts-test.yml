@@ -64,6 +64,32 @@ tests:
               summary: "d1 sees fewer than 3 healthy workers"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#too-few-workers
 
+  - name: a contract has lost its workers, whether its series is zero or has disappeared
+    interval: 30s
+    input_series:
+      - series: 'cluster_contract_workers{job="rpcnet_directors", instance="d1", service="shop.Stock"}'
+        values: '3x12 stale'
+      - series: 'cluster_contract_workers{job="rpcnet_directors", instance="d1", service="shop.Payouts"}'
+        values: '1x12 0x240'
+      - series: 'cluster_contract_workers{job="rpcnet_directors", instance="d1", service="shop.Orders"}'
+        values: '2x12 stale'
+      - series: 'cluster_contract_workers{job="rpcnet_directors", instance="d2", service="shop.Orders"}'
+        values: '2x252'
+    alert_rule_test:
+      - alertname: ContractWithoutWorkers
+        eval_time: 6m
+      - alertname: ContractWithoutWorkers
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { service: shop.Stock, severity: critical }
+            exp_annotations:
+              summary: "No worker serves shop.Stock"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-contract-has-no-workers
+          - exp_labels: { service: shop.Payouts, severity: critical }
+            exp_annotations:
+              summary: "No worker serves shop.Payouts"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-contract-has-no-workers
+
   - name: nobody says how many workers there are
     interval: 30s
     input_series:

@@ -39,11 +39,13 @@ import org.springframework.util.unit.DataSize;
  * 'wait-for-worker', 'data-mime-type', 'attempt-timeout', 'retry.*' and 'token.*'
  * override the 'rpcnet.client.*' properties of the same name. The key 'tags.*' sets the
  * tags that a called node must have. The key 'addresses' restricts calls to a fixed list
- * of 'host:port', and cannot be combined with tags. With Spring Cloud discovery,
- * 'service-id' names the service that exports the contract, and 'port' (7945 by default)
- * is the RPC port of instances without 'rpcnet.port' in their metadata. The key 'methods'
- * is a map keyed by method name whose entries support 'timeout' (which covers a whole
- * stream), 'tags.*', 'attempt-timeout', 'retry.max-attempts' and 'retry.backoff'.
+ * of 'host:port', and cannot be combined with tags. The key 'peer-identities' restricts
+ * calls to nodes whose certificate has one of the listed names. With Spring Cloud
+ * discovery, 'service-id' names the service that exports the contract, and 'port' (7945
+ * by default) is the RPC port of instances without 'rpcnet.port' in their metadata. The
+ * key 'methods' is a map keyed by method name whose entries support 'timeout' (which
+ * covers a whole stream), 'tags.*', 'attempt-timeout', 'retry.max-attempts' and
+ * 'retry.backoff'.
  * @param token Source of the token that authenticates this application to members of the
  * cluster.
  * @param discovery Service discovery mechanism of typed clients: 'gossip' uses the
@@ -290,17 +292,45 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * @param attemptTimeout Maximum time that one attempt of an idempotent call waits for
 	 * the response before the call is retried on another node. Defaults to
 	 * 'rpcnet.client.attempt-timeout'.
+	 * @param peerIdentities DNS names or SPIFFE IDs, one of which must be in the
+	 * certificate of a node that serves this contract. In a name, '*' matches one label
+	 * or path segment. By default, any node that exports the contract is called.
 	 */
 	public record Contract(@Nullable Duration timeout, @Nullable Duration waitForWorker, @Nullable String dataMimeType,
 			@DefaultValue Map<String, String> tags, @DefaultValue List<String> addresses,
 			@DefaultValue Map<String, Method> methods, @Nullable Token token, @Nullable String serviceId,
-			@DefaultValue("7945") int port, @Nullable ContractRetry retry, @Nullable Duration attemptTimeout) {
+			@DefaultValue("7945") int port, @Nullable ContractRetry retry, @Nullable Duration attemptTimeout,
+			@DefaultValue List<String> peerIdentities) {
 
 		/**
 		 * Create an instance.
 		 */
 		@ConstructorBinding
 		public Contract {
+		}
+
+		/**
+		 * Create an instance for a contract that any node may serve.
+		 * @param timeout the timeout for a call, or null for the default
+		 * @param waitForWorker the maximum time to wait for an eligible node, or null for
+		 * the default
+		 * @param dataMimeType the MIME type of the payload format, or null for the
+		 * default
+		 * @param tags the tags that a called node must have
+		 * @param addresses the fixed server addresses, as host:port
+		 * @param methods the client properties by method name
+		 * @param token the token source, or null
+		 * @param serviceId the Spring Cloud service ID, or null
+		 * @param port the RPC port of service instances that do not publish one
+		 * @param retry the retry configuration, or null for the client's
+		 * @param attemptTimeout the timeout of one attempt, or null for the client's
+		 */
+		public Contract(@Nullable Duration timeout, @Nullable Duration waitForWorker, @Nullable String dataMimeType,
+				Map<String, String> tags, List<String> addresses, Map<String, Method> methods, @Nullable Token token,
+				@Nullable String serviceId, int port, @Nullable ContractRetry retry,
+				@Nullable Duration attemptTimeout) {
+			this(timeout, waitForWorker, dataMimeType, tags, addresses, methods, token, serviceId, port, retry,
+					attemptTimeout, List.of());
 		}
 
 		/**

@@ -32,12 +32,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * default, tokens are relayed and a warning is logged. Set to false to relay tokens
  * without the warning. Calls to built-in contracts never carry a token to an attached
  * worker.
+ * @param contracts Director properties for individual forwarded contracts, keyed by
+ * contract name. Each entry supports 'peer-identities': DNS names or SPIFFE IDs, one of
+ * which must be in the certificate of a worker that serves the contract. Case, dashes and
+ * dots in contract names are ignored.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.director")
 public record DirectorProperties(@DefaultValue List<String> forward, @DefaultValue List<String> overflow,
 		@DefaultValue List<Region> regions, @DefaultValue Map<String, List<String>> attach,
-		@Nullable Boolean withholdTokens) {
+		@Nullable Boolean withholdTokens, @DefaultValue Map<String, Contract> contracts) {
 
 	/**
 	 * Create an instance, copying the lists.
@@ -48,6 +52,21 @@ public record DirectorProperties(@DefaultValue List<String> forward, @DefaultVal
 		overflow = List.copyOf(overflow);
 		regions = List.copyOf(regions);
 		attach = Map.copyOf(attach);
+		contracts = Map.copyOf(contracts);
+	}
+
+	/**
+	 * Create an instance for a director that lets any worker serve a contract.
+	 * @param forward the names of the contracts to forward
+	 * @param overflow the names of the contracts that can fail over to another region
+	 * @param regions the other regions, in the order in which they are tried
+	 * @param attach the contracts that attached workers may serve, by certificate
+	 * identity
+	 * @param withholdTokens whether to withhold tokens from attached workers, or null
+	 */
+	public DirectorProperties(List<String> forward, List<String> overflow, List<Region> regions,
+			Map<String, List<String>> attach, @Nullable Boolean withholdTokens) {
+		this(forward, overflow, regions, attach, withholdTokens, Map.of());
 	}
 
 	/**
@@ -79,6 +98,17 @@ public record DirectorProperties(@DefaultValue List<String> forward, @DefaultVal
 	 */
 	public DirectorProperties(List<String> forward) {
 		this(forward, List.of(), List.of());
+	}
+
+	/**
+	 * Director properties for one contract.
+	 *
+	 * @param peerIdentities DNS names or SPIFFE IDs, one of which must be in the
+	 * certificate of a worker that serves this contract. In a name, '*' matches one label
+	 * or path segment. By default, any worker that exports the contract is called.
+	 */
+	public record Contract(@DefaultValue List<String> peerIdentities) {
+
 	}
 
 	/**

@@ -102,6 +102,7 @@ final class CheckCommand {
 		print(ClusterQuestions.drains(nodes, answered));
 		print(ClusterQuestions.regions(views.get(2)));
 		print(ClusterQuestions.clocks(calls, asked, answered));
+		ClusterQuestions.sharedContracts(clusters).forEach((note) -> this.session.terminal().say("! " + note));
 		List<String> refusing = ClusterQuestions.refusing(nodes);
 		if (!refusing.isEmpty()) {
 			this.session.terminal()

@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 import io.rpcnet.cli.connection.CallFailedException;
@@ -118,6 +121,27 @@ final class ClusterQuestions {
 			.forEach((versions) -> versions
 				.forEach((version, labels) -> problems.add("%s: %s".formatted(version, String.join(", ", labels)))));
 		return new Question("Do nodes with the same services have the same version?", problems, "Update and roll back");
+	}
+
+	/** Return a note for each contract that applications with different names export. */
+	static List<String> sharedContracts(List<Json> clusters) {
+		Map<String, Set<String>> owners = new TreeMap<>();
+		for (Json node : clusters) {
+			for (Json member : node.at("view").at("members").items()) {
+				String application = member.at("application").text();
+				if (!application.isEmpty()) {
+					Catalog.names(member.at("contracts").items())
+						.forEach((name) -> owners.computeIfAbsent(name, (key) -> new TreeSet<>()).add(application));
+				}
+			}
+		}
+		return owners.entrySet()
+			.stream()
+			.filter((contract) -> contract.getValue().size() > 1)
+			.map((contract) -> ("The applications %s all export the contract '%s'. They share its calls, unless "
+					+ "callers and directors set its 'peer-identities'.")
+				.formatted(contract.getValue(), contract.getKey()))
+			.toList();
 	}
 
 	static Question certificates(List<Json> nodes, Instant now) {

@@ -9,6 +9,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.balancer.Balancing;
+import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.balancer.DirectorNodes;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.MemberConnector;
@@ -51,7 +52,8 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 	 * @param reachability provides the bean that tracks which members can be called
 	 */
 	NodeConnections forClients(NodeSource source, ObjectProvider<RpcConnectionFactory> factory,
-			ObjectProvider<AttachedWorkers> attached, ObjectProvider<Reachability> reachability) {
+			ObjectProvider<AttachedWorkers> attached, ObjectProvider<Reachability> reachability,
+			ContractServers servers) {
 		ClusterMembership nodes = source.open();
 		if (nodes == null && !this.settings.hasAddresses()) {
 			// There is nothing to connect to, so TLS need not be configured
@@ -63,6 +65,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		// connections
 		EventLoops shared = this.loops.getObject();
 		NodeConnections connections = create(nodes, shared, factory.getObject(), attached.getIfAvailable());
+		connections.restrictTo(servers);
 		attached.ifAvailable((workers) -> connections.reserveIdentities(workers.grants()::covers));
 		if (source.isGossip()) {
 			// Nodes from other sources do not have the ids of members

@@ -26,6 +26,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.balancer.Balancing;
+import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.NodeDiscovery;
 import io.rpcnet.internal.balancer.OpenConnections;
@@ -98,6 +99,17 @@ public final class RpcClientAutoConfiguration {
 				withholding.getIfAvailable(() -> TokenWithholding.NONE));
 	}
 
+	// Not lazy, so that a restriction that cannot be enforced prevents startup
+	@Bean
+	@Lazy(false)
+	ContractServers rpcContractServers(RpcClientProperties properties, NodeProperties node, ClientSettings settings,
+			Environment environment, ObjectProvider<ServerProperties> server, ObjectProvider<EventLoops> loops) {
+		ClientPropertiesReader reader = new ClientPropertiesReader(properties);
+		return new ContractServersReader().client(settings, !reader.directors(node).isEmpty())
+			.director(environment)
+			.read(() -> reader.isEncrypted(server.getObject()), () -> loops.getObject().areInMemory());
+	}
+
 	@Bean
 	@Lazy
 	RpcConnectionFactory rpcConnectionFactory(RpcClientProperties properties, ClientSettings settings,
@@ -158,8 +170,8 @@ public final class RpcClientAutoConfiguration {
 	@DependsOn("rpcFutureThreads")
 	NodeConnections rpcNodeConnections(NodeConnectionsFactory factory, NodeSource source,
 			ObjectProvider<RpcConnectionFactory> connections, ObjectProvider<AttachedWorkers> attached,
-			ObjectProvider<Reachability> reachability) {
-		return factory.forClients(source, connections, attached, reachability);
+			ObjectProvider<Reachability> reachability, ContractServers servers) {
+		return factory.forClients(source, connections, attached, reachability, servers);
 	}
 
 	@Bean

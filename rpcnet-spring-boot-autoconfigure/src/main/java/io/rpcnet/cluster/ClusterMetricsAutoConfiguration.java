@@ -13,6 +13,7 @@ import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.Suspects;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.observability.ClusterMetrics;
+import io.rpcnet.internal.observability.ContractMetrics;
 import io.rpcnet.internal.observability.MembershipMetrics;
 import io.rpcnet.internal.readiness.Majority;
 
@@ -31,6 +32,13 @@ public final class ClusterMetricsAutoConfiguration {
 	ClusterMetrics clusterMetrics(NodeRegistry nodes, WorkerRegistry workers,
 			ObjectProvider<Reachability> reachability) {
 		return new ClusterMetrics(nodes, workers, reachability.getIfAvailable(Reachability::new));
+	}
+
+	@Bean
+	@ConditionalOnBean(ClusterMembership.class)
+	ContractMetrics rpcContractMetrics(ClusterMembership membership, WorkerRegistry workers,
+			ObjectProvider<Reachability> reachability) {
+		return new ContractMetrics(membership, workers, reachability.getIfAvailable(Reachability::new));
 	}
 
 	@Bean

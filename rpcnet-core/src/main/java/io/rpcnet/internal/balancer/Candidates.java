@@ -63,23 +63,6 @@ final class Candidates {
 		return new Candidates(List.copyOf(others), this.balancing, this.identities, this.overflows);
 	}
 
-	/**
-	 * Return these candidates with one connection exchanged.
-	 * @param removed the connection to remove, or null
-	 * @param added the connection to add, or null
-	 */
-	Candidates exchange(@Nullable NodeConnection removed, @Nullable NodeConnection added) {
-		List<NodeConnection> changed = new ArrayList<>(this.all.size() + 1);
-		changed.addAll(this.all);
-		if (removed != null) {
-			changed.remove(removed);
-		}
-		if (added != null) {
-			changed.add(added);
-		}
-		return new Candidates(changed, this.balancing, this.identities, this.overflows);
-	}
-
 	List<NodeConnection> all() {
 		return this.all;
 	}

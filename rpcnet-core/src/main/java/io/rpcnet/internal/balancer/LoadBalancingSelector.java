@@ -1,15 +1,20 @@
 package io.rpcnet.internal.balancer;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -19,6 +24,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.contract.Contract;
 
 /**
@@ -46,7 +52,13 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	private final List<FixedAddress> addresses;
 
+	/** Null if any node may serve the contract. */
+	private final ContractServers.@Nullable Rule rule;
+
 	private volatile Candidates candidates;
+
+	/** The nodes that export the contract, but may not serve it, with the reason. */
+	private volatile Map<NodeConnection, String> rejected = Map.of();
 
 	private volatile boolean served;
 
@@ -65,6 +77,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 		this.candidates = new Candidates(List.of(), connections.balancing(), connections.identities());
 		this.waitForWorker = USUAL_WAIT.equals(waitForWorker) ? null : waitForWorker;
 		this.addresses = List.copyOf(addresses);
+		this.rule = connections.servers().rule(contract.name());
 	}
 
 	/** Return whether calls go to directors, which forward them. */
@@ -119,8 +132,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return this.connections.changes();
 	}
 
-	void candidates(List<NodeConnection> candidates) {
-		use(this.candidates.replaceBy(candidates));
+	void candidates(List<NodeConnection> exporting) {
+		change((before) -> exporting);
 	}
 
 	/**
@@ -129,14 +142,63 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * @param added the connection to add, or null
 	 */
 	void exchange(@Nullable NodeConnection removed, @Nullable NodeConnection added) {
-		use(this.candidates.exchange(removed, added));
+		change((exporting) -> {
+			exporting.remove(removed);
+			if (added != null) {
+				exporting.add(added);
+			}
+			return exporting;
+		});
 	}
 
-	private void use(Candidates changed) {
-		this.candidates = changed;
-		this.served = this.served || !changed.all().isEmpty();
+	/** Apply the contract's peer identities to a connection that has just been opened. */
+	void checkCertificates() {
+		if (this.rule != null) {
+			change(UnaryOperator.identity());
+		}
+	}
+
+	/** Return whether a connection is a candidate, or was rejected as one. */
+	synchronized boolean has(NodeConnection connection) {
+		return this.candidates.all().contains(connection) || this.rejected.containsKey(connection);
+	}
+
+	private void change(UnaryOperator<List<NodeConnection>> change) {
+		synchronized (this) {
+			List<NodeConnection> before = new ArrayList<>(this.candidates.all());
+			before.addAll(this.rejected.keySet());
+			List<NodeConnection> allowed = allowed(change.apply(before));
+			this.candidates = this.candidates.replaceBy(allowed);
+			this.served = this.served || !allowed.isEmpty();
+		}
 		this.connections.countChange();
 		wake();
+	}
+
+	private List<NodeConnection> allowed(List<NodeConnection> exporting) {
+		if (this.rule == null) {
+			this.connections.servers().checkOwners(contract(), exporting);
+			return exporting;
+		}
+		Map<NodeConnection, String> found = new LinkedHashMap<>();
+		for (NodeConnection node : exporting) {
+			String reason = this.rule.rejection(node);
+			if (reason != null) {
+				found.put(node, reason);
+				if (!this.rejected.containsValue(reason)) {
+					this.connections.servers().rejected(contract(), reason);
+				}
+			}
+		}
+		this.rejected = found;
+		return exporting.stream().filter((node) -> !found.containsKey(node)).toList();
+	}
+
+	@Override
+	public boolean permits(NodeConnection node, RSocket socket) {
+		// The directors of another region apply their own rules
+		return this.rule == null || node.region() != null
+				|| this.rule.mismatch(RpcConnectionFactory.serverNames(socket)) == null;
 	}
 
 	/**
@@ -148,6 +210,15 @@ public final class LoadBalancingSelector implements NodeSelector {
 		Set<String> ids = callable.stream().map(Node::id).collect(Collectors.toSet());
 		return Stream.concat(callable.stream(), drainingNodes().stream().filter((node) -> !ids.contains(node.id())))
 			.toList();
+	}
+
+	/**
+	 * Wait for the first connections, if their certificates decide which nodes
+	 * {@link #nodes()} returns. Waits no longer than a call waits for a node.
+	 */
+	public Mono<Void> awaitCertificates() {
+		return (this.rule == null) ? Mono.empty()
+				: Mono.defer(() -> Mono.when(this.candidates.firstAnswers(Map.of(), Set.of()))).take(waitTime());
 	}
 
 	private List<Node> drainingNodes() {
@@ -299,6 +370,12 @@ public final class LoadBalancingSelector implements NodeSelector {
 		String never = neverComes();
 		if (never != null) {
 			return new RpcException(RpcStatus.UNIMPLEMENTED, never);
+		}
+		Collection<String> rejections = this.rejected.values();
+		if (!rejections.isEmpty() && this.candidates.tagged(tags).findAny().isEmpty()) {
+			return new RpcException(RpcStatus.UNAVAILABLE,
+					"No node for '%s' within %d ms: %d export it without an allowed identity, such as %s.".formatted(
+							this.contract.name(), waited.toMillis(), rejections.size(), rejections.iterator().next()));
 		}
 		DirectorNodes directors = this.connections.directors();
 		if (!isFixed() && directors != null) {

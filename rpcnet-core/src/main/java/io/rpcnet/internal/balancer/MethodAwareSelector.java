@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -177,6 +178,11 @@ public final class MethodAwareSelector implements NodeSelector {
 		return new RpcException(RpcStatus.UNIMPLEMENTED,
 				"No node has the method '%s': upgrade the nodes that export this contract before their callers."
 					.formatted(Printable.text(this.method.route())));
+	}
+
+	@Override
+	public boolean permits(NodeConnection node, RSocket socket) {
+		return this.workers.permits(node, socket);
 	}
 
 	@Override

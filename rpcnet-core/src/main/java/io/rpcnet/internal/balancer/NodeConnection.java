@@ -1,6 +1,7 @@
 package io.rpcnet.internal.balancer;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -76,6 +77,9 @@ public final class NodeConnection {
 	/** Belongs to the socket. */
 	private volatile @Nullable Confirmation announced;
 
+	/** Those of the last socket, so that they are known while the node reconnects. */
+	private volatile @Nullable List<String> serverNames;
+
 	private volatile boolean retired;
 
 	private volatile @Nullable String obstacle;
@@ -133,6 +137,11 @@ public final class NodeConnection {
 		return this.announced;
 	}
 
+	/** Return the names in the node's certificate, or null before it is connected. */
+	@Nullable List<String> serverNames() {
+		return this.serverNames;
+	}
+
 	/** Return the monitor of the calls to this node, which successors share. */
 	NodeMonitor monitor() {
 		return this.monitor;
@@ -177,6 +186,9 @@ public final class NodeConnection {
 				this.listener::doubted);
 		this.methods = new KnownMethods(opened, this.listener::methodsChanged);
 		RpcConnectionFactory.countCalls(opened, this::inFlight);
+		// Before calls can choose the socket
+		this.serverNames = RpcConnectionFactory.serverNames(opened);
+		this.listener.authenticated();
 		this.socket = opened;
 		this.obstacle = null;
 		opened.onClose().onErrorComplete().doFinally((signal) -> lost(opened)).subscribe();
@@ -262,6 +274,7 @@ public final class NodeConnection {
 		NodeConnection successor = new NodeConnection(this.node, this.connector, this.timer, this.listener,
 				this.monitor, this.directors, backoff, this.load);
 		successor.firstAnswer.complete(null);
+		successor.serverNames = this.serverNames;
 		return successor;
 	}
 
@@ -284,6 +297,7 @@ public final class NodeConnection {
 		NodeConnection successor = successor(this.backoff);
 		// Open before it can be chosen, and chosen before this one is retired, so that a
 		// call always finds one of them
+		successor.serverNames = RpcConnectionFactory.serverNames(opened);
 		successor.socket = opened;
 		if (this.listener.offerSuccessor(this, successor)) {
 			successor.opened(opened);
@@ -454,6 +468,10 @@ public final class NodeConnection {
 
 		/** The connection was opened. */
 		void opened();
+
+		/** The certificate of a connection is known, and it is about to be used. */
+		default void authenticated() {
+		}
 
 		/** The known methods of the node have changed. */
 		default void methodsChanged() {

@@ -80,6 +80,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	private volatile NodeIdentities identities = NodeIdentities.UNRESERVED;
 
+	private volatile ContractServers servers = ContractServers.unrestricted();
+
 	private @Nullable List<Node> seen;
 
 	private volatile boolean suspended;
@@ -151,6 +153,17 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	NodeIdentities identities() {
 		return this.identities;
+	}
+
+	/**
+	 * Restrict contracts to some nodes. Call this before the first selector is created.
+	 */
+	public void restrictTo(ContractServers servers) {
+		this.servers = servers;
+	}
+
+	ContractServers servers() {
+		return this.servers;
 	}
 
 	private @Nullable String obstacle(Node member) {
@@ -411,8 +424,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		if (this.connections.get(id) == ending) {
 			NodeConnection next = successor.get();
 			this.connections.put(id, next);
-			following()
-				.filter((selector) -> selector.wants(ending.node()) && selector.candidates().all().contains(ending))
+			following().filter((selector) -> selector.wants(ending.node()) && selector.has(ending))
 				.forEach((selector) -> selector.exchange(ending, next));
 			return true;
 		}
@@ -484,6 +496,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 			NodeConnections.this.countChange();
 			NodeConnections.this.selectors.forEach(LoadBalancingSelector::wake);
 			NodeConnections.this.changed.run();
+		}
+
+		@Override
+		public void authenticated() {
+			NodeConnections.this.selectors.forEach(LoadBalancingSelector::checkCertificates);
 		}
 
 		@Override

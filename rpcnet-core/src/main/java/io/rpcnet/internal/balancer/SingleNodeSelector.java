@@ -3,6 +3,7 @@ package io.rpcnet.internal.balancer;
 import java.util.Map;
 import java.util.Set;
 
+import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -39,6 +40,11 @@ public record SingleNodeSelector(LoadBalancingSelector selector, String id) impl
 	@Override
 	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
 		return this.selector.pickOrWait(this.id);
+	}
+
+	@Override
+	public boolean permits(NodeConnection node, RSocket socket) {
+		return this.selector.permits(node, socket);
 	}
 
 	@Override

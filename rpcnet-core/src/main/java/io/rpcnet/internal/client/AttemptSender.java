@@ -190,13 +190,16 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 		// node
 		Payload request = this.call.isChannel() ? null : ClientPayloads.request(this.call, this.attempt, now);
 		RSocket socket = connection.begin();
-		if (socket == null) {
+		if (socket != null) {
+			this.attempt.hold(connection);
+		}
+		if (socket == null || !this.call.clientMethod().selector().permits(connection, socket)) {
+			this.attempt.release();
 			if (request != null) {
 				request.release();
 			}
 			throw ClientFailures.notSent(this.call);
 		}
-		this.attempt.hold(connection);
 		// Check after hold(): if the call ends concurrently, at least one of the two
 		// threads releases the connection
 		if (isOver()) {

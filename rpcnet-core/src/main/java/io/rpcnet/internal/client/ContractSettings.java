@@ -26,11 +26,12 @@ import io.rpcnet.internal.settings.ConfigurableNames;
  * @param serviceId the service that exports the contract, or null when that is not set
  * @param port the RPC port of the service's instances
  * @param retry when calls are sent again
+ * @param peerIdentities the names of the certificates that may serve it; empty for any
  */
 public record ContractSettings(Duration clientTimeout, @Nullable Duration timeout, @Nullable Duration waitForWorker,
 		String dataMimeType, Map<String, String> tags, List<String> addresses,
 		Map<String, RpcClientProperties.Method> methods, RpcClientProperties.@Nullable Token token,
-		@Nullable String serviceId, int port, RetryPolicy retry) {
+		@Nullable String serviceId, int port, RetryPolicy retry, List<String> peerIdentities) {
 
 	public ContractSettings {
 		tags = Map.copyOf(tags);

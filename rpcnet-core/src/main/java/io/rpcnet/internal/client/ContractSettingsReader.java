@@ -88,7 +88,8 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 				tags(set.tags(), path),
 				addresses(set.addresses(), path + ".addresses").stream().map(HostAndPort::toString).distinct().toList(),
 				methods(name, path + ".methods", methods, RelaxedNameSource.methodKeys(keys), set.methods()),
-				set.token(), set.serviceId(), set.port(), RetryPolicyReader.read(common.retry(), set, path));
+				set.token(), set.serviceId(), set.port(), RetryPolicyReader.read(common.retry(), set, path),
+				set.peerIdentities());
 	}
 
 	private static Map<String, RpcClientProperties.Method> methods(String contract, String path,

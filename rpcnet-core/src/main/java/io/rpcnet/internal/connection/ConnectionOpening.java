@@ -1,19 +1,14 @@
 package io.rpcnet.internal.connection;
 
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
-
-import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.rsocket.transport.ServerTransport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,18 +83,7 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 	 * Return the other side of a connection whose handshake has ended.
 	 */
 	static RpcPeer peer(Channel channel) {
-		return new RpcPeer(channel.remoteAddress(), certificate(channel), channel.eventLoop());
-	}
-
-	private static @Nullable X509Certificate certificate(Channel channel) {
-		SslHandler handler = channel.pipeline().get(SslHandler.class);
-		try {
-			return (handler != null) ? (X509Certificate) handler.engine().getSession().getPeerCertificates()[0] : null;
-		}
-		catch (SSLPeerUnverifiedException ex) {
-			// The listener asked for no certificate, or the peer has none
-			return null;
-		}
+		return new RpcPeer(channel.remoteAddress(), RpcPeer.certificate(channel), channel.eventLoop());
 	}
 
 	private void refused(Throwable failure) {

@@ -1,6 +1,8 @@
 package io.rpcnet.internal.connection;
 
 import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 import io.rsocket.Payload;
@@ -18,6 +20,7 @@ import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.PacedFlux;
 import io.rpcnet.internal.frame.RequestResponseRequester;
+import io.rpcnet.internal.tls.ChainCertificate;
 
 /**
  * The requester of a connection. Sends the items of channels no faster than the
@@ -34,6 +37,8 @@ class RequesterRSocket extends RSocketProxy {
 
 	private final NoticeReader notices;
 
+	private final List<String> serverNames;
+
 	/**
 	 * Create the requester.
 	 * @param source rsocket-java's requester
@@ -47,6 +52,8 @@ class RequesterRSocket extends RSocketProxy {
 		this.connection = connection;
 		this.requester = requester;
 		this.notices = notices;
+		X509Certificate certificate = connection.peerCertificate();
+		this.serverNames = (certificate != null) ? ChainCertificate.alternativeNames(certificate) : List.of();
 	}
 
 	/**
@@ -58,6 +65,10 @@ class RequesterRSocket extends RSocketProxy {
 
 	NoticeReader notices() {
 		return this.notices;
+	}
+
+	List<String> serverNames() {
+		return this.serverNames;
 	}
 
 	void watchSilence(RpcConnectionFactory.SilenceListener listener) {

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.connection;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -222,6 +223,16 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public static Flux<Attachment.Confirmation> directors(RSocket connection) {
 		return (connection instanceof RequesterRSocket requester) ? requester.notices().directors() : Flux.never();
+	}
+
+	/**
+	 * Return the alternative names in the certificate of a connection's server.
+	 * @param connection the connection, opened by any factory
+	 * @return the names with their kinds, such as {@code DNS:localhost}; empty without
+	 * TLS
+	 */
+	public static List<String> serverNames(RSocket connection) {
+		return (connection instanceof RequesterRSocket requester) ? requester.serverNames() : List.of();
 	}
 
 	/**

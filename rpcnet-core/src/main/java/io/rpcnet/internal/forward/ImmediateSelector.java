@@ -3,6 +3,7 @@ package io.rpcnet.internal.forward;
 import java.util.Map;
 import java.util.Set;
 
+import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -38,6 +39,11 @@ record ImmediateSelector(LoadBalancingSelector workers) implements NodeSelector 
 	@Override
 	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
 		return Mono.error(() -> NotExecutedException.withoutWorker(this.workers.contract(), null));
+	}
+
+	@Override
+	public boolean permits(NodeConnection node, RSocket socket) {
+		return this.workers.permits(node, socket);
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package io.rpcnet.internal.forward;
 import java.util.Map;
 import java.util.Set;
 
+import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -89,6 +90,11 @@ public final class OverflowSelector implements NodeSelector {
 
 	private RpcException none(Throwable failure, Set<String> refusing) {
 		return new RpcException(RpcStatus.UNAVAILABLE, failure.getMessage() + this.regions.describe(refusing));
+	}
+
+	@Override
+	public boolean permits(NodeConnection node, RSocket socket) {
+		return this.workers.permits(node, socket);
 	}
 
 	@Override

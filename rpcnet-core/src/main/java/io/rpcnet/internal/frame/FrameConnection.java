@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,6 +38,7 @@ import reactor.core.publisher.Sinks;
 
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.EventLoops;
@@ -496,6 +498,14 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	public <H extends ChannelHandler> H handler(Class<H> type) {
 		return Objects.requireNonNull(this.channel.pipeline().get(type), type::getSimpleName);
+	}
+
+	/**
+	 * Return the certificate that the peer has presented in the TLS handshake.
+	 * @return the certificate, or null if it has presented none
+	 */
+	public @Nullable X509Certificate peerCertificate() {
+		return RpcPeer.certificate(this.channel);
 	}
 
 	/**

@@ -142,7 +142,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 							+ "or send the broadcast from a director."));
 		}
 		return Mono.defer(() -> balancer.pickOrWait(Map.of(), Set.of()))
-			.map((first) -> balancer.nodes())
+			.then(balancer.awaitCertificates())
+			.then(Mono.fromSupplier(balancer::nodes))
 			.onErrorResume((failure) -> {
 				List<Node> known = balancer.nodes();
 				boolean allDrain = !known.isEmpty()

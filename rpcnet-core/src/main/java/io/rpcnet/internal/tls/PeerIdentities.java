@@ -3,6 +3,7 @@ package io.rpcnet.internal.tls;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.StringUtils;
 
@@ -12,7 +13,7 @@ import io.rpcnet.internal.log.Printable;
  * The names of which a peer's certificate must have one, in addition to a trusted
  * authority.
  */
-final class PeerIdentities {
+public final class PeerIdentities {
 
 	/** In characters. A certificate may have thousands of long names. */
 	private static final int LONGEST_TEXT = 300;
@@ -30,7 +31,7 @@ final class PeerIdentities {
 	 * label or segment; empty for any peer
 	 * @throws FailureAnalyzedException if no certificate can have one of the names
 	 */
-	PeerIdentities(String key, List<String> expected) {
+	public PeerIdentities(String key, List<String> expected) {
 		this.key = key;
 		this.expected = expected;
 		this.patterns = expected.stream().map((name) -> new CertificateNames(key, name)).toList();
@@ -57,11 +58,24 @@ final class PeerIdentities {
 	 * @throws UnexpectedPeerException if it has none of the names
 	 */
 	void check(X509Certificate certificate) throws UnexpectedPeerException {
-		List<String> names = ChainCertificate.alternativeNames(certificate);
-		if (this.patterns.stream().noneMatch((pattern) -> pattern.isOneOf(names))) {
-			throw new UnexpectedPeerException("its certificate is for %s, but '%s' expects %s"
-				.formatted(StringUtils.truncate(Printable.text(names), LONGEST_TEXT), this.key, this.expected));
+		String mismatch = mismatch(ChainCertificate.alternativeNames(certificate));
+		if (mismatch != null) {
+			throw new UnexpectedPeerException(mismatch);
 		}
+	}
+
+	/**
+	 * Check the alternative names of a certificate.
+	 * @return why they do not match, as a clause; null if one of them does
+	 */
+	public @Nullable String mismatch(List<String> names) {
+		for (CertificateNames pattern : this.patterns) {
+			if (pattern.isOneOf(names)) {
+				return null;
+			}
+		}
+		return "its certificate is for %s, but '%s' expects %s"
+			.formatted(StringUtils.truncate(Printable.text(names), LONGEST_TEXT), this.key, this.expected);
 	}
 
 }

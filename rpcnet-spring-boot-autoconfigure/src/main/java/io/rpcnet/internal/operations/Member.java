@@ -22,6 +22,7 @@ import io.rpcnet.cluster.NodeState;
  * @param state the state, or null to leave it out
  * @param zone the zone
  * @param region the region
+ * @param application the name of the application
  * @param applicationVersion the version of the application
  * @param rpcAddress the address for calls
  * @param gossipAddress the address for gossip
@@ -31,8 +32,9 @@ import io.rpcnet.cluster.NodeState;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Member(@Nullable String id, String label, String role, @Nullable NodeState state, @Nullable String zone,
-		@Nullable String region, @Nullable String applicationVersion, @Nullable String rpcAddress,
-		@Nullable String gossipAddress, int weight, Map<String, String> tags, @Nullable List<NodeContract> contracts) {
+		@Nullable String region, @Nullable String application, @Nullable String applicationVersion,
+		@Nullable String rpcAddress, @Nullable String gossipAddress, int weight, Map<String, String> tags,
+		@Nullable List<NodeContract> contracts) {
 
 	/**
 	 * Return a node as a member.
@@ -54,13 +56,13 @@ public record Member(@Nullable String id, String label, String role, @Nullable N
 	 * Return the same node with its state and contracts.
 	 */
 	Member with(NodeState state, List<NodeContract> contracts) {
-		return new Member(this.id, this.label, this.role, state, this.zone, this.region, this.applicationVersion,
-				this.rpcAddress, this.gossipAddress, this.weight, this.tags, contracts);
+		return new Member(this.id, this.label, this.role, state, this.zone, this.region, this.application,
+				this.applicationVersion, this.rpcAddress, this.gossipAddress, this.weight, this.tags, contracts);
 	}
 
 	private static Member of(Node node, @Nullable NodeState state, @Nullable List<NodeContract> contracts) {
 		return new Member(node.id(), node.label(), node.role().name().toLowerCase(Locale.ROOT), state, node.zone(),
-				node.region(), node.applicationVersion(), node.rpcAddress(),
+				node.region(), node.application(), node.applicationVersion(), node.rpcAddress(),
 				node.gossipAddress().isEmpty() ? null : node.gossipAddress(), node.weight(), new TreeMap<>(node.tags()),
 				contracts);
 	}

@@ -165,7 +165,7 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 		String name = this.environment.getProperty("spring.application.name", "application");
 		String label = this.properties.label();
 		return new Member(null, (label != null) ? label : name, NodeViews.name(this.properties.role()), null,
-				this.properties.zone(), this.properties.region(),
+				this.properties.zone(), this.properties.region(), name,
 				this.environment.getProperty("spring.application.version"), rpcAddress(), null,
 				this.properties.weight(), new TreeMap<>(this.properties.tags()), null);
 	}

@@ -16,8 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.RpcContext;
+import io.rpcnet.RpcException;
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeDescription;
@@ -89,9 +95,63 @@ abstract class AbstractWorkerBehaviourTests {
 		String id = this.cluster.ledger().newId(model);
 		this.cluster.ledger().holdUntil(id, Mono.error(new JobRejectedException(id)));
 		assertThatExceptionOfType(JobRejectedException.class)
-			.isThrownBy(() -> model.call(this.cluster.client(), id, Mono.empty()).block(SOON))
+			.isThrownBy(() -> model.call(this.cluster.client(Jobs.class), id, Mono.empty()).block(SOON))
 			.satisfies((ex) -> assertThat(ex.getId()).isEqualTo(id));
 		assertThat(this.cluster.ledger().executions(id)).hasSize(1);
+	}
+
+	@Test
+	void whenOneContractHangsThenAnotherResponds() {
+		String id = this.cluster.ledger().newId(Model.REQUEST_RESPONSE);
+		Sinks.Empty<Void> release = Sinks.empty();
+		this.cluster.ledger().holdUntil(id, release.asMono());
+		int threads = Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE;
+		CompletableFuture<Long> hanging = createReports(Flux.just(id).repeat(3L * threads - 1)).count().toFuture();
+		Awaitility.await().atMost(SOON).until(() -> this.cluster.ledger().executions(id).size() == threads);
+		assertThat(this.cluster.client(Reports.Neighbour.class).name()).isEqualTo(this.cluster.sharedWorker().name());
+		release.tryEmitEmpty();
+		assertThat(hanging).succeedsWithin(SOON).isEqualTo(3L * threads);
+	}
+
+	@Test
+	void whenWorkerCannotMeetTheDeadlineThenAnotherExecutesTheCall() throws IOException {
+		Worker busy = this.cluster.startWorker("--rpcnet.server.handlers.max-threads=1");
+		String slow = this.cluster.ledger().newId(Model.REQUEST_RESPONSE);
+		this.cluster.ledger().holdUntil(slow, Mono.delay(Duration.ofMillis(100)).then());
+		// Two minutes of work, which fits into the timeout of five minutes
+		Disposable backlog = createReports(Flux.just(slow).repeat(1200))
+			.contextWrite(RpcContext.ofTags(busy.tags())::putInto)
+			.subscribe();
+		Awaitility.await().atMost(SOON).until(() -> this.cluster.ledger().executions(slow).size() > 10);
+		RpcContext impatient = RpcContext.builder().deadlineAfter(Duration.ofMinutes(1)).build();
+		RpcContext onlyBusy = impatient.mutate().tag(Worker.TAG, busy.name()).build();
+		assertThatExceptionOfType(RpcException.class)
+			.isThrownBy(() -> createReports(Flux.just("rejected")).contextWrite(onlyBusy::putInto).blockLast(SOON))
+			.withMessageContaining("The server is overloaded");
+		assertThat(
+				createReports(Flux.just("moved").repeat(49)).contextWrite(impatient::putInto).collectList().block(SOON))
+			.containsOnly(this.cluster.sharedWorker().name());
+		assertThat(this.cluster.ledger().executions("rejected")).isEmpty();
+		backlog.dispose();
+	}
+
+	private Flux<String> createReports(Flux<String> ids) {
+		return ids.flatMap(this.cluster.client(Reports.class)::create, Integer.MAX_VALUE);
+	}
+
+	@Test
+	void workerWithoutThePeerIdentityOfAContractGetsNoneOfItsCalls() throws IOException {
+		Worker other = this.cluster.startWorkerOfOtherTeam();
+		Awaitility.await()
+			.atMost(SOON)
+			.pollInterval(Duration.ofMillis(1))
+			.until(this.cluster.client(Reports.Neighbour.class)::name, other.name()::equals);
+		List<String> ids = Flux.fromArray(Model.values()).repeat(20).concatMap((model) -> {
+			String id = this.cluster.ledger().newId(model);
+			return model.call(this.cluster.client(Jobs.class), id, Mono.empty()).thenReturn(id);
+		}).collectList().block(SOON);
+		Awaitility.await().atMost(SOON).until(() -> ids.stream().allMatch(this.cluster.ledger()::isFinished));
+		assertThat(ids).flatMap(this.cluster.ledger()::executions).containsOnly(this.cluster.sharedWorker().name());
 	}
 
 	@Test

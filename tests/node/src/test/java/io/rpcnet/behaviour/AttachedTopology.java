@@ -12,7 +12,8 @@ class AttachedTopology extends DirectorTopology {
 
 	@Override
 	public TestNode startRouter(TestNodes nodes) {
-		return startDirector(nodes, "--rpcnet.director.attach.[*.example.com]=behaviour.Jobs");
+		return startDirector(nodes, "--rpcnet.director.attach.[*.example.com]=behaviour.*",
+				"--rpcnet.director.attach.[*.other.example.com]=behaviour.*");
 	}
 
 	@Override

@@ -8,12 +8,13 @@ class DirectTopology implements Topology {
 	@Override
 	public TestNode startRouter(TestNodes nodes) {
 		return nodes.start(TestNodes.CallerApplication.class, "caller", "--rpcnet.node.role=client",
-				"--rpcnet.cluster.enabled=true");
+				"--rpcnet.cluster.enabled=true",
+				"--rpcnet.client.contracts.[behaviour.Jobs].peer-identities=*.example.com");
 	}
 
 	@Override
-	public Jobs client(TestNodes nodes, TestNode router) {
-		return router.bean(Jobs.class);
+	public TestNode caller(TestNodes nodes, TestNode router) {
+		return router;
 	}
 
 }

@@ -17,16 +17,15 @@ class DirectorTopology implements Topology {
 
 	final TestNode startDirector(TestNodes nodes, String... more) {
 		List<String> arguments = new ArrayList<>(List.of(more));
-		arguments.addAll(List.of("--rpcnet.node.role=director", "--rpcnet.director.forward=behaviour.Jobs"));
+		arguments.addAll(List.of("--rpcnet.director.contracts.[behaviour.Jobs].peer-identities=*.example.com",
+				"--rpcnet.node.role=director", "--rpcnet.director.forward=behaviour.*"));
 		return nodes.start(TestNodes.DirectorApplication.class, "director", TestNodes.CA, arguments);
 	}
 
 	@Override
-	public Jobs client(TestNodes nodes, TestNode router) {
-		return nodes
-			.start(TestNodes.CallerApplication.class, "caller", "--rpcnet.cluster.enabled=false",
-					"--rpcnet.client.directors=" + router.bean(RpcServer.class).advertisedAddress())
-			.bean(Jobs.class);
+	public TestNode caller(TestNodes nodes, TestNode router) {
+		return nodes.start(TestNodes.CallerApplication.class, "caller", "--rpcnet.cluster.enabled=false",
+				"--rpcnet.client.directors=" + router.bean(RpcServer.class).advertisedAddress());
 	}
 
 }

@@ -26,7 +26,7 @@ final class TestCluster implements AutoCloseable {
 
 	private TestNode router;
 
-	private Jobs client;
+	private TestNode caller;
 
 	private Worker sharedWorker;
 
@@ -38,7 +38,7 @@ final class TestCluster implements AutoCloseable {
 
 	void start() throws IOException {
 		this.router = this.topology.startRouter(this.nodes);
-		this.client = this.topology.client(this.nodes, this.router);
+		this.caller = this.topology.caller(this.nodes, this.router);
 		this.sharedWorker = startWorker();
 		this.workers.remove(this.sharedWorker);
 	}
@@ -47,8 +47,8 @@ final class TestCluster implements AutoCloseable {
 		return this.router;
 	}
 
-	Jobs client() {
-		return this.client;
+	<T> T client(Class<T> contract) {
+		return this.caller.bean(contract);
 	}
 
 	Ledger ledger() {
@@ -64,7 +64,15 @@ final class TestCluster implements AutoCloseable {
 	}
 
 	Worker startWorker(TestCertificates issuer, String... more) throws IOException {
-		String name = "worker-" + (++this.startedWorkers);
+		return startWorker("worker-" + (++this.startedWorkers), issuer, more);
+	}
+
+	/** Start a worker whose certificate may not serve {@link Jobs}. */
+	Worker startWorkerOfOtherTeam() throws IOException {
+		return startWorker("worker-%d.other".formatted(++this.startedWorkers), TestNodes.CA);
+	}
+
+	private Worker startWorker(String name, TestCertificates issuer, String... more) throws IOException {
 		Relay link = new Relay();
 		List<String> arguments = new ArrayList<>(this.topology.connectWorker(this.router, link));
 		arguments.addAll(List.of("--rpcnet.node.role=worker", "--rpcnet.node.tags." + Worker.TAG + "=" + name));
@@ -94,7 +102,7 @@ final class TestCluster implements AutoCloseable {
 
 	/** Start calls of the given models to the workers that have the given tags. */
 	Traffic call(Map<String, String> tags, Model... models) {
-		Traffic started = new Traffic(this.client, this.nodes.ledger(), List.of(models), tags);
+		Traffic started = new Traffic(client(Jobs.class), this.nodes.ledger(), List.of(models), tags);
 		this.traffic.add(started);
 		return started;
 	}

@@ -55,7 +55,7 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	@EnableAutoConfiguration
-	@ImportRpcClients(types = Jobs.class)
+	@ImportRpcClients(types = { Jobs.class, Reports.class, Reports.Neighbour.class })
 	static class CallerApplication {
 
 	}
@@ -66,7 +66,7 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	@EnableAutoConfiguration
-	@Import(JobsService.class)
+	@Import({ JobsService.class, Reports.Service.class, Reports.NeighbourService.class })
 	static class WorkerApplication {
 
 	}

@@ -8,14 +8,15 @@ import io.rpcnet.cluster.ReservedPorts;
 
 /**
  * The path of a call from the caller to a worker. The <em>router</em> is the node that
- * selects the worker and is connected to it: the caller itself, or a director.
+ * selects the worker and is connected to it: the caller itself, or a director. It lets
+ * only certificates for {@code *.example.com} serve {@link Jobs}.
  */
 interface Topology {
 
 	TestNode startRouter(TestNodes nodes);
 
-	/** Return a client whose calls pass through the router. */
-	Jobs client(TestNodes nodes, TestNode router);
+	/** Return a node whose calls pass through the router. */
+	TestNode caller(TestNodes nodes, TestNode router);
 
 	/**
 	 * Place a link between the router and a worker that is about to start. By default,

@@ -22,4 +22,15 @@ class ClusterQuestionsTests {
 			.containsExactly("3 members: director", "2 members: worker");
 	}
 
+	@Test
+	void contractOfTwoApplicationsIsNoted() {
+		String views = """
+				[{"view":{"members":[{"application":"shop","contracts":[{"name":"Users"},{"name":"Stock"}]},
+				{"application":"shop","contracts":[{"name":"Stock"}]},{"contracts":[{"name":"Stock"}]},
+				{"application":"payroll","contracts":[{"name":"Users"}]}]}}]""";
+		assertThat(ClusterQuestions.sharedContracts(JsonReader.read(views).items())).singleElement()
+			.asString()
+			.startsWith("The applications [payroll, shop] all export the contract 'Users'.");
+	}
+
 }

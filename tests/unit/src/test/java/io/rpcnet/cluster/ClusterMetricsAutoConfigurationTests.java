@@ -39,6 +39,7 @@ class ClusterMetricsAutoConfigurationTests {
 					() -> (metadata) -> metadata.rpcAddress("127.0.0.1:7945").contract("orders", 2))
 			.run((context) -> assertThat(context.getBean(PrometheusMeterRegistry.class).scrape()).contains(
 					"cluster_healthy_workers 1.0\n", "cluster_partitioned 0.0\n",
+					"cluster_contract_workers{service=\"orders\"} 1.0\n",
 					"cluster_members{role=\"worker\",state=\"up\"} 1.0\n",
 					"cluster_members{role=\"director\",state=\"up\"} 0.0\n",
 					"cluster_members{role=\"worker\",state=\"draining\"} 0.0\n"));

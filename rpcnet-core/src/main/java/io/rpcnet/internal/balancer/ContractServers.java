@@ -1,0 +1,116 @@
+package io.rpcnet.internal.balancer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.internal.settings.RelaxedName;
+import io.rpcnet.internal.tls.PeerIdentities;
+
+/**
+ * Decides which nodes may serve each contract, by the {@code peer-identities} of the
+ * contract. Warns if a contract without them has more than one owner. Thread-safe.
+ */
+public final class ContractServers {
+
+	private static final Logger logger = LoggerFactory.getLogger(ContractServers.class);
+
+	/** By the letters of the contract's name. A node must satisfy each of the list. */
+	private final Map<String, List<PeerIdentities>> identities;
+
+	private final String property;
+
+	private final WarningThrottle rejections = new WarningThrottle(logger);
+
+	/** The contracts about which a warning was logged. */
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Create the rules.
+	 * @param identities the identities, by the letters of the contract's name
+	 * @param property the parent key of the contracts that messages advise
+	 */
+	public ContractServers(Map<String, List<PeerIdentities>> identities, String property) {
+		this.identities = Map.copyOf(identities);
+		this.property = property;
+	}
+
+	/** Create rules that let any node serve any contract. */
+	static ContractServers unrestricted() {
+		return new ContractServers(Map.of(), "rpcnet.client.contracts");
+	}
+
+	/** Return the rule of a contract, or null if any node may serve it. */
+	@Nullable Rule rule(String contract) {
+		List<PeerIdentities> required = this.identities.isEmpty() ? null
+				: this.identities.get(RelaxedName.of(contract).letters());
+		return (required != null) ? new Rule(required) : null;
+	}
+
+	/** Report a node that exports a contract, but may not serve it. */
+	void rejected(String contract, String reason) {
+		this.rejections.warn("Not calling {} on {}", "'" + contract + "'", reason);
+	}
+
+	/** Warn once if the nodes of a contract without a rule are different applications. */
+	void checkOwners(String contract, List<NodeConnection> nodes) {
+		if (nodes.size() < 2 || Contract.isBuiltIn(contract) || this.reported.contains(contract)) {
+			return;
+		}
+		Set<String> applications = nodes.stream()
+			.map((connection) -> connection.node().application())
+			.filter(Objects::nonNull)
+			.collect(Collectors.toCollection(TreeSet::new));
+		if (applications.size() > 1 && this.reported.add(contract)) {
+			logger.warn(
+					"The applications {} all export the contract '{}', so they share its calls. If they are different "
+							+ "services, rename one with @RpcContract(name = …). To choose the nodes that may serve it, "
+							+ "set '{}.peer-identities'",
+					Printable.text(applications), Printable.text(contract),
+					Printable.text(ConfigurableNames.key(this.property, contract)));
+		}
+	}
+
+	/**
+	 * The certificates that may serve one contract.
+	 *
+	 * @param required the lists of names, each of which a certificate must match
+	 */
+	record Rule(List<PeerIdentities> required) {
+
+		/** Return why a certificate may not serve the contract, or null if it may. */
+		@Nullable String mismatch(List<String> names) {
+			for (PeerIdentities identities : this.required) {
+				String mismatch = identities.mismatch(names);
+				if (mismatch != null) {
+					return mismatch;
+				}
+			}
+			return null;
+		}
+
+		/**
+		 * Return why a node may not serve the contract. Null if it may, or if it has not
+		 * been connected yet.
+		 */
+		@Nullable String rejection(NodeConnection node) {
+			List<String> names = node.serverNames();
+			String mismatch = (names != null) ? mismatch(names) : null;
+			return (mismatch != null) ? Printable.text(node.node().label()) + ": " + mismatch : null;
+		}
+
+	}
+
+}

@@ -1,0 +1,121 @@
+package io.rpcnet.client;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.env.Environment;
+import org.springframework.util.PatternMatchUtils;
+
+import io.rpcnet.director.DirectorProperties;
+import io.rpcnet.internal.balancer.ContractServers;
+import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.internal.settings.RelaxedName;
+import io.rpcnet.internal.settings.RelaxedNameSource;
+import io.rpcnet.internal.tls.PeerIdentities;
+
+/**
+ * Reads the {@code peer-identities} of contracts, of the client and of the director.
+ * Rejects those that could not be enforced.
+ */
+final class ContractServersReader {
+
+	private static final String DIRECTOR = "rpcnet.director.contracts";
+
+	private static final String SUFFIX = ".peer-identities";
+
+	private final Map<String, List<PeerIdentities>> identities = new HashMap<>();
+
+	private final List<String> keys = new ArrayList<>();
+
+	private boolean forwarding;
+
+	/**
+	 * Read the properties of the client.
+	 * @param throughDirectors whether calls without fixed addresses go to directors
+	 */
+	ContractServersReader client(ClientSettings settings, boolean throughDirectors) {
+		settings.contracts().forEach((name, contract) -> {
+			String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + SUFFIX;
+			if (throughDirectors && contract.addresses().isEmpty() && !contract.peerIdentities().isEmpty()) {
+				throw new FailureAnalyzedException(
+						"'%s' is set, but '%s' is called through directors, which choose the worker.".formatted(key,
+								name),
+						"Remove the property, and set '%s' on the directors."
+							.formatted(ConfigurableNames.key(DIRECTOR, name) + SUFFIX));
+			}
+			add(name, key, contract.peerIdentities());
+		});
+		return this;
+	}
+
+	/** Read the properties of the director. */
+	ContractServersReader director(Environment environment) {
+		if (!BoundProperties.areSet("rpcnet.director", environment)) {
+			return this;
+		}
+		String[] forward = Binder.get(environment)
+			.bind("rpcnet.director.forward", String[].class)
+			.orElse(new String[0]);
+		this.forwarding = forward.length > 0;
+		Map<String, DirectorProperties.Contract> bound = RelaxedNameSource.bind(environment, DIRECTOR,
+				DirectorProperties.Contract.class);
+		RelaxedNameSource.keys(environment, DIRECTOR).forEach((name, set) -> {
+			String path = ConfigurableNames.key(DIRECTOR, name);
+			requireForwarded(name, path, forward);
+			ConfigurableNames.requireComponents(set, DirectorProperties.Contract.class, path, "a contract");
+			DirectorProperties.Contract contract = bound.get(RelaxedName.of(name).letters());
+			add(name, path + SUFFIX, (contract != null) ? contract.peerIdentities() : List.of());
+		});
+		return this;
+	}
+
+	private static void requireForwarded(String name, String path, String[] forward) {
+		String[] patterns = Arrays.stream(forward)
+			.map((pattern) -> pattern.replaceAll("[^A-Za-z0-9*]", "").toLowerCase(Locale.ROOT))
+			.toArray(String[]::new);
+		if (name.contains("*") || !PatternMatchUtils.simpleMatch(patterns, RelaxedName.of(name).letters())) {
+			throw new FailureAnalyzedException(
+					"'%s' does not name one of the contracts in 'rpcnet.director.forward', %s.".formatted(path,
+							List.of(forward)),
+					"Use the full name of a forwarded contract, without '*'. In YAML, write a name with dots as "
+							+ "\"[text.WordCount]\". In an environment variable, write it as TEXTWORDCOUNT.");
+		}
+	}
+
+	private void add(String contract, String key, List<String> names) {
+		if (!names.isEmpty()) {
+			this.keys.add(key);
+			this.identities.computeIfAbsent(RelaxedName.of(contract).letters(), (letters) -> new ArrayList<>())
+				.add(new PeerIdentities(key, names));
+		}
+	}
+
+	/**
+	 * Return the rules.
+	 * @param encrypted whether the client uses TLS
+	 * @param inMemory whether a test connects the clients to the application's own
+	 * services
+	 */
+	ContractServers read(BooleanSupplier encrypted, BooleanSupplier inMemory) {
+		boolean enforced = !this.keys.isEmpty() && !inMemory.getAsBoolean();
+		if (enforced && !encrypted.getAsBoolean()) {
+			throw new FailureAnalyzedException(
+					"'%s' is set, but the client does not use TLS, so servers have no certificates.".formatted(
+							this.keys.get(0)),
+					"Set 'rpcnet.client.ssl.enabled' to true, or remove the property.");
+		}
+		return new ContractServers(enforced ? this.identities : Map.of(),
+				this.forwarding ? DIRECTOR : ContractSettingsReader.CONTRACTS);
+	}
+
+}

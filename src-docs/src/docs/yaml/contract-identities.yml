@@ -1,0 +1,5 @@
+rpcnet:
+  client:
+    contracts:
+      "[shop.Payouts]":
+        peer-identities: payouts.shop.example.com, spiffe://example.com/payouts/*

@@ -1,0 +1,64 @@
+package io.rpcnet.behaviour;
+
+import org.springframework.beans.factory.annotation.Value;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcService;
+
+/**
+ * A second contract of the workers, with blocking handlers that are slow.
+ */
+@RpcContract(name = "behaviour.Reports")
+interface Reports {
+
+	/** Block a thread until the {@link Ledger} releases the call. */
+	Mono<String> create(String id);
+
+	/** Respond at once with the name of the worker, on a handler thread. */
+	@RpcContract(name = "behaviour.Neighbour")
+	interface Neighbour {
+
+		String name();
+
+	}
+
+	/** The contract has a {@code Mono} only for its callers. */
+	@RpcService
+	@RpcContract(name = "behaviour.Reports")
+	class Service {
+
+		private final Ledger ledger;
+
+		private final String worker;
+
+		Service(Ledger ledger, @Value("${rpcnet.node.label}") String worker) {
+			this.ledger = ledger;
+			this.worker = worker;
+		}
+
+		public String create(String id) {
+			this.ledger.started(id, this.worker);
+			this.ledger.whenReleased(id).block();
+			return this.worker;
+		}
+
+	}
+
+	@RpcService
+	class NeighbourService implements Neighbour {
+
+		private final String worker;
+
+		NeighbourService(@Value("${rpcnet.node.label}") String worker) {
+			this.worker = worker;
+		}
+
+		@Override
+		public String name() {
+			return this.worker;
+		}
+
+	}
+
+}
