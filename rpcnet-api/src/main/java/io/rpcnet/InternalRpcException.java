@@ -15,13 +15,14 @@ public final class InternalRpcException {
 	}
 
 	/**
-	 * Mark an exception as a business error.
-	 * @param failure the exception
-	 * @return the same exception
+	 * Return an exception with details.
+	 * @param failure the exception, without details
+	 * @param details the application's value, {@link EncodedDetails}, or null
+	 * @param businessError whether it is a business error
+	 * @return a copy, or the same exception if there is nothing to add
 	 */
-	public static RpcException markAsBusinessError(RpcException failure) {
-		failure.businessError = true;
-		return failure;
+	public static RpcException with(RpcException failure, @Nullable Object details, boolean businessError) {
+		return (details != null || businessError) ? new RpcException(failure, details, businessError) : failure;
 	}
 
 	/**
@@ -30,21 +31,17 @@ public final class InternalRpcException {
 	 * @return the application's value, {@link EncodedDetails}, or null
 	 */
 	public static @Nullable Object details(RpcException failure) {
-		return failure.details;
+		return failure.rawDetails();
 	}
 
 	/**
 	 * Copy the details, and whether the exception is a business error.
-	 * @param <E> the type of the target
 	 * @param source the exception to copy from
-	 * @param target the exception to copy to
-	 * @return the target
+	 * @param target the exception with all other fields
+	 * @return the target, or a copy of it
 	 */
-	public static <E extends RpcException> E copyDetails(RpcException source, E target) {
-		RpcException copy = target;
-		copy.details = source.details;
-		copy.businessError = source.businessError;
-		return target;
+	public static RpcException copyDetails(RpcException source, RpcException target) {
+		return with(target, source.rawDetails(), source.isBusinessError());
 	}
 
 	/**

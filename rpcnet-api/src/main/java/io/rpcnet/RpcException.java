@@ -30,9 +30,9 @@ public class RpcException extends RuntimeException {
 
 	private final @Nullable Duration retryAfter;
 
-	transient @Nullable Object details;
+	private final transient @Nullable Object details;
 
-	boolean businessError;
+	private final boolean businessError;
 
 	/**
 	 * Create an exception that is retryable if its status is retryable by default.
@@ -91,6 +91,28 @@ public class RpcException extends RuntimeException {
 		this.retryable = retryable;
 		this.requestId = requestId;
 		this.retryAfter = retryAfter;
+		this.details = null;
+		this.businessError = false;
+	}
+
+	/**
+	 * Create a copy of an exception, so that a subclass can have {@link #withDetails
+	 * details}.
+	 * @param original the exception whose fields and cause are copied
+	 */
+	protected RpcException(RpcException original) {
+		this(original, original.details, original.businessError);
+	}
+
+	RpcException(RpcException original, @Nullable Object details, boolean businessError) {
+		super(original.getMessage(), original.getCause());
+		this.status = original.status;
+		this.type = original.type;
+		this.retryable = original.retryable;
+		this.requestId = original.requestId;
+		this.retryAfter = original.retryAfter;
+		this.details = details;
+		this.businessError = businessError;
 	}
 
 	/**
@@ -137,15 +159,18 @@ public class RpcException extends RuntimeException {
 	}
 
 	/**
-	 * Set the data that the caller reads with {@link #details(Class)}. It is sent as JSON
-	 * of at most 16 KB. If it is larger or cannot be serialized, the server logs a
-	 * warning and sends the error without it.
+	 * Return a copy of this exception with data that the caller reads with
+	 * {@link #details(Class)}. The data is sent as JSON of at most 16 KB. If it is larger
+	 * or cannot be serialized, the server logs a warning and sends the error without it.
 	 * @param details a value of any type that a contract method could return
-	 * @return this exception
+	 * @return the copy
 	 */
 	public RpcException withDetails(Object details) {
-		this.details = details;
-		return this;
+		return new RpcException(this, details, this.businessError);
+	}
+
+	@Nullable Object rawDetails() {
+		return this.details;
 	}
 
 	/**

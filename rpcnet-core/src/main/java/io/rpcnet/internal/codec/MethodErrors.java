@@ -59,9 +59,9 @@ public final class MethodErrors {
 		for (DeclaredError error : this.declared) {
 			if (error.exception().isInstance(thrown)) {
 				String message = Objects.requireNonNullElse(thrown.getMessage(), error.type());
-				return InternalRpcException
-					.markAsBusinessError(new RpcException(error.status(), message, error.type(), false, null, thrown))
-					.withDetails(this.details.encoded(json(error, thrown)));
+				return InternalRpcException.with(
+						new RpcException(error.status(), message, error.type(), false, null, thrown),
+						this.details.encoded(json(error, thrown)), true);
 			}
 		}
 		return null;

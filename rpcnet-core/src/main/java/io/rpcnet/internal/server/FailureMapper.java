@@ -9,7 +9,6 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import reactor.core.Exceptions;
 
-import io.rpcnet.InternalRpcException;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
@@ -49,8 +48,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 		}
 		if (reason instanceof RpcException known) {
 			// Before the call has begun, only this node can have refused it
-			return !call.hasBegun() ? known : isOfNestedCall(known)
-					? InternalRpcException.copyDetails(known, new NestedCallException(known)) : own(known);
+			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
 		}
 		// The handler's own scope is closed if it threw, and mappers may log, too
 		try (CallLogScope scope = call.openLogScope()) {
@@ -64,8 +62,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 
 	private static RpcException own(RpcException thrown) {
 		boolean known = thrown instanceof InterruptedCallException || thrown instanceof NestedCallException;
-		return (thrown.status() == RpcStatus.ABORTED && !known)
-				? InternalRpcException.copyDetails(thrown, new InterruptedCallException(thrown)) : thrown;
+		return (thrown.status() == RpcStatus.ABORTED && !known) ? new InterruptedCallException(thrown) : thrown;
 	}
 
 	private static boolean isOfNestedCall(RpcException failure) {

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.server;
 
+import io.rpcnet.InternalRpcException;
 import io.rpcnet.RpcException;
 
 /**
@@ -16,8 +17,8 @@ final class NestedCallException extends RpcException {
 	 * @param nested the failure of the nested call
 	 */
 	NestedCallException(RpcException nested) {
-		super(nested.status(), String.valueOf(nested.getMessage()), nested.type(), false, null, nested.retryAfter(),
-				nested);
+		super(InternalRpcException.copyDetails(nested, new RpcException(nested.status(),
+				String.valueOf(nested.getMessage()), nested.type(), false, null, nested.retryAfter(), nested)));
 	}
 
 }

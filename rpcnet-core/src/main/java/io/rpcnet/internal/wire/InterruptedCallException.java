@@ -1,5 +1,6 @@
 package io.rpcnet.internal.wire;
 
+import io.rpcnet.InternalRpcException;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 
@@ -23,8 +24,8 @@ public final class InterruptedCallException extends RpcException {
 	 * @param thrown what the handler has thrown
 	 */
 	public InterruptedCallException(RpcException thrown) {
-		super(RpcStatus.ABORTED, String.valueOf(thrown.getMessage()), thrown.type(), false, null, thrown.retryAfter(),
-				thrown);
+		super(InternalRpcException.copyDetails(thrown, new RpcException(RpcStatus.ABORTED,
+				String.valueOf(thrown.getMessage()), thrown.type(), false, null, thrown.retryAfter(), thrown)));
 	}
 
 }

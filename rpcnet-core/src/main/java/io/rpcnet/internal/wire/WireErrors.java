@@ -297,12 +297,11 @@ public final class WireErrors {
 		RpcException decoded = new RpcException(status, message(node, error), node.path("type").asString(status.type()),
 				node.path("retryable").asBoolean(retryable), node.path("requestId").asString(requestId),
 				retryAfter(node.path("retryAfterMillis")), error);
-		if (details != null && node.hasNonNull("details")) {
-			decoded.withDetails(details.apply(node.get("details").toString()));
-		}
+		Object data = (details != null && node.hasNonNull("details")) ? details.apply(node.get("details").toString())
+				: null;
 		boolean business = node.path("business").asBoolean(false)
 				&& (status == RpcStatus.INVALID_ARGUMENT || status == RpcStatus.NOT_FOUND);
-		return business ? InternalRpcException.markAsBusinessError(decoded) : decoded;
+		return InternalRpcException.with(decoded, data, business);
 	}
 
 	/**

@@ -73,10 +73,12 @@ public final class ContractMetrics implements MeterBinder, ApplicationListener<C
 			.flatMap(ContractMetrics::contracts)
 			.collect(Collectors.toSet());
 		exported.forEach(this::add);
-		this.gauges.forEach((registry, known) -> Set.copyOf(known.keySet())
-			.stream()
-			.filter((contract) -> !exported.contains(contract))
-			.forEach((contract) -> registry.remove(known.remove(contract))));
+		this.gauges.forEach((registry, known) -> Map.copyOf(known).forEach((contract, gauge) -> {
+			if (!exported.contains(contract)) {
+				known.remove(contract);
+				registry.remove(gauge);
+			}
+		}));
 	}
 
 	private static Stream<String> contracts(Node node) {

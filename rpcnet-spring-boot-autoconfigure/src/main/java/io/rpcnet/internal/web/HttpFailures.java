@@ -60,11 +60,10 @@ public record HttpFailures(boolean relaying) {
 				.ofNullable((suppressed instanceof RpcException call) ? call.requestId() : null))
 			.findFirst()
 			.orElse(null);
-		return InternalRpcException
-			.markAsBusinessError(new RpcException(annotation.status(),
-					Objects.requireNonNullElse(error.getMessage(), annotation.type()), annotation.type(), false,
-					requestId, error))
-			.withDetails(details);
+		return InternalRpcException.with(
+				new RpcException(annotation.status(), Objects.requireNonNullElse(error.getMessage(), annotation.type()),
+						annotation.type(), false, requestId, error),
+				details, true);
 	}
 
 	/**

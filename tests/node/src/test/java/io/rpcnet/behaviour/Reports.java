@@ -23,10 +23,16 @@ interface Reports {
 
 	}
 
-	/** The contract has a {@code Mono} only for its callers. */
-	@RpcService
+	/** The contract as the workers declare it. */
 	@RpcContract(name = "behaviour.Reports")
-	class Service {
+	interface Blocking {
+
+		String create(String id);
+
+	}
+
+	@RpcService
+	class Service implements Blocking {
 
 		private final Ledger ledger;
 
@@ -37,6 +43,7 @@ interface Reports {
 			this.worker = worker;
 		}
 
+		@Override
 		public String create(String id) {
 			this.ledger.started(id, this.worker);
 			this.ledger.whenReleased(id).block();

@@ -215,7 +215,7 @@ class ContractOwnersTests {
 
 	@RpcService
 	@RpcContract(name = "owners.Stock")
-	static class StockService {
+	public static class StockService {
 
 		public int count() {
 			return 3;

@@ -252,7 +252,7 @@ class RpcNetCommandTests {
 
 	@RpcService
 	@RpcContract(name = "shop.Orders")
-	static class Orders {
+	public static class Orders {
 
 		public void place() throws ClosedException {
 			throw new ClosedException(2);

@@ -150,7 +150,7 @@ class HandlerLimitsTests {
 
 	@RpcService
 	@RpcContract(name = "limits.Reports")
-	static class ReportService {
+	public static class ReportService {
 
 		private final AtomicInteger begun = new AtomicInteger();
 
