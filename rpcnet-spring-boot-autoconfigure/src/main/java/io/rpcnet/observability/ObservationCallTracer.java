@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -63,6 +64,7 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 	}
 
 	@Override
+	@SuppressWarnings("try")
 	public @Nullable CallSpan client(ContractMethod method, String requestId, ContextView reactor) {
 		CallSpan handled = reactor.getOrDefault(CallSpan.class, null);
 		if (handled instanceof PropagatedTrace trace && trace.isUntouched() && trace.header().isUnsampled()
@@ -71,8 +73,14 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		}
 		Observation parent = reactor.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
 		if (parent == null) {
-			parent = this.registry.getCurrentObservation();
+			return client(method, requestId, this.registry.getCurrentObservation());
 		}
+		try (RpcContext.Scope scope = (this.passed != null) ? this.passed.enterForBaggage(parent) : null) {
+			return client(method, requestId, parent);
+		}
+	}
+
+	private @Nullable CallSpan client(ContractMethod method, String requestId, @Nullable Observation parent) {
 		CallSpan trace = (this.passed != null) ? this.passed.unsampled(parent) : null;
 		return (trace != null) ? trace : observe(method, requestId, parent);
 	}
@@ -84,9 +92,7 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		if (observation.isNoop()) {
 			return (this.passed != null) ? this.passed.pass(parent) : null;
 		}
-		observation.parentObservation(parent);
-		Observation started = (this.passed != null) ? this.passed.start(observation, parent) : observation.start();
-		return new ClientSpan(started, context, context.baggage(this.warnings));
+		return new ClientSpan(observation.parentObservation(parent).start(), context, context.baggage(this.warnings));
 	}
 
 }

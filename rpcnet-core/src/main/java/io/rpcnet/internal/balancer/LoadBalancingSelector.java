@@ -38,6 +38,9 @@ public final class LoadBalancingSelector implements NodeSelector {
 	/** The version of a contract whose nodes may export any version. */
 	public static final int ANY_VERSION = 0;
 
+	/** The name of a selector that stands for contracts which no node exports. */
+	public static final String NO_CONTRACT = "*";
+
 	private final NodeConnections connections;
 
 	/**
@@ -107,6 +110,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	boolean wants(Node node) {
+		// A member that claims this name must not get the calls of other contracts
+		if (this.contract.name().equals(NO_CONTRACT)) {
+			return false;
+		}
 		// Every node with a listener has the built-in contracts, and does not list them
 		if (this.connections.directors() != null || Contract.isBuiltIn(this.contract.name())) {
 			return node.rpcAddress() != null;

@@ -68,7 +68,7 @@ final class ClientFailures {
 	static RpcException decode(ClientCall call, Throwable failure) {
 		return WireErrors.decode(UserCodeErrors.described(failure), call.requestId(),
 				call.clientMethod().contractMethod().idempotent(),
-				call.clientMethod().codec().errors().details()::encoded);
+				call.clientMethod().codec().errors().details()::received);
 	}
 
 	static RpcException deadlineExceeded(ClientCall call, @Nullable Throwable cause) {

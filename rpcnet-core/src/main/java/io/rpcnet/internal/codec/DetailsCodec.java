@@ -96,8 +96,13 @@ public final class DetailsCodec {
 		}
 	}
 
+	/** Return the details of an ERROR frame, or null if they exceed the limit. */
+	public @Nullable EncodedDetails received(String json) {
+		return (ByteBufUtil.utf8Bytes(json) <= MAX_BYTES) ? encoded(json) : null;
+	}
+
 	/** Return details that {@link RpcException#details(Class)} can decode. */
-	public EncodedDetails encoded(String json) {
+	EncodedDetails encoded(String json) {
 		return new JsonDetails(json, this);
 	}
 

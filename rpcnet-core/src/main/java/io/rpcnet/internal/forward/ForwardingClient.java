@@ -51,7 +51,7 @@ public final class ForwardingClient {
 	private static final int MAX_ROUTE_BYTES = 255;
 
 	/** Stands for all contracts that no member has exported. */
-	private static final String UNKNOWN = "*";
+	private static final String UNKNOWN = LoadBalancingSelector.NO_CONTRACT;
 
 	private static final Pattern MIME_TYPE = Pattern.compile("[\\x21-\\x7E]{1,128}");
 

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContractQueue {
 
-	/** The contract is overloaded until no call has been rejected for this long. */
-	private static final long OVERLOAD_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long SHORTEST_CALM = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final long LONGEST_CALM = TimeUnit.SECONDS.toNanos(1);
 
 	/** Under overload, a call may wait for this fraction of its spare time. */
 	private static final int WAIT_DIVISOR = 4;
@@ -38,6 +39,8 @@ final class ContractQueue {
 
 	/** Whether calls have waited since a call last found a free thread. */
 	private boolean backlog;
+
+	private long backlogBegan;
 
 	private long overloadedAt;
 
@@ -74,8 +77,11 @@ final class ContractQueue {
 		task.measuresCpu = this.overloadedTimeout != 0;
 	}
 
-	void finished(PoolTask task, long nanos, long now) {
+	void released() {
 		this.running--;
+	}
+
+	void finished(PoolTask task, long nanos, long now) {
 		task.method.time.record(nanos);
 		if (task.measuresCpu) {
 			this.load.record(task.cpuNanos, now);
@@ -89,6 +95,7 @@ final class ContractQueue {
 	boolean admit(PoolTask task, boolean waits, long now) {
 		if (waits && !this.backlog) {
 			this.methods.forEach((method) -> method.time.beginBacklog());
+			this.backlogBegan = now;
 		}
 		this.backlog = waits;
 		endOverload(now);
@@ -98,7 +105,7 @@ final class ContractQueue {
 		long timeout = task.call.deadline() - now;
 		double spare = timeout - task.method.time.fastest();
 		double work = waits ? queuedWork() : 0;
-		if (waits && shortestWait(work, this.waiting) > spare) {
+		if (waits && isLasting(timeout, now) && shortestWait(work, this.waiting) > spare) {
 			recordOverload(timeout, now);
 			return false;
 		}
@@ -122,8 +129,15 @@ final class ContractQueue {
 		if (isLate(this.first, 0, now)) {
 			return this.first;
 		}
-		return isLate(this.last, shortestWait(queuedWork() - this.last.method.time.mean(), this.waiting - 1), now)
-				? this.last : null;
+		PoolTask tail = this.last;
+		return (tail.call != null && isLasting(tail.call.deadline() - tail.arrival, now)
+				&& isLate(tail, shortestWait(queuedWork() - tail.method.time.mean(), this.waiting - 1), now)) ? tail
+						: null;
+	}
+
+	// The first calls of a burst may be much slower than the rest, as with a cold cache
+	private boolean isLasting(long timeout, long now) {
+		return now - this.backlogBegan >= timeout / WAIT_DIVISOR;
 	}
 
 	private boolean isLate(PoolTask task, double wait, long now) {
@@ -166,8 +180,10 @@ final class ContractQueue {
 		}
 	}
 
+	// Once the shortened queue has had time to empty, the next burst may fit again
 	private void endOverload(long now) {
-		if (now - this.overloadedAt > OVERLOAD_NANOS) {
+		long longestWait = this.overloadedTimeout / WAIT_DIVISOR / 2;
+		if (now - this.overloadedAt > Math.max(SHORTEST_CALM, Math.min(longestWait, LONGEST_CALM))) {
 			this.overloadedTimeout = 0;
 		}
 	}

@@ -49,7 +49,10 @@ final class HandlerInvoker {
 	static void invokeOnce(ServerCall call, Payload payload, CoreSubscriber<Object> subscriber) {
 		RpcException rejection = call.takeSlot();
 		if (rejection != null) {
-			payload.release();
+			// An interceptor may try again with the same payload
+			if (!call.isIntercepted()) {
+				payload.release();
+			}
 			Operators.error(subscriber, rejection);
 			return;
 		}

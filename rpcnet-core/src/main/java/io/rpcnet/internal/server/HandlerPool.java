@@ -170,6 +170,9 @@ final class HandlerPool implements Scheduler {
 		/** Whether this is the thread that is being woken. */
 		private volatile boolean woken;
 
+		/** The thread that this one must wake before it runs its next task. */
+		private @Nullable PoolThread helper;
+
 		@Override
 		public void run() {
 			this.thread = Thread.currentThread();
@@ -180,37 +183,44 @@ final class HandlerPool implements Scheduler {
 		}
 
 		private void runTasks() {
-			PoolTask task = next(null, 0);
+			PoolTask task;
+			synchronized (HandlerPool.this) {
+				this.woken = false;
+				HandlerPool.this.waking = false;
+				task = startOrIdle();
+			}
 			while (task != null) {
+				wake(this.helper);
 				long started = System.nanoTime();
 				runSafely(task::run);
 				task = next(task, started);
 			}
 		}
 
-		/** Take the next task, or join the idle threads if there is none. */
-		private @Nullable PoolTask next(@Nullable PoolTask finished, long started) {
-			long now = (finished != null) ? System.nanoTime() : 0;
-			PoolTask task;
-			PoolThread chosen;
+		private @Nullable PoolTask next(PoolTask finished, long started) {
+			long now = System.nanoTime();
 			synchronized (HandlerPool.this) {
-				if (finished != null) {
-					HandlerPool.this.queue.finish(finished, now - started, now, this.late);
-				}
-				else {
-					this.woken = false;
-					HandlerPool.this.waking = false;
-				}
-				task = HandlerPool.this.disposed ? null : HandlerPool.this.queue.start();
-				chosen = (task != null) ? chooseThread() : null;
-				if (task == null) {
-					HandlerPool.this.idle.addFirst(this);
+				HandlerPool.this.queue.finish(finished, now - started, now, this.late);
+				if (this.late.isEmpty()) {
+					HandlerPool.this.queue.release(finished);
+					return startOrIdle();
 				}
 			}
-			wake(chosen);
-			if (!this.late.isEmpty()) {
-				this.late.forEach((call) -> runSafely(call::shed));
-				this.late.clear();
+			// Rejecting runs interceptors, so this thread is not free yet
+			this.late.forEach((call) -> runSafely(call::shed));
+			this.late.clear();
+			synchronized (HandlerPool.this) {
+				HandlerPool.this.queue.release(finished);
+				return startOrIdle();
+			}
+		}
+
+		/** Take the next task, or join the idle threads if there is none. */
+		private @Nullable PoolTask startOrIdle() {
+			PoolTask task = HandlerPool.this.disposed ? null : HandlerPool.this.queue.start();
+			this.helper = (task != null) ? chooseThread() : null;
+			if (task == null) {
+				HandlerPool.this.idle.addFirst(this);
 			}
 			return task;
 		}

@@ -116,18 +116,22 @@ final class HandlerQueue {
 
 	/**
 	 * Record the end of a task, and remove the calls of its contract that will now miss
-	 * their deadline.
+	 * their deadline. Its thread counts until it is {@link #release released}.
 	 * @param nanos how long the task has run
 	 * @param late receives these calls
 	 */
 	void finish(PoolTask task, long nanos, long now, List<PoolTask.Sheddable> late) {
 		ContractQueue contract = task.method.contract;
 		contract.finished(task, nanos, now);
-		this.running--;
 		for (PoolTask found = contract.findLate(now); found != null; found = contract.findLate(now)) {
 			remove(found);
 			late.add(Objects.requireNonNull(found.call));
 		}
+	}
+
+	void release(PoolTask finished) {
+		finished.method.contract.released();
+		this.running--;
 	}
 
 	/** Remove a task, if it is still waiting. */

@@ -80,7 +80,8 @@ abstract class MonitoredServerCall implements MonitoredCall {
 
 	/** Return whether a limit or the scheduler rejected the handler, and it never ran. */
 	final boolean isHandlerRejected() {
-		return this.progress == Progress.HANDLER_REJECTED;
+		// After a rejection, an interceptor may have invoked the handler again
+		return this.progress == Progress.HANDLER_REJECTED && !this.argumentsRead;
 	}
 
 	/** Return whether the handler has been invoked, or is about to be. */

@@ -246,7 +246,7 @@ public final class WireErrors {
 	 * @return the exception for the caller
 	 */
 	public static RpcException decode(Throwable failure, String requestId, boolean idempotent,
-			@Nullable Function<String, EncodedDetails> details) {
+			@Nullable Function<String, @Nullable EncodedDetails> details) {
 		if (failure instanceof RpcException known) {
 			return (known.requestId() != null) ? known : withId(known, requestId);
 		}
@@ -290,7 +290,7 @@ public final class WireErrors {
 	}
 
 	private static RpcException decodeFrame(RSocketErrorException error, String requestId, boolean idempotent,
-			@Nullable Function<String, EncodedDetails> details) {
+			@Nullable Function<String, @Nullable EncodedDetails> details) {
 		RpcStatus status = RpcStatus.ofErrorCode(error.errorCode());
 		JsonNode node = parse(error.getMessage());
 		boolean retryable = isInterrupted(error, node) ? idempotent : status.isRetryable();

@@ -139,18 +139,31 @@ public final class TracePropagation {
 	}
 
 	/**
-	 * Start the observation of an outgoing call. OpenTelemetry's propagators read baggage
-	 * only from the thread, which may not have the parent of a reactive call.
+	 * Give this thread the baggage of a reactive call. Tracers read it from the thread,
+	 * which may have none, or that of another request whose code has resumed this call.
+	 * @param parent the observation in the Reactor context
+	 * @return the scope, to be closed on the same thread; null if none is needed
 	 */
-	@SuppressWarnings("try")
-	public Observation start(Observation call, @Nullable Observation parent) {
-		Span span = (this.openTelemetry && parent != null && !OpenTelemetryScopes.hasSpan()) ? spanOf(parent) : null;
-		if (span == null || !hasBaggage(span)) {
-			return call.start();
+	public RpcContext.@Nullable Scope enterForBaggage(Observation parent) {
+		Span span = spanOf(parent);
+		CurrentTraceContext thread = this.tracer.currentTraceContext();
+		TraceContext current = thread.context();
+		if (span == null || (current != null && current.traceId().equals(span.context().traceId()))
+				|| !(hasCurrentBaggage() || (!isKnownWithoutBaggage(parent) && hasBaggage(span)))) {
+			return null;
 		}
-		try (CurrentTraceContext.Scope scope = this.tracer.currentTraceContext().newScope(span.context())) {
-			return call.start();
-		}
+		// A new scope of OpenTelemetry would keep the baggage of the thread
+		CurrentTraceContext.Scope cleared = thread.maybeScope(null);
+		CurrentTraceContext.Scope entered = thread.newScope(span.context());
+		return () -> {
+			entered.close();
+			cleared.close();
+		};
+	}
+
+	private boolean isKnownWithoutBaggage(Observation parent) {
+		return this.openTelemetry && (parent instanceof PropagatedObservation
+				|| parent.getContextView().containsKey(PropagatedTrace.class));
 	}
 
 	private static @Nullable PropagatedTrace ifUnsampled(@Nullable PropagatedTrace trace) {

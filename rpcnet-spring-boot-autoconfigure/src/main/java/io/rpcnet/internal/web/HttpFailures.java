@@ -91,9 +91,15 @@ public record HttpFailures(boolean relaying) {
 		if (failure.isBusinessError()) {
 			problem.setType(relativeUri(failure.type()));
 		}
-		Object details = failure.details(Object.class);
-		if (details != null) {
-			problem.setProperty("details", details);
+		try {
+			Object details = failure.details(Object.class);
+			if (details != null) {
+				problem.setProperty("details", details);
+			}
+		}
+		catch (IllegalArgumentException ex) {
+			logger.warn("The HTTP response omits the details of the error '{}': {}", Printable.text(failure.type()),
+					Printable.text(ex.getMessage()));
 		}
 	}
 

@@ -122,14 +122,15 @@ abstract class AbstractWorkerBehaviourTests {
 		Disposable backlog = createReports(Flux.just(slow).repeat(1200))
 			.contextWrite(RpcContext.ofTags(busy.tags())::putInto)
 			.subscribe();
-		Awaitility.await().atMost(SOON).until(() -> this.cluster.ledger().executions(slow).size() > 10);
-		RpcContext impatient = RpcContext.builder().deadlineAfter(Duration.ofMinutes(1)).build();
+		Awaitility.await().atMost(SOON).until(() -> this.cluster.ledger().executions(slow).size() > 50);
+		// The backlog has lasted for a quarter of this time
+		RpcContext impatient = RpcContext.builder().deadlineAfter(Duration.ofSeconds(20)).build();
 		RpcContext onlyBusy = impatient.mutate().tag(Worker.TAG, busy.name()).build();
 		assertThatExceptionOfType(RpcException.class)
 			.isThrownBy(() -> createReports(Flux.just("rejected")).contextWrite(onlyBusy::putInto).blockLast(SOON))
 			.withMessageContaining("The server is overloaded");
 		assertThat(
-				createReports(Flux.just("moved").repeat(49)).contextWrite(impatient::putInto).collectList().block(SOON))
+				createReports(Flux.just("moved").repeat(9)).contextWrite(impatient::putInto).collectList().block(SOON))
 			.containsOnly(this.cluster.sharedWorker().name());
 		assertThat(this.cluster.ledger().executions("rejected")).isEmpty();
 		backlog.dispose();

@@ -150,6 +150,12 @@ abstract class AbstractBaggageTests {
 		assertThat(headers.keySet()).doesNotContain("Baggage", "Tenant");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "00, tenant=acme, acme acme", "01, tenant=acme, acme acme", "00, '', null null", "01, '', null null" })
+	void callThatAnotherRequestResumesKeepsItsOwnBaggage(String flags, String baggage, String seen) throws Exception {
+		assertThat(request("member/resumed", flags, "baggage", baggage).getFirst("seen")).isEqualTo(seen);
+	}
+
 	@Test
 	void headerThatDoesNotFitIsDroppedWithAWarning(CapturedOutput output) throws Exception {
 		Headers headers = request("member/blocking", "00", "tenant", "acme", "X-Region", "x".repeat(20_000));
@@ -185,6 +191,8 @@ abstract class AbstractBaggageTests {
 		Integer channel(RpcContext context, Flux<Integer> items);
 
 		void createBaggage(RpcContext context);
+
+		Mono<Void> resumedByOtherRequest(RpcContext context);
 
 	}
 
@@ -242,6 +250,17 @@ abstract class AbstractBaggageTests {
 			}
 		}
 
+		@Override
+		@SuppressWarnings("try")
+		public Mono<Void> resumedByOtherRequest(RpcContext context) {
+			return Mono.create((sink) -> Schedulers.boundedElastic().schedule(() -> {
+				try (Tracer.SpanInScope span = this.tracer.withSpan(this.tracer.spanBuilder().setNoParent().start());
+						BaggageInScope scope = this.tracer.createBaggageInScope("tenant", "other")) {
+					sink.success();
+				}
+			})).then(nested(context));
+		}
+
 	}
 
 	@RpcContract(name = "baggage.Orders")
@@ -276,6 +295,7 @@ abstract class AbstractBaggageTests {
 					.contextWrite(
 							Context.of(ObservationThreadLocalAccessor.KEY, this.observations.getCurrentObservation()))
 					.block();
+				case "resumed" -> this.orders.resumedByOtherRequest(worker).block();
 				case "created-by-handler" -> this.orders.createBaggage(worker);
 				case "created" -> {
 					try (BaggageInScope scope = this.tracer.createBaggageInScope("tenant", "own")) {

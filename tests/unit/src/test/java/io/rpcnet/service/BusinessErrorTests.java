@@ -138,7 +138,7 @@ class BusinessErrorTests {
 	void undeclaredErrorIsInternalAndTheLogSaysWhy(CapturedOutput output) {
 		RpcException failure = failure(() -> stock.fail("undeclared"));
 		assertThat(failure.status()).isEqualTo(RpcStatus.INTERNAL);
-		assertThat(failure.details(Map.class)).isNull();
+		assertThat(failure.details(Object.class)).isNull();
 		assertThat(output).contains("declare it in the throws clause");
 	}
 
@@ -166,7 +166,7 @@ class BusinessErrorTests {
 		assertThatExceptionOfType(OutOfStockException.class).isThrownBy(() -> stock.take("é".repeat(8000)));
 		RpcException failure = failure(() -> stock.take("é".repeat(8200)));
 		assertThat(failure.type()).isEqualTo("shop/out-of-stock");
-		assertThat(failure.details(Map.class)).isNull();
+		assertThat(failure.details(Object.class)).isNull();
 		assertThat(output).contains("is sent without its details").contains("the limit is 16384");
 	}
 

@@ -1,5 +1,6 @@
 package io.rpcnet.service;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,13 +16,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.reactivestreams.Publisher;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
@@ -110,6 +114,18 @@ class HandlerLimitsTests {
 		assertThat(this.reports.reactive().retry().block(SOON)).isEqualTo("done");
 	}
 
+	@Test
+	void handlerThatAnInterceptorInvokesAfterARejectionCountsAsExecuted() {
+		start(REPORTS + "max-concurrent-requests=1", "--retry=true");
+		Disposable first = this.reports.reactive().subscribe();
+		awaitBegun(1);
+		CompletableFuture<String> second = this.reports.unavailable("tea").toFuture();
+		Awaitility.await().atMost(SOON).until(() -> this.service.rejections.get() > 0);
+		first.dispose();
+		assertThat(second).failsWithin(SOON).withThrowableThat().withMessageContaining("No tea");
+		assertThat(this.service.begun).hasValue(2);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "max-concurrent-requests=0, It must be at least 1",
 			"methods.stream.max-concurrent-requests=-1, It must be at least 1",
@@ -139,6 +155,8 @@ class HandlerLimitsTests {
 
 		Mono<String> reactive();
 
+		Mono<String> unavailable(String item);
+
 		Flux<String> stream();
 
 		Flux<String> channel(Flux<String> items);
@@ -156,6 +174,8 @@ class HandlerLimitsTests {
 
 		private final CompletableFuture<String> release = new CompletableFuture<>();
 
+		private final AtomicInteger rejections = new AtomicInteger();
+
 		private volatile RpcContext context;
 
 		public String blocking(RpcContext context) {
@@ -170,6 +190,11 @@ class HandlerLimitsTests {
 
 		public Mono<String> reactive() {
 			return Mono.fromFuture(future());
+		}
+
+		public Mono<String> unavailable(String item) {
+			this.begun.incrementAndGet();
+			return Mono.error(new RpcException(RpcStatus.UNAVAILABLE, "No " + item));
 		}
 
 		public Flux<String> stream() {
@@ -190,6 +215,15 @@ class HandlerLimitsTests {
 	@EnableAutoConfiguration
 	@Import(ReportService.class)
 	static class Worker {
+
+		@Bean
+		@ConditionalOnBooleanProperty("retry")
+		RpcServerInterceptor waitForASlot(ReportService service) {
+			return (call, chain) -> Flux.defer(chain::proceed)
+				.retryWhen(Retry.fixedDelay(Long.MAX_VALUE, Duration.ofMillis(10))
+					.filter((ex) -> ((RpcException) ex).status() == RpcStatus.RESOURCE_EXHAUSTED)
+					.doBeforeRetry((signal) -> service.rejections.incrementAndGet()));
+		}
 
 	}
 

@@ -75,6 +75,12 @@ class MethodErrorsTests {
 	}
 
 	@Test
+	void receivedDetailsAboveTheLimitAreIgnored() {
+		RpcException failure = (RpcException) receive(frame("other", '"' + "x".repeat(DetailsCodec.MAX_BYTES) + '"'));
+		assertThat(failure.details(String.class)).isNull();
+	}
+
+	@Test
 	void undeclaredTypeInstantiatesNothing() {
 		assertThat(receive(frame("java.lang.IllegalStateException", "{}"))).isExactlyInstanceOf(RpcException.class);
 	}
@@ -131,7 +137,7 @@ class MethodErrorsTests {
 
 	private static Throwable receive(String data) {
 		return errors.decode(WireErrors.decode(new CustomRSocketException(RpcStatus.INVALID_ARGUMENT.errorCode(), data),
-				"id", false, errors.details()::encoded));
+				"id", false, errors.details()::received));
 	}
 
 	interface Usable {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,7 +70,7 @@ class HandlerQueueTests {
 	@Test
 	void burstThatIsTooLargeLosesOnlyItsTailAndLongBeforeTheDeadline() {
 		List<Call> burst = this.node.burst("a", 2000, 1000, () -> 50);
-		this.node.advance(200 * MILLIS);
+		this.node.advance(300 * MILLIS);
 		assertThat(count(burst, Outcome.SHED)).isBetween(1400, 1600);
 		this.node.finishAll();
 		assertThat(count(burst, Outcome.IN_TIME)).isEqualTo(400);
@@ -78,7 +79,7 @@ class HandlerQueueTests {
 	@Test
 	void callsWithoutADeadlineAreNeverShed() {
 		this.node.burst("a", 2000, 1000, () -> 50);
-		this.node.advance(200 * MILLIS);
+		this.node.advance(300 * MILLIS);
 		List<Call> oneWay = this.node.burst("a", 2000, NO_DEADLINE, () -> 50);
 		this.node.finishAll();
 		assertThat(count(oneWay, Outcome.IN_TIME)).isEqualTo(2000);
@@ -109,12 +110,24 @@ class HandlerQueueTests {
 		}
 	}
 
-	@Test
-	void burstSurvivesAStallOrAColdStartOfItsFirstCalls() {
+	@ParameterizedTest
+	@CsvSource({ "20, 3000", "80, 500" })
+	void burstSurvivesAStallOrAColdCache(int slowCalls, int millis) {
 		AtomicInteger number = new AtomicInteger();
-		List<Call> burst = this.node.burst("a", 5000, 10_000, () -> (number.incrementAndGet() <= THREADS) ? 3000 : 5);
+		List<Call> burst = this.node.burst("a", 5000, 10_000,
+				() -> (number.incrementAndGet() <= slowCalls) ? millis : 5);
 		this.node.finishAll();
 		assertThat(count(burst, Outcome.IN_TIME)).isEqualTo(5000);
+	}
+
+	@Test
+	void periodicBurstsThatFitRecoverFromOneThatDoesNot() {
+		List<Call> burst = List.of();
+		for (int second = 0; second < 5; second++) {
+			burst = this.node.burst("a", (second == 0) ? 6000 : 3000, 1000, () -> 5);
+			this.node.advance(900 * MILLIS);
+		}
+		assertThat(count(burst, Outcome.IN_TIME)).isEqualTo(3000);
 	}
 
 	@Test
@@ -266,6 +279,7 @@ class HandlerQueueTests {
 			List<PoolTask.Sheddable> late = new ArrayList<>();
 			this.queue.finish(call.task, this.now - call.started, this.now, late);
 			late.forEach(PoolTask.Sheddable::shed);
+			this.queue.release(call.task);
 			startCalls();
 		}
 
