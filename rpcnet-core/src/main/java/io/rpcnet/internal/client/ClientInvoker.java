@@ -7,6 +7,7 @@ import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ReactiveAdapter;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -40,7 +41,15 @@ public final class ClientInvoker {
 		}
 		return adapter
 			.fromPublisher(method.contractMethod().result().many() ? withDeclaredErrors(method, many(method, arguments))
-					: withDeclaredErrors(method, single(method, arguments)));
+					: withCallersContext(method, withDeclaredErrors(method, single(method, arguments))));
+	}
+
+	// Automatic context propagation replaces the thread-locals by the subscriber's
+	// context.
+	// Unlike block(), a future does not capture them itself
+	private static Mono<Object> withCallersContext(ClientMethod method, Mono<Object> result) {
+		return (method.contractMethod().result().style() == ResultStyle.FUTURE
+				&& Hooks.isAutomaticContextPropagationEnabled()) ? result.contextCapture() : result;
 	}
 
 	private static Mono<Object> withDeclaredErrors(ClientMethod method, Mono<Object> result) {

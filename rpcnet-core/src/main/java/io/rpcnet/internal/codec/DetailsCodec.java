@@ -1,5 +1,6 @@
 package io.rpcnet.internal.codec;
 
+import java.io.Serializable;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -77,7 +78,8 @@ public final class DetailsCodec {
 	}
 
 	String write(Type type, @Nullable Object value) {
-		ByteBuf encoded = codec(type).encode(value);
+		// As a whole payload, a Serializable would be written as an object without fields
+		ByteBuf encoded = codec((type == Serializable.class) ? Object.class : type).encode(value);
 		try {
 			return encoded.toString(StandardCharsets.UTF_8);
 		}

@@ -3,10 +3,11 @@ package io.rpcnet.internal.codec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
@@ -16,6 +17,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.contract.ErrorProperty;
+import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -24,9 +26,13 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 public final class MethodErrors {
 
+	private static final Logger logger = LoggerFactory.getLogger(MethodErrors.class);
+
 	private final List<DeclaredError> declared;
 
 	private final DetailsCodec details;
+
+	private final WarningThrottle warnings = new WarningThrottle(logger);
 
 	/**
 	 * Prepare the codecs of all properties.
@@ -58,13 +64,23 @@ public final class MethodErrors {
 	public @Nullable RpcException encode(Throwable thrown) {
 		for (DeclaredError error : this.declared) {
 			if (error.exception().isInstance(thrown)) {
-				String message = Objects.requireNonNullElse(thrown.getMessage(), error.type());
+				String message = message(thrown, error.type());
 				return InternalRpcException.with(
 						new RpcException(error.status(), message, error.type(), false, null, thrown),
 						this.details.encoded(json(error, thrown)), true);
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Return the message that a business error discloses. The type stands for none.
+	 */
+	public static String message(Throwable thrown, String type) {
+		String message = thrown.getMessage();
+		Throwable cause = thrown.getCause();
+		// Throwable(cause) makes the class and the message of the cause its own message
+		return (message == null || (cause != null && message.equals(cause.toString()))) ? type : message;
 	}
 
 	// The name of a property is a Java identifier, which needs no escaping
@@ -94,8 +110,12 @@ public final class MethodErrors {
 
 	private Throwable rebuild(DeclaredError error, RpcException sent) {
 		try {
-			Throwable rebuilt = error.create(error.type().equals(sent.getMessage()) ? null : sent.getMessage(),
-					values(error, sent));
+			String message = error.type().equals(sent.getMessage()) ? null : sent.getMessage();
+			Throwable rebuilt = error.create(message, values(error, sent));
+			if (message != null && !message.equals(rebuilt.getMessage())) {
+				this.warnings.warn("{} has another message than the server has sent: {}", error.exception().getName(),
+						"add a constructor with a 'message' parameter and one for each property");
+			}
 			// Shows the request id in stack traces
 			rebuilt.addSuppressed(sent);
 			return rebuilt;

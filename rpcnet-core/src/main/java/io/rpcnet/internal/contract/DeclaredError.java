@@ -17,7 +17,6 @@ import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.RpcError;
 import io.rpcnet.RpcStatus;
@@ -29,10 +28,10 @@ import io.rpcnet.RpcStatus;
  * @param type the error type on the wire
  * @param status the status of the call
  * @param properties the properties that are sent as details
- * @param constructor creates the exception for the caller
+ * @param constructors create the exception for the caller, the best first
  */
 public record DeclaredError(Class<?> exception, String type, RpcStatus status, List<ErrorProperty> properties,
-		ErrorConstructor constructor) {
+		List<ErrorConstructor> constructors) {
 
 	private static final Pattern TYPE = Pattern.compile("(?!rpcnet/)[A-Za-z0-9][A-Za-z0-9._/-]{0,127}");
 
@@ -44,13 +43,14 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 	 */
 	static List<DeclaredError> of(Class<?> contract, Method method, String route) {
 		Map<String, DeclaredError> errors = new TreeMap<>();
-		thrownBy(contract, method).filter((thrown) -> thrown.isAnnotationPresent(RpcError.class)).forEach((thrown) -> {
+		thrownBy(contract, method).filter((thrown) -> annotatedClass(thrown) != null).forEach((thrown) -> {
 			try {
 				DeclaredError error = of(thrown);
 				DeclaredError other = errors.put(error.type(), error);
 				if (other != null) {
-					throw new IllegalArgumentException("%s has the same type, '%s'. Give each exception a unique type"
-						.formatted(other.exception().getName(), error.type()));
+					throw new IllegalArgumentException(
+							"%s has the same type, '%s'. Give each exception its own @RpcError with a unique type"
+								.formatted(other.exception().getName(), error.type()));
 				}
 			}
 			catch (IllegalArgumentException ex) {
@@ -63,16 +63,28 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 			.toList();
 	}
 
-	/** Return the classes in the {@code throws} clause of a method. */
+	/**
+	 * Return the classes in the {@code throws} clause of a method. A sealed class stands
+	 * for its permitted subclasses.
+	 */
 	public static Stream<Class<?>> thrownBy(Class<?> contract, Method method) {
 		return Arrays.stream(method.getGenericExceptionTypes())
 			.<Class<?>>map(
 					(thrown) -> ResolvableType.forType(GenericTypeResolver.resolveType(thrown, contract)).toClass())
+			.flatMap(DeclaredError::permitted)
 			.distinct();
 	}
 
+	private static Stream<Class<?>> permitted(Class<?> thrown) {
+		if (!thrown.isSealed()) {
+			return Stream.of(thrown);
+		}
+		Stream<Class<?>> subclasses = Arrays.stream(thrown.getPermittedSubclasses()).flatMap(DeclaredError::permitted);
+		return Modifier.isAbstract(thrown.getModifiers()) ? subclasses : Stream.concat(Stream.of(thrown), subclasses);
+	}
+
 	private static DeclaredError of(Class<?> exception) {
-		RpcError annotation = exception.getAnnotation(RpcError.class);
+		RpcError annotation = Objects.requireNonNull(annotatedClass(exception)).getAnnotation(RpcError.class);
 		Assert.isTrue(TYPE.matcher(annotation.type()).matches(),
 				() -> ("its type is '%s'. Use 1 to 128 letters, digits, '.', '_', '-' or '/', such as "
 						+ "'shop/out-of-stock', without the prefix 'rpcnet/'")
@@ -80,7 +92,7 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 		Assert.isTrue(annotation.status() == RpcStatus.INVALID_ARGUMENT || annotation.status() == RpcStatus.NOT_FOUND,
 				() -> "its status is %s. Use INVALID_ARGUMENT or NOT_FOUND".formatted(annotation.status()));
 		Assert.isTrue(!Modifier.isAbstract(exception.getModifiers()),
-				"it is abstract. Annotate and declare each of its subclasses instead");
+				"it is abstract. Declare its subclasses instead, or make it sealed");
 		Assert.isTrue(!ClassUtils.isInnerClass(exception), "it is an inner class. Make it static");
 		List<ErrorProperty> properties = ErrorProperty.of(exception);
 		// A Class would let the server load any class in the caller
@@ -104,13 +116,11 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 	}
 
 	/**
-	 * Return the class of a failure or its nearest superclass that has {@link RpcError},
-	 * or null.
+	 * Return an exception class or its nearest superclass that has {@link RpcError}, or
+	 * null.
 	 */
-	public static @Nullable Class<?> annotatedClass(Throwable failure) {
-		return hierarchy(failure.getClass()).filter((type) -> type.isAnnotationPresent(RpcError.class))
-			.findFirst()
-			.orElse(null);
+	public static @Nullable Class<?> annotatedClass(Class<?> exception) {
+		return hierarchy(exception).filter((type) -> type.isAnnotationPresent(RpcError.class)).findFirst().orElse(null);
 	}
 
 	private static Stream<Class<?>> hierarchy(Class<?> type) {
@@ -118,37 +128,32 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 	}
 
 	/**
-	 * Create the exception. Runs application code.
+	 * Create the exception, with the first constructor that reproduces the message. Runs
+	 * application code.
 	 * @param values the properties by name. A missing one keeps its default value
+	 * @return the exception, which has another message if no constructor reproduces it
 	 */
 	public Throwable create(@Nullable String message, Map<String, @Nullable Object> values) {
-		Throwable created = this.constructor.call(message, values);
-		String inner = (message != null && this.constructor.takesMessage()) ? undecorated(message, created.getMessage())
-				: null;
-		Throwable result = (inner != null) ? this.constructor.call(inner, values) : created;
-		for (ErrorProperty property : this.properties) {
-			Method setter = property.setter();
-			if (setter != null && values.containsKey(property.name())
-					&& !this.constructor.names().contains(property.name())) {
-				setter.setAccessible(true);
-				ReflectionUtils.invokeMethod(setter, result, values.get(property.name()));
+		Throwable fallback = null;
+		RuntimeException failure = null;
+		for (ErrorConstructor constructor : this.constructors) {
+			try {
+				Throwable created = constructor.create(message, values);
+				if (constructor.hasValues(created, values)) {
+					if (Objects.equals(message, created.getMessage())) {
+						return created;
+					}
+					fallback = (fallback != null) ? fallback : created;
+				}
+			}
+			catch (RuntimeException ex) {
+				failure = (failure != null) ? failure : ex;
 			}
 		}
-		return result;
-	}
-
-	/**
-	 * Remove the text that a constructor adds to its message, as in
-	 * {@code super("Rejected: " + message)}, because the server has already added it.
-	 * @return the original argument, or null if the constructor adds nothing
-	 */
-	private static @Nullable String undecorated(String sent, @Nullable String created) {
-		if (created == null || created.length() <= sent.length()) {
-			return null;
+		if (fallback == null) {
+			throw Objects.requireNonNull(failure);
 		}
-		int start = created.lastIndexOf(sent);
-		int end = 2 * sent.length() + start - created.length();
-		return (start >= 0 && start <= end) ? sent.substring(start, end) : null;
+		return fallback;
 	}
 
 }

@@ -10,10 +10,12 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
@@ -29,10 +31,11 @@ import io.rpcnet.RpcException;
  * @param name the name, as in the details
  * @param type the type of its values
  * @param getter the method or the public field that has its value
- * @param setter the method that sets it, or null
+ * @param setter the method or the public field that sets it, or null
  * @param stored whether it has a field; otherwise the exception computes it
  */
-public record ErrorProperty(String name, Type type, AccessibleObject getter, @Nullable Method setter, boolean stored) {
+public record ErrorProperty(String name, Type type, AccessibleObject getter, @Nullable AccessibleObject setter,
+		boolean stored) {
 
 	private static final Pattern GETTER = Pattern.compile("(?:get|is)(\\p{Lu}.*)");
 
@@ -91,9 +94,33 @@ public record ErrorProperty(String name, Type type, AccessibleObject getter, @Nu
 	}
 
 	private static ErrorProperty of(Class<?> exception, String name, AccessibleObject getter, ResolvableType type) {
-		Method setter = ReflectionUtils.findMethod(exception, "set" + StringUtils.capitalize(name), type.toClass());
+		Field field = field(exception, name);
+		// Constructors and setters take the value of an Optional, as the field has it
+		if (type.toClass() == Optional.class && field != null && field.getType() != Optional.class
+				&& !isIgnored(getter)) {
+			return of(exception, name, field, ResolvableType.forField(field, exception));
+		}
 		return new ErrorProperty(name, Objects.requireNonNullElse(SignatureReader.known(type), Class.class), getter,
-				setter, field(exception, name) != null);
+				setter(exception, name, type.toClass()), field != null);
+	}
+
+	private static @Nullable AccessibleObject setter(Class<?> exception, String name, Class<?> type) {
+		Field field = field(exception, name);
+		boolean open = field != null && Modifier.isPublic(field.getModifiers())
+				&& !Modifier.isFinal(field.getModifiers());
+		return Stream.of(StringUtils.capitalize(name), name.replaceFirst("^is(?=\\p{Lu})", ""))
+			.<AccessibleObject>flatMap(
+					(suffix) -> Stream.ofNullable(ReflectionUtils.findMethod(exception, "set" + suffix, type)))
+			.findFirst()
+			.orElse(open ? field : null);
+	}
+
+	/** Return whether the application has excluded a field from the properties. */
+	static boolean isExcluded(Class<?> exception, String name) {
+		Field field = field(exception, name);
+		Method getter = ReflectionUtils.findMethod(exception, "get" + StringUtils.capitalize(name));
+		return (getter != null && isIgnored(getter))
+				|| (field != null && (isIgnored(field) || Modifier.isTransient(field.getModifiers())));
 	}
 
 	private static @Nullable Field field(Class<?> exception, String name) {
@@ -103,9 +130,7 @@ public record ErrorProperty(String name, Type type, AccessibleObject getter, @Nu
 	}
 
 	private boolean isSent(Class<?> exception) {
-		Field field = field(exception, this.name);
-		boolean ignored = isIgnored(this.getter)
-				|| (field != null && (isIgnored(field) || Modifier.isTransient(field.getModifiers())));
+		boolean ignored = isIgnored(this.getter) || isExcluded(exception, this.name);
 		return !ignored && !OF_THROWABLE.contains(this.name) && !Throwable.class.isAssignableFrom(rawType());
 	}
 
@@ -122,6 +147,18 @@ public record ErrorProperty(String name, Type type, AccessibleObject getter, @Nu
 		this.getter.setAccessible(true);
 		return (this.getter instanceof Method method) ? ReflectionUtils.invokeMethod(method, exception)
 				: ReflectionUtils.getField((Field) this.getter, exception);
+	}
+
+	/** Set this property, if it has a setter. Runs application code. */
+	void set(Throwable exception, @Nullable Object value) {
+		if (this.setter instanceof Method method) {
+			ReflectionUtils.makeAccessible(method);
+			ReflectionUtils.invokeMethod(method, exception, value);
+		}
+		else if (this.setter instanceof Field field) {
+			ReflectionUtils.makeAccessible(field);
+			ReflectionUtils.setField(field, exception, value);
+		}
 	}
 
 }

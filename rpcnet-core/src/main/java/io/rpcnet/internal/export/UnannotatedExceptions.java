@@ -31,7 +31,7 @@ public record UnannotatedExceptions(List<Contract> contracts) implements SmartIn
 		for (Contract contract : this.contracts) {
 			for (ContractMethod method : contract.methods()) {
 				DeclaredError.thrownBy(contract.type(), method.javaMethod())
-					.filter((thrown) -> isChecked(thrown) && !thrown.isAnnotationPresent(RpcError.class))
+					.filter((thrown) -> isChecked(thrown) && DeclaredError.annotatedClass(thrown) == null)
 					.forEach((thrown) -> routes.computeIfAbsent(thrown.getName(), (name) -> new TreeSet<>())
 						.add(method.route()));
 			}

@@ -97,8 +97,8 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 	}
 
 	private static String advice(Throwable unexpected) {
-		return (DeclaredError.annotatedClass(WrappedFailures.unwrap(unexpected)) == null) ? ""
-				: ". To send an exception with @RpcError, declare it in the throws clause of the contract's method";
+		return (DeclaredError.annotatedClass(WrappedFailures.unwrap(unexpected).getClass()) == null) ? ""
+				: ". To send an exception with @RpcError, declare its own class in the throws clause of the contract's method";
 	}
 
 	/**

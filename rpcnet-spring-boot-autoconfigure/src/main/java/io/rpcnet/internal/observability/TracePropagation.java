@@ -229,8 +229,13 @@ public final class TracePropagation {
 				: this.tracer.spanBuilder().setParent(parent).start().context();
 	}
 
+	// OpenTelemetry's bridge would add the baggage of whichever request has this thread
+	@SuppressWarnings("try")
 	PropagatedObservation observe(PropagatedTrace trace) {
-		return new PropagatedObservation(this.registry, this.tracer, trace);
+		try (CurrentTraceContext.Scope cleared = (this.openTelemetry && hasCurrentBaggage())
+				? this.tracer.currentTraceContext().maybeScope(null) : null) {
+			return new PropagatedObservation(this.registry, this.tracer, trace);
+		}
 	}
 
 }

@@ -22,6 +22,7 @@ import io.rpcnet.InternalRpcException;
 import io.rpcnet.RpcError;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.WrappedFailures;
+import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.contract.ErrorProperty;
 import io.rpcnet.internal.log.Printable;
@@ -43,7 +44,7 @@ public record HttpFailures(boolean relaying) {
 	 */
 	static @Nullable RpcException of(Throwable failure) {
 		Throwable reason = WrappedFailures.unwrap(failure);
-		Class<?> annotated = DeclaredError.annotatedClass(reason);
+		Class<?> annotated = DeclaredError.annotatedClass(reason.getClass());
 		if (annotated != null) {
 			return ofBusinessError(reason, annotated);
 		}
@@ -60,10 +61,9 @@ public record HttpFailures(boolean relaying) {
 				.ofNullable((suppressed instanceof RpcException call) ? call.requestId() : null))
 			.findFirst()
 			.orElse(null);
-		return InternalRpcException.with(
-				new RpcException(annotation.status(), Objects.requireNonNullElse(error.getMessage(), annotation.type()),
-						annotation.type(), false, requestId, error),
-				details, true);
+		return InternalRpcException.with(new RpcException(annotation.status(),
+				MethodErrors.message(error, annotation.type()), annotation.type(), false, requestId, error), details,
+				true);
 	}
 
 	/**

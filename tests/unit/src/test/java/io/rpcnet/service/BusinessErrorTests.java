@@ -139,7 +139,7 @@ class BusinessErrorTests {
 		RpcException failure = failure(() -> stock.fail("undeclared"));
 		assertThat(failure.status()).isEqualTo(RpcStatus.INTERNAL);
 		assertThat(failure.details(Object.class)).isNull();
-		assertThat(output).contains("declare it in the throws clause");
+		assertThat(output).contains("declare its own class in the throws clause");
 	}
 
 	@Test

@@ -1,7 +1,10 @@
 package io.rpcnet.internal.codec;
 
+import java.io.IOException;
+import java.io.Serializable;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
@@ -42,7 +45,9 @@ class MethodErrorsTests {
 		settable.setLeft(7);
 		return Stream.of(new WithMessage("Sold out"), new WithMessage(null), new Decorating("aa"), new Decorating(""),
 				settable, new WithAccessors("Sold \"out\"\n\uD83C\uDF75", "tea", true, Long.MAX_VALUE),
-				new WithAccessors("Nothing", null, false, 0), new ExtendingRpcException(3));
+				new WithAccessors("Nothing", null, false, 0), new ExtendingRpcException(3), new WithAlternatives(),
+				new WithAlternatives("Custom"), new WithAlternatives("tea", 2),
+				new WithOddMembers("tea", 7, "secret").setOpen(true), new Inheriting("Gone"), new Declined());
 	}
 
 	@ParameterizedTest
@@ -60,6 +65,11 @@ class MethodErrorsTests {
 		assertThat(errors.details().json(errors.encode(new WithAccessors("", "tea", true, 1))))
 			.isEqualTo("{\"computed\":2,\"count\":1,\"item\":\"tea\",\"open\":true}");
 		assertThat(errors.details().json(errors.encode(new ExtendingRpcException(3)))).isEqualTo("{\"left\":3}");
+	}
+
+	@Test
+	void causeDoesNotLeaveTheServerAsTheMessage() {
+		assertThat(errors.encode(new WithAlternatives(new IOException("secret")))).hasMessage("alternatives");
 	}
 
 	@Test
@@ -142,7 +152,8 @@ class MethodErrorsTests {
 
 	interface Usable {
 
-		void call() throws WithMessage, Decorating, WithSetter, WithAccessors, ExtendingRpcException;
+		void call() throws WithMessage, Decorating, WithSetter, WithAccessors, ExtendingRpcException, WithAlternatives,
+				WithOddMembers, Inheriting, PaymentException;
 
 	}
 
@@ -252,6 +263,107 @@ class MethodErrorsTests {
 		int left() {
 			return this.left;
 		}
+
+	}
+
+	@RpcError(type = "alternatives")
+	static class WithAlternatives extends RuntimeException {
+
+		private String item;
+
+		private int left;
+
+		WithAlternatives() {
+		}
+
+		WithAlternatives(String msg) {
+			super(msg);
+		}
+
+		WithAlternatives(Throwable cause) {
+			super(cause);
+		}
+
+		WithAlternatives(String item, int left) {
+			super(left + " " + item);
+			this.item = item;
+			this.left = left;
+		}
+
+		String getItem() {
+			return this.item;
+		}
+
+		int getLeft() {
+			return this.left;
+		}
+
+	}
+
+	@RpcError(type = "odd")
+	static class WithOddMembers extends RuntimeException {
+
+		private final String hint;
+
+		private final Serializable id;
+
+		private final transient String session;
+
+		private boolean isOpen;
+
+		WithOddMembers(String hint, Serializable id, String session) {
+			this.hint = hint;
+			this.id = id;
+			this.session = session;
+		}
+
+		Optional<String> getHint() {
+			return Optional.ofNullable(this.hint);
+		}
+
+		Serializable getId() {
+			return this.id;
+		}
+
+		boolean isOpen() {
+			return this.isOpen;
+		}
+
+		WithOddMembers setOpen(boolean open) {
+			this.isOpen = open;
+			return this;
+		}
+
+		@Override
+		public String toString() {
+			return this.hint + " " + this.id + " " + this.isOpen;
+		}
+
+	}
+
+	@RpcError(type = "inherited")
+	abstract static class Annotated extends RuntimeException {
+
+		Annotated(String message) {
+			super(message);
+		}
+
+	}
+
+	static class Inheriting extends Annotated {
+
+		Inheriting(String message) {
+			super(message);
+		}
+
+	}
+
+	abstract static sealed class PaymentException extends Exception permits Declined {
+
+	}
+
+	@RpcError(type = "declined")
+	static final class Declined extends PaymentException {
 
 	}
 
