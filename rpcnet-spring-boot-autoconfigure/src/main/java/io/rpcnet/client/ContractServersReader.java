@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
@@ -28,6 +30,8 @@ import io.rpcnet.internal.tls.PeerIdentities;
  * Rejects those that could not be enforced.
  */
 final class ContractServersReader {
+
+	private static final Logger logger = LoggerFactory.getLogger(RpcClientAutoConfiguration.class);
 
 	private static final String DIRECTOR = "rpcnet.director.contracts";
 
@@ -76,6 +80,26 @@ final class ContractServersReader {
 			DirectorProperties.Contract contract = bound.get(RelaxedName.of(name).letters());
 			add(name, path + SUFFIX, (contract != null) ? contract.peerIdentities() : List.of());
 		});
+		return this;
+	}
+
+	/**
+	 * Warn about values such as {@code ${NAMES:}} that are empty, and restrict nothing.
+	 */
+	ContractServersReader warnIfEmpty(Environment environment) {
+		for (String parent : List.of(ContractSettingsReader.CONTRACTS, DIRECTOR)) {
+			RelaxedNameSource.keys(environment, parent).forEach((name, set) -> {
+				if (set instanceof Map<?, ?> properties && !this.identities.containsKey(RelaxedName.of(name).letters())
+						&& properties.keySet()
+							.stream()
+							.map(String::valueOf)
+							.map(RelaxedName::of)
+							.anyMatch(RelaxedName.of(SUFFIX)::equals)) {
+					logger.warn("'{}' is empty, so any node may serve the contract",
+							ConfigurableNames.key(parent, name) + SUFFIX);
+				}
+			});
+		}
 		return this;
 	}
 

@@ -107,6 +107,7 @@ public final class RpcClientAutoConfiguration {
 		ClientPropertiesReader reader = new ClientPropertiesReader(properties);
 		return new ContractServersReader().client(settings, !reader.directors(node).isEmpty())
 			.director(environment)
+			.warnIfEmpty(environment)
 			.read(() -> reader.isEncrypted(server.getObject()), () -> loops.getObject().areInMemory());
 	}
 

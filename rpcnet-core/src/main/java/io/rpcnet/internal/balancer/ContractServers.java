@@ -34,6 +34,8 @@ public final class ContractServers {
 
 	private final WarningThrottle rejections = new WarningThrottle(logger);
 
+	private final WarningThrottle mistakes = new WarningThrottle(logger);
+
 	/** The contracts about which a warning was logged. */
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
@@ -54,9 +56,23 @@ public final class ContractServers {
 
 	/** Return the rule of a contract, or null if any node may serve it. */
 	@Nullable Rule rule(String contract) {
-		List<PeerIdentities> required = this.identities.isEmpty() ? null
-				: this.identities.get(RelaxedName.of(contract).letters());
-		return (required != null) ? new Rule(required) : null;
+		if (this.identities.isEmpty()) {
+			return null;
+		}
+		RelaxedName name = RelaxedName.of(contract);
+		List<PeerIdentities> required = this.identities.get(name.letters());
+		if (required != null) {
+			return new Rule(required);
+		}
+		// A director cannot check the name at startup if it forwards by wildcard
+		this.identities.forEach((letters, similar) -> {
+			if (name.isMistypedAs(letters)) {
+				this.mistakes.warn("Any node may serve the contract {}: {}", "'" + contract + "'",
+						"'%s' has a similar name. Correct it if that is a typing mistake"
+							.formatted(similar.get(0).key()));
+			}
+		});
+		return null;
 	}
 
 	/** Report a node that exports a contract, but may not serve it. */

@@ -137,6 +137,12 @@ public final class NodeConnection {
 		return this.announced;
 	}
 
+	/** Return how many attached workers the connected director has announced. */
+	public int attachedWorkers() {
+		Confirmation known = this.announced;
+		return (known != null) ? known.workers() : 0;
+	}
+
 	/** Return the names in the node's certificate, or null before it is connected. */
 	@Nullable List<String> serverNames() {
 		return this.serverNames;

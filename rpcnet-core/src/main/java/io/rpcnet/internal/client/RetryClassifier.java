@@ -36,7 +36,8 @@ final class RetryClassifier {
 		if (call.isSettled()) {
 			return null;
 		}
-		if (unexecuted && (WireErrors.isWithoutMemory(failure) || hasOtherNode.getAsBoolean())) {
+		if ((unexecuted || WireErrors.isNotForwarded(failure))
+				&& (WireErrors.isWithoutMemory(failure) || hasOtherNode.getAsBoolean())) {
 			return RetryReason.UNEXECUTED;
 		}
 		if (!call.retryPolicy().allowsRetries()) {

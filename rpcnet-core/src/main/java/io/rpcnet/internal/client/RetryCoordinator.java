@@ -184,6 +184,9 @@ final class RetryCoordinator {
 	 */
 	boolean canGoElsewhere(Attempt refused, Throwable failure) {
 		NodeConnection called = refused.chosen();
+		if (WireErrors.isNotForwarded(failure)) {
+			return called != null && findDirectorWithMoreWorkers(called);
+		}
 		boolean lacking = WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED);
 		if (called == null || !(lacking || isFull(failure))) {
 			return true;
@@ -197,6 +200,32 @@ final class RetryCoordinator {
 		NodeConnection other = selector().pick(this.call.tags(), avoided, Set.of(), this.call.affinity());
 		// Workers that are at capacity are no reason for failover to another region
 		return other != null && (lacking || other.region() == null);
+	}
+
+	/** Rule out all directors except those to which more workers are attached. */
+	private boolean findDirectorWithMoreWorkers(NodeConnection called) {
+		if (called.directors() == null || called.region() != null) {
+			return false;
+		}
+		Set<String> seen = new HashSet<>(refusing());
+		Set<String> lacking = new HashSet<>();
+		boolean found = false;
+		for (NodeConnection next = called; next != null; next = selector().pick(this.call.tags(), Set.copyOf(seen),
+				null)) {
+			seen.add(next.node().id());
+			if (next.attachedWorkers() > called.attachedWorkers()) {
+				found = true;
+			}
+			else {
+				lacking.add(next.node().id());
+			}
+		}
+		if (found) {
+			synchronized (this) {
+				this.refusing.addAll(lacking);
+			}
+		}
+		return found;
 	}
 
 	private static boolean isFull(Throwable failure) {

@@ -137,7 +137,7 @@ final class ContractQueue {
 
 	// The first calls of a burst may be much slower than the rest, as with a cold cache
 	private boolean isLasting(long timeout, long now) {
-		return now - this.backlogBegan >= timeout / WAIT_DIVISOR;
+		return now - this.backlogBegan >= timeout / 2;
 	}
 
 	private boolean isLate(PoolTask task, double wait, long now) {

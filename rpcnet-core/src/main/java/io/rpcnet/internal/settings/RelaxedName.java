@@ -60,6 +60,13 @@ public record RelaxedName(String letters) {
 		return meant.isEmpty() ? null : of(name).nearest(meant);
 	}
 
+	/**
+	 * Return whether another name differs from this one only by a typing mistake.
+	 */
+	public boolean isMistypedAs(String other) {
+		return distance(of(other).letters) <= Math.min(2, this.letters.length() / 5);
+	}
+
 	private static String lastPart(String name) {
 		return name.substring(name.lastIndexOf('.') + 1);
 	}

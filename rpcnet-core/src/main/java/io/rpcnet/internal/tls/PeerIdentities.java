@@ -37,6 +37,11 @@ public final class PeerIdentities {
 		this.patterns = expected.stream().map((name) -> new CertificateNames(key, name)).toList();
 	}
 
+	/** Return the property that has the names. */
+	public String key() {
+		return this.key;
+	}
+
 	/**
 	 * Return a copy of a bundle's material that only trusts peers with one of the names.
 	 * @throws FailureAnalyzedException if the bundle has its own trust manager, to which

@@ -130,6 +130,16 @@ public final class WireErrors {
 	}
 
 	/**
+	 * Return whether a director has waited for a worker in vain.
+	 * @param failure the failure from RSocket
+	 * @return whether the call may be sent to a director that has other workers
+	 */
+	public static boolean isNotForwarded(Throwable failure) {
+		return hasStatus(failure, RpcStatus.UNAVAILABLE)
+				&& !parse(failure.getMessage()).path("forwarded").asBoolean(true);
+	}
+
+	/**
 	 * Return whether a node refused a large request because it has no memory for it now.
 	 * @param failure the failure from RSocket
 	 * @return whether the node will probably take the request a little later
@@ -218,8 +228,10 @@ public final class WireErrors {
 			return encode(known, requestId);
 		}
 		// No node has the contract, and this one has already waited for a while
-		return encode(new RpcException(RpcStatus.UNAVAILABLE, String.valueOf(known.getMessage()),
-				RpcStatus.UNAVAILABLE.type(), false, requestId, null), requestId);
+		RpcException unforwarded = new RpcException(RpcStatus.UNAVAILABLE, String.valueOf(known.getMessage()),
+				RpcStatus.UNAVAILABLE.type(), false, requestId, null);
+		return new CustomRSocketException(RpcStatus.UNAVAILABLE.errorCode(),
+				tree(unforwarded, requestId).put("forwarded", false).toString());
 	}
 
 	// This node has tried other nodes. If its callers tried other directors, they would

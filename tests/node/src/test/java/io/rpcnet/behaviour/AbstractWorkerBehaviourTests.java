@@ -123,8 +123,8 @@ abstract class AbstractWorkerBehaviourTests {
 			.contextWrite(RpcContext.ofTags(busy.tags())::putInto)
 			.subscribe();
 		Awaitility.await().atMost(SOON).until(() -> this.cluster.ledger().executions(slow).size() > 50);
-		// The backlog has lasted for a quarter of this time
-		RpcContext impatient = RpcContext.builder().deadlineAfter(Duration.ofSeconds(20)).build();
+		// The backlog has lasted for half of this time
+		RpcContext impatient = RpcContext.builder().deadlineAfter(Duration.ofSeconds(10)).build();
 		RpcContext onlyBusy = impatient.mutate().tag(Worker.TAG, busy.name()).build();
 		assertThatExceptionOfType(RpcException.class)
 			.isThrownBy(() -> createReports(Flux.just("rejected")).contextWrite(onlyBusy::putInto).blockLast(SOON))

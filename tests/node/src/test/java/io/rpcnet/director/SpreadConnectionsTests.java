@@ -26,6 +26,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -97,6 +98,26 @@ class SpreadConnectionsTests {
 			await(() -> counter.process() != 0 && forwardedCalls(second) > 0);
 			worker.close();
 		}
+	}
+
+	@Test
+	void callThatFindsNoWorkerIsRetriedOnTheDirectorThatHasOne() {
+		ConfigurableApplicationContext first = startDirectorOfAttachedWorkers("--rpcnet.node.label=first");
+		ConfigurableApplicationContext worker = this.tlsNodes.start(Server.class, certificate(),
+				"--rpcnet.node.attach-to=127.0.0.1:" + port(first));
+		await(() -> first.getBean(ClusterMembership.class).nodes().all().size() == 2);
+		ConfigurableApplicationContext second = startDirectorOfAttachedWorkers(NodesExtension.seed(first));
+		await(() -> second.getBean(ClusterMembership.class).nodes().all().size() == 2);
+		ConfigurableApplicationContext client = this.tlsNodes.start(Client.class, certificate(), client()[0],
+				client()[1],
+				"--rpcnet.client.directors=127.0.0.1:%d,127.0.0.1:%d".formatted(port(first), port(second)));
+		Counter counter = client.getBean(Counter.class);
+		await(() -> client.getBean(ClientConnections.class)
+			.all()
+			.stream()
+			.allMatch(ClientConnections.Connection::connected));
+		await(() -> counter.process() != 0 && forwardedCalls(second) > 0);
+		worker.close();
 	}
 
 	private ConfigurableApplicationContext startDirectorOfAttachedWorkers(String argument) {

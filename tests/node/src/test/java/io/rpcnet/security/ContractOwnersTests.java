@@ -182,6 +182,17 @@ class ContractOwnersTests {
 			.withStackTraceContaining(message);
 	}
 
+	@Test
+	void propertyThatRestrictsNothingGetsAWarning(CapturedOutput output) {
+		try (ConfigurableApplicationContext director = startCaller("--rpcnet.node.role=director",
+				"--rpcnet.director.forward=owners.*", "--rpcnet.director.contracts.[owners.Usesr].peer-identities=shop",
+				"--rpcnet.director.contracts.[owners.Stock].peer-identities=${NAMES:}")) {
+			director.getBean(Users.class);
+			assertThat(output).contains("'rpcnet.director.contracts[owners.Usesr].peer-identities' has a similar name",
+					"'rpcnet.director.contracts[owners.Stock].peer-identities' is empty");
+		}
+	}
+
 	private static String address(ConfigurableApplicationContext node) {
 		return node.getBean(RpcServer.class).advertisedAddress();
 	}

@@ -1,6 +1,7 @@
 package io.rpcnet.service;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import io.micrometer.context.ContextRegistry;
 import org.junit.jupiter.api.AfterAll;
@@ -64,6 +65,14 @@ class ContextPropagationTests {
 	}
 
 	@Test
+	@SuppressWarnings("try")
+	void futureKeepsTheContextOfItsCaller() {
+		try (RpcContext.Scope scope = RpcContext.builder().requestId("id-4").build().makeCurrent()) {
+			assertThat(remote.future().join()).isEqualTo("id-4 acme");
+		}
+	}
+
+	@Test
 	void nothingIsLeftOnTheThread() {
 		remote.elsewhere(null).block();
 		assertThat(Mono.fromCallable(() -> String.valueOf(RpcContext.current()))
@@ -89,6 +98,8 @@ class ContextPropagationTests {
 
 		String blocking(RpcContext context);
 
+		CompletableFuture<String> future();
+
 		Mono<String> elsewhere(RpcContext context);
 
 		Flux<String> stream(RpcContext context);
@@ -107,6 +118,11 @@ class ContextPropagationTests {
 				.subscribeOn(Schedulers.parallel())
 				.contextWrite((reactor) -> reactor.put("user", "ada"))
 				.block();
+		}
+
+		@Override
+		public CompletableFuture<String> future() {
+			return CompletableFuture.completedFuture(current());
 		}
 
 		@Override

@@ -68,9 +68,9 @@ class HandlerQueueTests {
 	}
 
 	@Test
-	void burstThatIsTooLargeLosesOnlyItsTailAndLongBeforeTheDeadline() {
+	void burstThatIsTooLargeLosesOnlyItsTailAndAtHalfOfItsTimeout() {
 		List<Call> burst = this.node.burst("a", 2000, 1000, () -> 50);
-		this.node.advance(300 * MILLIS);
+		this.node.advance(550 * MILLIS);
 		assertThat(count(burst, Outcome.SHED)).isBetween(1400, 1600);
 		this.node.finishAll();
 		assertThat(count(burst, Outcome.IN_TIME)).isEqualTo(400);
@@ -79,7 +79,7 @@ class HandlerQueueTests {
 	@Test
 	void callsWithoutADeadlineAreNeverShed() {
 		this.node.burst("a", 2000, 1000, () -> 50);
-		this.node.advance(300 * MILLIS);
+		this.node.advance(550 * MILLIS);
 		List<Call> oneWay = this.node.burst("a", 2000, NO_DEADLINE, () -> 50);
 		this.node.finishAll();
 		assertThat(count(oneWay, Outcome.IN_TIME)).isEqualTo(2000);
@@ -111,7 +111,7 @@ class HandlerQueueTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "20, 3000", "80, 500" })
+	@CsvSource({ "20, 3000", "80, 1000" })
 	void burstSurvivesAStallOrAColdCache(int slowCalls, int millis) {
 		AtomicInteger number = new AtomicInteger();
 		List<Call> burst = this.node.burst("a", 5000, 10_000,
