@@ -110,13 +110,13 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	boolean wants(Node node) {
-		// A member that claims this name must not get the calls of other contracts
-		if (this.contract.name().equals(NO_CONTRACT)) {
-			return false;
-		}
 		// Every node with a listener has the built-in contracts, and does not list them
 		if (this.connections.directors() != null || Contract.isBuiltIn(this.contract.name())) {
 			return node.rpcAddress() != null;
+		}
+		// A member that claims this name must not get the calls of other contracts
+		if (this.contract.name().equals(NO_CONTRACT)) {
+			return false;
 		}
 		return (this.contract.version() != ANY_VERSION) ? node.exports(this.contract.name(), this.contract.version())
 				: node.exports(this.contract.name());

@@ -42,6 +42,9 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 	 * @throws FailureAnalyzedException if callers could not rebuild one of them
 	 */
 	static List<DeclaredError> of(Class<?> contract, Method method, String route) {
+		if (method.getExceptionTypes().length == 0) {
+			return List.of();
+		}
 		Map<String, DeclaredError> errors = new TreeMap<>();
 		thrownBy(contract, method).filter((thrown) -> annotatedClass(thrown) != null).forEach((thrown) -> {
 			try {

@@ -2,32 +2,20 @@ package io.rpcnet.internal.server;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of one contract that wait for a handler thread, first in, first out. Finds
  * the calls that would miss their deadline. Not thread-safe.
- * <p>
- * A burst may use all the time until its deadlines. Once a call has not fit, the contract
- * is overloaded, and calls with a similar timeout may wait only for a part of it.
- * Otherwise, the queue would stay so long that most responses arrive just too late.
  */
 final class ContractQueue {
-
-	private static final long SHORTEST_CALM = TimeUnit.MILLISECONDS.toNanos(100);
-
-	private static final long LONGEST_CALM = TimeUnit.SECONDS.toNanos(1);
-
-	/** Under overload, a call may wait for this fraction of its spare time. */
-	private static final int WAIT_DIVISOR = 4;
 
 	private final int threads;
 
 	private final List<Method> methods = new ArrayList<>();
 
-	private final ProcessorLoad load;
+	private final OverloadState overload;
 
 	private @Nullable PoolTask first;
 
@@ -42,18 +30,13 @@ final class ContractQueue {
 
 	private long backlogBegan;
 
-	private long overloadedAt;
-
-	/** The longest timeout to which the overload applies, or 0 without overload. */
-	private long overloadedTimeout;
-
 	/**
 	 * Create an empty queue.
 	 * @param threads the size of the pool, without its reserve
 	 */
 	ContractQueue(int threads, int processors) {
 		this.threads = threads;
-		this.load = new ProcessorLoad(processors, threads);
+		this.overload = new OverloadState(new ProcessorLoad(processors, threads));
 	}
 
 	Method addMethod() {
@@ -74,7 +57,7 @@ final class ContractQueue {
 	void started(PoolTask task) {
 		this.running++;
 		// Reading the CPU time of a thread is a system call
-		task.measuresCpu = this.overloadedTimeout != 0;
+		task.measuresCpu = this.overload.isActive();
 	}
 
 	void released() {
@@ -84,7 +67,7 @@ final class ContractQueue {
 	void finished(PoolTask task, long nanos, long now) {
 		task.method.time.record(nanos);
 		if (task.measuresCpu) {
-			this.load.record(task.cpuNanos, now);
+			this.overload.recordCpuTime(task.cpuNanos, now);
 		}
 	}
 
@@ -98,24 +81,19 @@ final class ContractQueue {
 			this.backlogBegan = now;
 		}
 		this.backlog = waits;
-		endOverload(now);
-		if (task.call == null || (!waits && this.overloadedTimeout == 0)) {
+		this.overload.expire(now);
+		if (task.call == null || (!waits && !this.overload.isActive())) {
 			return true;
 		}
 		long timeout = task.call.deadline() - now;
 		double spare = timeout - task.method.time.fastest();
 		double work = waits ? queuedWork() : 0;
 		if (waits && isLasting(timeout, now) && shortestWait(work, this.waiting) > spare) {
-			recordOverload(timeout, now);
+			this.overload.begin(timeout, now);
 			return false;
 		}
-		double allowed = spare / WAIT_DIVISOR;
-		if (timeout <= this.overloadedTimeout && ((waits && work / Math.max(1, this.running) > allowed)
-				|| this.load.exceeds(this.running + this.waiting + 1, allowed))) {
-			prolongOverload(timeout, now);
-			return false;
-		}
-		return true;
+		return this.overload.tryAdmit(timeout, spare, work / Math.max(1, this.running), this.running + this.waiting + 1,
+				now);
 	}
 
 	/**
@@ -144,7 +122,7 @@ final class ContractQueue {
 		if (task.call == null || wait + task.method.time.fastest() <= task.call.deadline() - now) {
 			return false;
 		}
-		recordOverload(task.call.deadline() - task.arrival, now);
+		this.overload.begin(task.call.deadline() - task.arrival, now);
 		return true;
 	}
 
@@ -161,31 +139,6 @@ final class ContractQueue {
 			}
 		}
 		return nanos;
-	}
-
-	// Callers with the same timeout arrive with slightly different times left
-	private void recordOverload(long timeout, long now) {
-		endOverload(now);
-		if (this.overloadedTimeout == 0) {
-			this.load.reset(now);
-		}
-		this.overloadedTimeout = Math.max(this.overloadedTimeout, timeout + timeout / 2);
-		prolongOverload(timeout, now);
-	}
-
-	// Calls with a much shorter timeout prove nothing about those with the longest
-	private void prolongOverload(long timeout, long now) {
-		if (timeout >= this.overloadedTimeout / 3) {
-			this.overloadedAt = now;
-		}
-	}
-
-	// Once the shortened queue has had time to empty, the next burst may fit again
-	private void endOverload(long now) {
-		long longestWait = this.overloadedTimeout / WAIT_DIVISOR / 2;
-		if (now - this.overloadedAt > Math.max(SHORTEST_CALM, Math.min(longestWait, LONGEST_CALM))) {
-			this.overloadedTimeout = 0;
-		}
 	}
 
 	void add(PoolTask task) {

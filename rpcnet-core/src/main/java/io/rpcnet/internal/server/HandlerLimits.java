@@ -24,6 +24,9 @@ public final class HandlerLimits {
 
 	/** Return the limits that apply to a method, or null if there are none. */
 	@Nullable Limit of(ContractMethod method) {
+		if (this.settings.isEmpty()) {
+			return null;
+		}
 		String contract = "%s[%s]".formatted(HandlerSettings.CONTRACTS, method.service());
 		Limit ofContract = limit(method.service(), contract,
 				this.settings.contract(method.service()).maxConcurrentRequests(), null);

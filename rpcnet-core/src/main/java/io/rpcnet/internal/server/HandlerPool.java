@@ -98,8 +98,7 @@ final class HandlerPool implements Scheduler {
 		this.queue.remove(task);
 	}
 
-	// Each thread is running a task, idle or being woken, so the queue limits their
-	// number
+	// A thread is running, idle or being woken, so the queue limits their number
 	private @Nullable PoolThread chooseThread() {
 		if (this.waking || this.queue.peek() == null) {
 			return null;

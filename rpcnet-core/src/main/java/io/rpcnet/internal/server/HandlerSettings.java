@@ -90,6 +90,10 @@ public final class HandlerSettings {
 		}
 	}
 
+	boolean isEmpty() {
+		return this.contracts.isEmpty();
+	}
+
 	HandlerProperties.Contract contract(String name) {
 		return Objects.requireNonNullElseGet(this.contracts.get(RelaxedName.of(name).letters()),
 				() -> new HandlerProperties.Contract(null, Map.of()));

@@ -74,6 +74,9 @@ public final class InterruptPolicy {
 	}
 
 	private @Nullable Boolean configured(ContractMethod method) {
+		if (this.settings.isEmpty()) {
+			return null;
+		}
 		Boolean own = this.settings.method(method.service(), method.name()).interruptOnCancel();
 		return (own != null) ? own : this.settings.contract(method.service()).interruptOnCancel();
 	}

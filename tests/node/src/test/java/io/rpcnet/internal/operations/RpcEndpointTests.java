@@ -90,8 +90,8 @@ class RpcEndpointTests {
 	void nodeSaysWhatItIsAndHasToDo() {
 		JsonNode overview = get(shop, "");
 		JsonNode shown = overview.get("node");
-		assertThat(shown.propertyNames()).containsExactly("id", "label", "role", "zone", "region", "applicationVersion",
-				"rpcAddress", "gossipAddress", "weight", "tags");
+		assertThat(shown.propertyNames()).containsExactly("id", "label", "role", "zone", "region", "application",
+				"applicationVersion", "rpcAddress", "gossipAddress", "weight", "tags");
 		assertThat(text(shown, "label", "role", "zone", "region", "applicationVersion")).containsExactly("shop",
 				"worker", "zone-a", "eu", "1.2.3");
 		assertThat(shown.get("rpcAddress").asString())

@@ -83,6 +83,16 @@ class LoadBalancingSelectorTests {
 	}
 
 	@Test
+	void memberCannotClaimTheContractsThatNoNodeExports() {
+		String name = LoadBalancingSelector.NO_CONTRACT;
+		NodeConnections connections = new NodeConnections(this.membership, (address, mimeType) -> Mono.never(),
+				() -> loops, new OpenConnections());
+		LoadBalancingSelector unknown = new LoadBalancingSelector(
+				new NodeContract(name, LoadBalancingSelector.ANY_VERSION), connections, null, List.of());
+		assertThat(unknown.wants(FixedMembership.node("two", "127.0.0.1:2", Map.of(), name))).isFalse();
+	}
+
+	@Test
 	void whenACallerThrowsThenOthersGetTheNodeThatTheyWaitFor() {
 		this.picker.pickOrWait(Map.of(), Set.of()).subscribe((connection) -> {
 			throw new NoClassDefFoundError("the caller's own");
