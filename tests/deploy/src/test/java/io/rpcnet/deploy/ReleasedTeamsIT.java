@@ -67,7 +67,7 @@ class ReleasedTeamsIT {
 		}
 		for (String version : List.of(NEW, OLD)) {
 			awaitLog(version + "-director", "new-attached is attached", "old-attached is attached",
-					"Node new-member joined", "Node old-member joined");
+					"Node new-member (WORKER, UP) joined", "Node old-member (WORKER, UP) joined");
 		}
 	}
 
