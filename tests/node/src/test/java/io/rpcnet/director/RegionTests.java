@@ -141,9 +141,9 @@ class RegionTests {
 		this.east.join("east-1", worker, Map.of(), CONTRACT);
 		Awaitility.await().atMost(SOON).until(() -> "east-1".equals(place.name()));
 		assertThat(director.getBean(OtherRegions.class).displaced()).isZero();
-		assertThat(output.getOut().lines().filter((line) -> line.contains(CONTRACT) && line.contains("region")))
-			.satisfiesExactly((line) -> assertThat(line).contains("WARN", "'west'"),
-					(line) -> assertThat(line).contains("INFO"));
+		assertThat(output.getOut().lines().filter((line) -> line.contains("DisplacedContracts"))).satisfiesExactly(
+				(line) -> assertThat(line).contains("WARN", CONTRACT, "'west'"),
+				(line) -> assertThat(line).contains("INFO", CONTRACT));
 	}
 
 	@Test
