@@ -5,7 +5,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.connection.RequestMetadata;
 import io.rpcnet.cli.json.Json;
 
 /**
@@ -43,10 +42,9 @@ final class BenchCommand {
 		if (words.isEmpty()) {
 			throw new MisuseException("'bench' needs a method in the form contract.method");
 		}
-		try (Callee callee = Callee.find(this.session.target(), words.get(0), this.session.contractVersion())) {
+		try (Callee callee = Callee.find(this.session, words.get(0))) {
 			check(callee.method());
-			byte[] data = Payload.of(callee.method(), words.subList(1, words.size()), this.session.line().value("-d"),
-					this.session.terminal());
+			byte[] data = Payload.of(callee.method(), words.subList(1, words.size()), this.session);
 			Measurement measurement = new Measurement();
 			long late = send(callee, data, measurement);
 			measurement.await(callee.node().timeout());
@@ -67,9 +65,7 @@ final class BenchCommand {
 
 	/** Return how many nanoseconds calls were late at most. */
 	private long send(Callee callee, byte[] data, Measurement measurement) {
-		Method method = callee.method();
-		byte[] metadata = RequestMetadata.ofRequest(method.route(), method.version(), callee.node().timeout(),
-				method.idempotent());
+		byte[] metadata = callee.metadata(callee.node().timeout());
 		long start = System.nanoTime();
 		long late = 0;
 		for (long i = 0; i < this.calls; i++) {

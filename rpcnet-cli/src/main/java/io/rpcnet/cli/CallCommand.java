@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Answers;
 import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.connection.RequestMetadata;
 
 /**
  * Calls a method and prints each answer on a line.
@@ -30,7 +29,7 @@ final class CallCommand {
 		if (words.isEmpty()) {
 			throw new MisuseException("'call' needs a method in the form contract.method");
 		}
-		try (Callee callee = Callee.find(this.session.target(), words.get(0), this.session.contractVersion())) {
+		try (Callee callee = Callee.find(this.session, words.get(0))) {
 			call(callee, words.subList(1, words.size()));
 		}
 	}
@@ -40,7 +39,7 @@ final class CallCommand {
 		// A stream may be silent for long, and a person can end it
 		Duration timeout = (!method.isStream() || this.session.line().has("--timeout")) ? callee.node().timeout()
 				: null;
-		byte[] metadata = RequestMetadata.ofRequest(method.route(), method.version(), timeout, method.idempotent());
+		byte[] metadata = callee.metadata(timeout);
 		Connection connection = callee.node().connection();
 		Answers answers;
 		if (method.isChannel()) {
@@ -49,8 +48,7 @@ final class CallCommand {
 		else {
 			// One-way methods, too: this way, the node reports a failure
 			int type = method.isStream() ? Frame.REQUEST_STREAM : Frame.REQUEST_RESPONSE;
-			answers = Answers.call(connection, type, metadata,
-					Payload.of(method, words, this.session.line().value("-d"), this.session.terminal()));
+			answers = Answers.call(connection, type, metadata, Payload.of(method, words, this.session));
 		}
 		print(answers, method, timeout);
 	}

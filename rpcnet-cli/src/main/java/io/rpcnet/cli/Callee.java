@@ -1,11 +1,13 @@
 package io.rpcnet.cli;
 
+import java.time.Duration;
 import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.RequestMetadata;
 
 /**
  * A method, and a connected node that can be called for it.
@@ -14,6 +16,14 @@ import io.rpcnet.cli.connection.CallFailedException;
  * @param method the method
  */
 record Callee(Node node, Method method) implements AutoCloseable {
+
+	/**
+	 * Look for a method where the command line says.
+	 * @param route the contract and the method
+	 */
+	static Callee find(Session session, String route) {
+		return find(session.target(), route, session.contractVersion());
+	}
 
 	/**
 	 * Look for a method on the nodes of a cluster.
@@ -65,6 +75,14 @@ record Callee(Node node, Method method) implements AutoCloseable {
 					String.join(", ", new TreeSet<>(Catalog.names(catalog.methods())))));
 		}
 		return (method == null && catalog.forwarded().contains(contract)) ? Method.unknown(route, version) : method;
+	}
+
+	/**
+	 * Return the metadata of a call.
+	 * @param timeout the time limit, or null for none
+	 */
+	byte[] metadata(@Nullable Duration timeout) {
+		return RequestMetadata.ofRequest(this.method.route(), this.method.version(), timeout, this.method.idempotent());
 	}
 
 	@Override

@@ -30,7 +30,7 @@ record CommandLine(String command, List<String> words, Map<String, List<String>>
 
 	/** Options that not all commands have, with those that do. */
 	private static final Map<String, Set<String>> OWN_FLAGS = Map.of("--wait", Set.of("drain"), "--yes",
-			Set.of("bench"));
+			Set.of("bench"), "--allow-unknown", Set.of("call", "bench"), "--raw", Set.of("call"));
 
 	private static final Map<String, Set<String>> OWN_WITH_VALUE = Map.of("-d", Set.of("call", "bench"), "--rate",
 			Set.of("bench"), "--seconds", Set.of("bench"), "--port", Set.of("ui"), "--contract-version",

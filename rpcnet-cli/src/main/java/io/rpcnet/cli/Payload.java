@@ -24,12 +24,13 @@ final class Payload {
 	/**
 	 * Return the first payload of a call.
 	 * @param words the arguments
-	 * @param data the payload as JSON, a file after an at sign, or null to use the words
+	 * @param session has the option {@code -d}, which replaces the words
 	 */
-	static byte[] of(Method method, List<String> words, @Nullable String data, Terminal terminal) {
+	static byte[] of(Method method, List<String> words, Session session) {
+		String data = session.line().value("-d");
 		List<Method.Parameter> parameters = method.parameters();
 		Schema type = (parameters != null && parameters.size() == 1) ? parameters.get(0).type() : Schema.ANYTHING;
-		Json value = (data != null) ? type.readData(text(data, terminal).strip(), "the data")
+		Json value = (data != null) ? type.readData(text(data, session.terminal()).strip(), "the data")
 				: MethodArguments.read(method, words);
 		return (value != null) ? encode(value, type) : Frame.NOTHING;
 	}

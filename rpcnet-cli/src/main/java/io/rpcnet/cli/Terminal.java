@@ -48,6 +48,17 @@ final class Terminal {
 		print(plain ? value.text() : value.toString());
 	}
 
+	/**
+	 * Write bytes of the result unchanged.
+	 * @throws ClosedException if nobody reads them any more
+	 */
+	void write(byte[] bytes) {
+		this.out.write(bytes, 0, bytes.length);
+		if (this.out.checkError()) {
+			throw new ClosedException();
+		}
+	}
+
 	void print(Table table) {
 		table.lines().forEach(this::print);
 	}
