@@ -37,7 +37,6 @@ import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
 import io.rpcnet.internal.export.CatalogService;
 import io.rpcnet.internal.export.HealthService;
-import io.rpcnet.internal.export.JsonSchemas;
 import io.rpcnet.internal.export.RetryableContracts;
 import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.export.UnannotatedExceptions;
@@ -48,6 +47,7 @@ import io.rpcnet.internal.operations.NodeRuntimeHints;
 import io.rpcnet.internal.operations.NodeService;
 import io.rpcnet.internal.operations.OtherNodes;
 import io.rpcnet.internal.readiness.ClusterReadiness;
+import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
@@ -108,7 +108,9 @@ public final class RpcServiceAutoConfiguration {
 				readiness::getObject));
 		NodeService node = new NodeService(report::getObject, control::getObject, others::getObject);
 		routes.addBuiltIn(node, NodeService.RULES);
-		routes.addBuiltIn(new CatalogService(routes::allContracts, () -> new JsonSchemas(PayloadCodecs.jsonMapper()),
+		routes.addBuiltIn(new CatalogService(routes::allContracts,
+				(mapper, contract) -> new ContractSchemas(mapper, beans).describe(contract,
+						routes.serviceType(contract)),
 				() -> forwarders.stream().flatMap((forwarder) -> forwarder.contracts().stream()).toList(),
 				node::askForContract));
 		return routes;

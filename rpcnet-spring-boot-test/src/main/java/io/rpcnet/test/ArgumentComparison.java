@@ -7,42 +7,79 @@ import tools.jackson.databind.JsonNode;
 /**
  * Compares the arguments that callers of a method send with those that it takes now.
  *
- * @param method the name of the method
- * @param request compares their types
- * @param changes collects what breaks callers
+ * @param method the method
+ * @param findings records the changes
  */
-record ArgumentComparison(String method, PayloadComparison request, ContractChanges changes) {
+record ArgumentComparison(MethodVersions method, Findings findings) {
 
-	void compare(List<JsonNode> known, List<JsonNode> current) {
+	private static final String BY_NAME = "callers of %s that pass arguments by name, such as 'rpcnet call', fail";
+
+	void compare() {
+		List<JsonNode> known = List.copyOf(this.method.before().path("arguments").values());
+		List<JsonNode> current = List.copyOf(this.method.now().path("arguments").values());
+		// A single value is sent as it is, and several are sent as an array
+		boolean alone = !this.method.before().has("stream") && (known.size() == 1) != (current.size() == 1);
+		if (!current.isEmpty() && (known.isEmpty() || alone)) {
+			this.findings.add("'%s' takes %s instead of %s".formatted(this.method.name(), count(current), count(known)),
+					"calls to %s fail");
+		}
+		else if (areMoved(names(known), names(current))) {
+			this.findings.add("the arguments of '%s' are now %s instead of %s".formatted(this.method.name(),
+					names(current), names(known)), "callers of %s send values in the wrong order");
+		}
+		else {
+			compareEach(known, current);
+		}
+	}
+
+	private void compareEach(List<JsonNode> known, List<JsonNode> current) {
 		for (int i = 0; i < Math.max(known.size(), current.size()); i++) {
 			if (i >= current.size()) {
-				this.changes.add(place(known, i) + " was removed", PayloadComparison.LOST, this.method);
+				this.findings.add(place(known, i) + " was removed", Findings.LOST);
 			}
-			else if (i >= known.size()) {
-				if (!current.get(i).has("hasDefault")) {
-					addIfRequired(current.get(i), place(current, i) + " is new and must not be null",
-							"calls to %s without it fail");
-				}
+			else if (i < known.size()) {
+				compareNames(name(known.get(i)), name(current.get(i)), place(known, i));
+				PayloadComparison.run(this.method.argumentBefore(known.get(i)), this.method.now(current.get(i)),
+						place(known, i), this.findings);
 			}
-			else {
-				if (!known.get(i).has("nonNull")) {
-					addIfRequired(current.get(i), place(known, i) + " may no longer be null",
-							"calls to %s with null fail");
-				}
-				this.request.compare(known.get(i), current.get(i), place(known, i));
+			else if (ConstraintComparison.rejectsAbsence(this.method.now(current.get(i)))) {
+				this.findings.add(place(current, i) + " is new and required", "calls to %s without it fail");
 			}
 		}
 	}
 
-	private void addIfRequired(JsonNode argument, String change, String effect) {
-		if (argument.has("nonNull")) {
-			this.changes.add(change, effect, this.method);
+	private void compareNames(String before, String now, String place) {
+		if (!before.isEmpty() && !before.equals(now)) {
+			this.findings.warn(now.isEmpty() ? place + " was compiled without its name"
+					: "%s was renamed to '%s'".formatted(place, now), BY_NAME);
 		}
+	}
+
+	private static String count(List<JsonNode> arguments) {
+		return switch (arguments.size()) {
+			case 0 -> "no arguments";
+			case 1 -> "one argument";
+			default -> arguments.size() + " arguments";
+		};
+	}
+
+	private static String name(JsonNode argument) {
+		return argument.path("name").asString("");
+	}
+
+	private static List<String> names(List<JsonNode> arguments) {
+		return arguments.stream().map(ArgumentComparison::name).toList();
+	}
+
+	private static boolean areMoved(List<String> names, List<String> others) {
+		return names.stream()
+			.anyMatch(
+					(name) -> !name.isEmpty() && others.contains(name) && others.indexOf(name) != names.indexOf(name));
 	}
 
 	private String place(List<JsonNode> arguments, int position) {
 		String name = arguments.get(position).path("name").asString(String.valueOf(position + 1));
-		return "the argument '%s' of '%s'".formatted(name, this.method);
+		return "the argument '%s' of '%s'".formatted(name, this.method.name());
 	}
 
 }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Changes of one contract that break callers. A change that breaks several methods is one
- * sentence.
+ * Changes of one contract that affect callers. A change that affects several methods is
+ * one sentence.
  */
 final class ContractChanges {
 

@@ -12,6 +12,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+import io.rpcnet.internal.schema.ContractDescription;
 
 /**
  * Compares the contracts of an application with those in the file, or writes them to it.
@@ -75,14 +78,26 @@ final class ContractCheck {
 		Map<String, JsonNode> current = exported.describe();
 		Map<String, JsonNode> expected = new TreeMap<>(known.contracts());
 		expected.keySet().removeAll(exported.unstarted(expected).keySet());
-		List<String> changes = ContractComparison.changes(expected, current);
-		if (changes.isEmpty() && !current.equals(expected)) {
+		ContractComparison.Result result = ContractComparison.compare(expected, current);
+		result.warnings().forEach((warning) -> logger.warn("{}", warning));
+		List<String> changes = result.breaking();
+		if (expected.values().stream().anyMatch((contract) -> new ContractDescription(contract).format() == 1)) {
+			logger.warn("{} has an older format without exact types and constraints, so the check misses changes "
+					+ "to them. Run the tests with RPC_CONTRACTS=write to upgrade it.", ContractFile.NAME);
+		}
+		else if (changes.isEmpty() && !text(current).equals(text(expected))) {
 			logger.warn(
 					"{} does not contain the latest additions to the contracts, so the check cannot detect "
 							+ "their removal. Run the tests with RPC_CONTRACTS=write before you release them.",
 					ContractFile.NAME);
 		}
 		return changes.isEmpty() ? "" : FAILURE.formatted(String.join("\n* ", changes), ContractFile.NAME);
+	}
+
+	// A number that was read from the file may have another class than the same new
+	// number
+	private static String text(Map<String, JsonNode> contracts) {
+		return ContractText.of(JsonNodeFactory.instance.objectNode().setAll(contracts));
 	}
 
 }

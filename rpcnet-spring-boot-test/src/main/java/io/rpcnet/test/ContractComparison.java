@@ -6,123 +6,122 @@ import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 
+import io.rpcnet.internal.schema.ContractDescription;
+
 /**
  * Compares a contract that callers know with the one that the application exports now.
  */
 final class ContractComparison {
 
-	private static final String FAIL = "calls to %s fail";
+	private final ContractChanges breaking = new ContractChanges();
 
-	private final JsonNode known;
+	private final ContractChanges warnings = new ContractChanges();
 
-	private final JsonNode current;
-
-	private final ContractChanges changes = new ContractChanges();
-
-	private ContractComparison(JsonNode known, JsonNode current) {
-		this.known = known;
-		this.current = current;
+	private ContractComparison() {
 	}
 
 	/**
-	 * Return the changes that break callers, one sentence each.
+	 * Find the changes that affect callers.
 	 * @param known the contracts that callers know, by name and version
 	 * @param current those of the application
 	 */
-	static List<String> changes(Map<String, JsonNode> known, Map<String, JsonNode> current) {
-		List<String> sentences = new ArrayList<>();
+	static Result compare(Map<String, JsonNode> known, Map<String, JsonNode> current) {
+		List<String> breaking = new ArrayList<>();
+		List<String> warnings = new ArrayList<>();
 		known.forEach((contract, description) -> {
 			JsonNode exported = current.get(contract);
 			if (exported == null) {
-				sentences.add("%s: no service exports this contract anymore, so all calls fail.".formatted(contract));
+				breaking.add("%s: no service exports this contract anymore, so all calls fail.".formatted(contract));
+				return;
 			}
-			else {
-				ContractComparison comparison = new ContractComparison(description, exported);
-				comparison.compareMethods();
-				sentences.addAll(comparison.changes.sentences(contract));
-			}
+			ContractComparison comparison = new ContractComparison();
+			description.path("methods")
+				.propertyNames()
+				.forEach((name) -> comparison.compare(new MethodVersions(name, new ContractDescription(description),
+						new ContractDescription(exported))));
+			breaking.addAll(comparison.breaking.sentences(contract));
+			warnings.addAll(comparison.warnings.sentences(contract));
 		});
-		return sentences;
+		return new Result(List.copyOf(breaking), List.copyOf(warnings));
 	}
 
-	private void compareMethods() {
-		this.known.path("methods").properties().forEach((method) -> {
-			String name = method.getKey();
-			JsonNode exported = this.current.path("methods").path(name);
-			if (exported.isMissingNode()) {
-				this.changes.add("the method '%s' was removed".formatted(name), "its callers fail", name);
-			}
-			else {
-				compareMethod(name, method.getValue(), exported);
-			}
-		});
-	}
-
-	private void compareMethod(String name, JsonNode before, JsonNode now) {
-		String interaction = before.path("interaction").asString("");
-		String other = now.path("interaction").asString("");
-		if (!interaction.equals(other)) {
-			this.changes.add("'%s' changed from %s to %s".formatted(name, interaction, other), FAIL, name);
+	private void compare(MethodVersions method) {
+		String name = method.name();
+		String interaction = method.before().path("interaction").asString("");
+		String other = method.now().path("interaction").asString("");
+		if (method.now().isMissingNode()) {
+			this.breaking.add("the method '%s' was removed".formatted(name), "its callers fail", name);
 			return;
 		}
-		if (before.has("idempotent") && !now.has("idempotent")) {
-			this.changes.add("'%s' is no longer idempotent".formatted(name),
+		if (!interaction.equals(other)) {
+			this.breaking.add("'%s' changed from %s to %s".formatted(name, interaction, other), "calls to %s fail",
+					name);
+			return;
+		}
+		if (method.before().has("idempotent") && !method.now().has("idempotent")) {
+			this.breaking.add("'%s' is no longer idempotent".formatted(name),
 					"callers of %s may still retry a call after a failure", name);
 		}
-		PayloadComparison request = new PayloadComparison(PayloadComparison.Side.REQUEST, this.known, this.current,
-				name, this.changes);
-		compareArguments(name, before, now, request);
-		if (before.has("stream")) {
-			request.compare(before.get("stream"), now.path("stream"), "each item that '%s' takes".formatted(name));
-		}
-		compareResponse(name, before, now);
+		compareRequest(method, new Findings(Direction.REQUEST, name, this.breaking, this.warnings));
+		Findings response = new Findings(Direction.RESPONSE, name, this.breaking, this.warnings);
+		compareResult(method, response);
+		compareErrors(method, response);
 	}
 
-	private void compareArguments(String name, JsonNode before, JsonNode now, PayloadComparison request) {
-		List<JsonNode> arguments = List.copyOf(before.path("arguments").values());
-		List<JsonNode> others = List.copyOf(now.path("arguments").values());
-		// A single value is sent as it is, and several are sent as an array
-		boolean alone = !before.has("stream") && (arguments.size() == 1) != (others.size() == 1);
-		if (!others.isEmpty() && (arguments.isEmpty() || alone)) {
-			this.changes.add("'%s' takes %s instead of %s".formatted(name, count(others), count(arguments)), FAIL,
-					name);
-		}
-		else if (areMoved(names(arguments), names(others))) {
-			this.changes.add(
-					"the arguments of '%s' are now %s instead of %s".formatted(name, names(others), names(arguments)),
-					"callers of %s send values in the wrong order", name);
-		}
-		else {
-			new ArgumentComparison(name, request, this.changes).compare(arguments, others);
+	private static void compareRequest(MethodVersions method, Findings findings) {
+		new ArgumentComparison(method, findings).compare();
+		if (method.before().has("stream")) {
+			PayloadComparison.run(method.before(method.before().get("stream")), method.now(method.now().path("stream")),
+					"each item that '%s' takes".formatted(method.name()), findings);
 		}
 	}
 
-	private static String count(List<JsonNode> arguments) {
-		return switch (arguments.size()) {
-			case 0 -> "no arguments";
-			case 1 -> "one argument";
-			default -> arguments.size() + " arguments";
-		};
-	}
-
-	private static List<String> names(List<JsonNode> arguments) {
-		return arguments.stream().map((argument) -> argument.path("name").asString("")).toList();
-	}
-
-	private static boolean areMoved(List<String> names, List<String> others) {
-		return names.stream()
-			.anyMatch(
-					(name) -> !name.isEmpty() && others.contains(name) && others.indexOf(name) != names.indexOf(name));
-	}
-
-	private void compareResponse(String name, JsonNode before, JsonNode now) {
-		if (before.has("response") && now.has("response")) {
-			new PayloadComparison(PayloadComparison.Side.RESPONSE, this.known, this.current, name, this.changes)
-				.compare(before.get("response"), now.get("response"), "the result of '%s'".formatted(name));
+	private static void compareResult(MethodVersions method, Findings findings) {
+		if (method.before().has("response") && method.now().has("response")) {
+			PayloadComparison.run(method.before(method.before().get("response")),
+					method.now(method.now().get("response")), "the result of '%s'".formatted(method.name()), findings);
 		}
-		else if (before.has("response")) {
-			this.changes.add("'%s' no longer returns a value".formatted(name), "callers of %s get null or zero", name);
+		else if (method.before().has("response")) {
+			findings.add("'%s' no longer returns a value".formatted(method.name()), "callers of %s get null or zero");
 		}
+	}
+
+	private static void compareErrors(MethodVersions method, Findings findings) {
+		JsonNode known = method.before().path("errors");
+		JsonNode current = method.now().path("errors");
+		List<String> added = current.propertyNames().stream().filter((type) -> !known.has(type)).sorted().toList();
+		known.forEachEntry((type, before) -> {
+			JsonNode now = current.path(type);
+			if (!now.isMissingNode()) {
+				compareError(type, before, now, method, findings);
+			}
+			else if (!added.isEmpty()) {
+				findings.add("the error '%s' was replaced by '%s'".formatted(type, String.join("' or '", added)),
+						"callers of %s get an RpcException instead of the exception that they catch");
+			}
+		});
+	}
+
+	private static void compareError(String type, JsonNode before, JsonNode now, MethodVersions method,
+			Findings findings) {
+		if (!before.path("status").equals(now.path("status"))) {
+			findings.warn(
+					"the error '%s' now has the status %s instead of %s".formatted(type,
+							now.path("status").asString(""), before.path("status").asString("")),
+					"callers of %s that check the status no longer recognize it");
+		}
+		PayloadComparison.run(method.before(before.path("details")), method.now(now.path("details")),
+				"the error '%s'".formatted(type), findings);
+	}
+
+	/**
+	 * The changes of all contracts, one sentence each.
+	 *
+	 * @param breaking those that break callers
+	 * @param warnings those that affect only some kinds of callers or values
+	 */
+	record Result(List<String> breaking, List<String> warnings) {
+
 	}
 
 }

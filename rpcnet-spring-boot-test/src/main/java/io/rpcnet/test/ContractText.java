@@ -14,7 +14,7 @@ import tools.jackson.databind.node.StringNode;
 final class ContractText {
 
 	/** The members of these objects have a line each. */
-	private static final Set<String> LISTS = Set.of("contracts", "methods", "$defs", "properties");
+	private static final Set<String> LISTS = Set.of("contracts", "methods", "$defs", "properties", "errors");
 
 	private final StringBuilder text = new StringBuilder();
 

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.util.ClassUtils;
@@ -18,9 +19,9 @@ import tools.jackson.databind.JsonNode;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.export.ContractSchemas;
-import io.rpcnet.internal.export.JsonSchemas;
+import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.export.ServiceBeans;
+import io.rpcnet.internal.schema.ContractSchemas;
 
 /**
  * The contracts that an application exports.
@@ -48,17 +49,16 @@ record ExportedContracts(ConfigurableListableBeanFactory beans, Class<?> applica
 	 * Describe the contracts of all started services, by name and version.
 	 */
 	SortedMap<String, JsonNode> describe() {
-		ContractSchemas schemas = new ContractSchemas(new JsonSchemas(PayloadCodecs.jsonMapper()));
+		ContractSchemas schemas = new ContractSchemas(PayloadCodecs.jsonMapper(), this.beans);
 		SortedMap<String, JsonNode> described = new TreeMap<>();
-		started().forEach((contract) -> described.put(key(contract), schemas.describe(contract)));
+		started().forEach((service) -> service.contracts()
+			.forEach((contract) -> described.put(key(contract),
+					schemas.describe(contract, AopUtils.getTargetClass(service.bean())).json())));
 		return described;
 	}
 
-	private Stream<Contract> started() {
-		return ServiceBeans.in(this.beans)
-			.stream()
-			.filter((service) -> !isOfTests(service.type().get()))
-			.flatMap((service) -> service.contracts().stream());
+	private Stream<ServiceBean> started() {
+		return ServiceBeans.in(this.beans).stream().filter((service) -> !isOfTests(service.type().get()));
 	}
 
 	/**
@@ -66,7 +66,9 @@ record ExportedContracts(ConfigurableListableBeanFactory beans, Class<?> applica
 	 * has not started, because of a mock, a profile or a setting.
 	 */
 	Map<String, JsonNode> unstarted(Map<String, JsonNode> known) {
-		Set<String> started = started().map(ExportedContracts::key).collect(Collectors.toSet());
+		Set<String> started = started().flatMap((service) -> service.contracts().stream())
+			.map(ExportedContracts::key)
+			.collect(Collectors.toSet());
 		if (started.containsAll(known.keySet())) {
 			return Map.of();
 		}

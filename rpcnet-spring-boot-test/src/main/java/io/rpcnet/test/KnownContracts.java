@@ -9,9 +9,12 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.rpcnet.internal.schema.ContractDescription;
 
 /**
  * The contracts of an application as its callers know them, which a file in the project
@@ -22,6 +25,11 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code shop.Orders v1}
  */
 record KnownContracts(String application, SortedMap<String, JsonNode> contracts) {
+
+	// The limits of constraints are exact
+	private static final JsonMapper READER = JsonMapper.builder()
+		.enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.build();
 
 	KnownContracts {
 		contracts = Collections.unmodifiableSortedMap(new TreeMap<>(contracts));
@@ -34,13 +42,15 @@ record KnownContracts(String application, SortedMap<String, JsonNode> contracts)
 	static KnownContracts parse(String text) {
 		try {
 			// Some editors put a byte-order mark before the text
-			JsonNode root = JsonMapper.shared().readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
+			JsonNode root = READER.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
 			Assert.isTrue(root.path("application").isString() && root.path("contracts").isObject(),
 					"it must contain the fields 'application' and 'contracts'");
 			SortedMap<String, JsonNode> contracts = new TreeMap<>();
 			for (Map.Entry<String, JsonNode> contract : root.get("contracts").properties()) {
 				Assert.isTrue(contract.getValue().path("methods").isObject(),
 						() -> "'%s' must contain the field 'methods'".formatted(contract.getKey()));
+				Assert.isTrue(new ContractDescription(contract.getValue()).format() <= ContractDescription.FORMAT,
+						() -> "a newer version of RpcNet wrote '%s'".formatted(contract.getKey()));
 				contracts.put(contract.getKey(), contract.getValue());
 			}
 			return new KnownContracts(root.get("application").asString(), contracts);

@@ -1,134 +1,190 @@
 package io.rpcnet.test;
 
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 
-import tools.jackson.databind.JsonNode;
-
-import io.rpcnet.test.PayloadType.Alternatives;
+import io.rpcnet.internal.schema.Keywords;
 
 /**
- * Finds what one side of a call writes and the other one cannot read, or does not read
- * any more. Callers write the request by the contract that they know, and read the
- * response by it.
+ * Finds what one side of a call writes and the other side cannot read unchanged.
  */
 final class PayloadComparison {
 
-	static final String LOST = "any value that callers of %s send for it is ignored";
+	private final Findings findings;
 
-	private final Side side;
-
-	private final JsonNode known;
-
-	private final JsonNode current;
-
-	private final String method;
-
-	private final ContractChanges changes;
+	private final Direction direction;
 
 	/** A type may contain itself. */
-	private final Set<List<PayloadType>> compared = new HashSet<>();
+	private final Set<List<String>> compared = new HashSet<>();
 
-	PayloadComparison(Side side, JsonNode known, JsonNode current, String method, ContractChanges changes) {
-		this.side = side;
-		this.known = known;
-		this.current = current;
-		this.method = method;
-		this.changes = changes;
+	// A queue, because a chain of types may be longer than the stack allows
+	private final Queue<Runnable> pending = new ArrayDeque<>();
+
+	private PayloadComparison(Findings findings) {
+		this.findings = findings;
+		this.direction = findings.direction();
 	}
 
 	/**
-	 * Compare two schemas.
-	 * @param place where the value is, as in {@code 'Order.id'}
+	 * Compare two values and all that they contain.
+	 * @param place where the value is, as in {@code the result of 'find'}
 	 */
-	void compare(JsonNode before, JsonNode now, String place) {
-		Alternatives known = Alternatives.of(before, this.known);
-		Alternatives current = Alternatives.of(now, this.current);
-		Alternatives written = (this.side == Side.REQUEST) ? known : current;
-		Alternatives read = (this.side == Side.REQUEST) ? current : known;
-		if (read.isAnything()) {
-			return;
-		}
-		if (this.side == Side.RESPONSE && written.mayBeNull() && !read.mayBeNull()) {
-			add(place + " may now be null", "", "callers of %s may fail to read it");
-		}
-		for (PayloadType type : written.types()) {
-			PayloadType same = read.types().stream().filter(type::isReadAs).findFirst().orElse(null);
-			if (same != null) {
-				compareContent((this.side == Side.REQUEST) ? type : same, (this.side == Side.REQUEST) ? same : type,
-						place);
-			}
-			else if (type.tag() != null && read.types().stream().allMatch((other) -> other.tag() != null)) {
-				add("%s can%s be a '%s'".formatted(place, (this.side == Side.REQUEST) ? " no longer" : " now",
-						type.tag()), "calls to %s that send one fail", "callers of %s cannot read it");
-			}
-			else {
-				add("%s changed from %s to %s".formatted(place, known, current), "calls to %s that send it may fail",
-						"callers of %s may fail to read it");
-				return;
-			}
+	static void run(PayloadValue before, PayloadValue now, String place, Findings findings) {
+		PayloadComparison comparison = new PayloadComparison(findings);
+		comparison.compare(before, now, place);
+		for (Runnable next = comparison.pending.poll(); next != null; next = comparison.pending.poll()) {
+			next.run();
 		}
 	}
 
-	private void add(String change, String ofRequest, String ofResponse) {
-		this.changes.add(change, (this.side == Side.REQUEST) ? ofRequest : ofResponse, this.method);
-	}
-
-	private void compareContent(PayloadType before, PayloadType now, String place) {
-		if (!before.fields().isEmpty() && !this.compared.add(List.of(before, now))) {
+	void compare(PayloadValue before, PayloadValue now, String place) {
+		compareNull(before, now, place);
+		PayloadValue written = this.direction.writer(before, now);
+		PayloadValue read = this.direction.reader(before, now);
+		if (read.isAnything() || gainsCustomDeserializer(before, now)) {
 			return;
 		}
-		if (this.side == Side.REQUEST && now.schema().has("enum")) {
-			before.constants()
-				.stream()
-				.filter((constant) -> !now.constants().contains(constant))
-				.forEach((constant) -> add("%s can no longer be '%s'".formatted(place, constant),
-						"the service reads null or its default from callers of %s that send it", ""));
+		List<PayloadType> readable = Stream.of(read, read.at(Keywords.ACCEPTS))
+			.flatMap((value) -> value.types().stream())
+			.toList();
+		if (!compareTypes(written, readable, place) && !compareTypes(written.at(Keywords.ACCEPTS), readable, place)) {
+			this.findings.add(changed(place, before, now), unreadable());
 		}
-		if (before.schema().has("items") && now.schema().has("items")) {
-			compare(before.schema().get("items"), now.schema().get("items"), "each item of " + place);
+		else if (this.findings.isRequest()) {
+			new ConstraintComparison(this.findings).compare(before, now, place);
 		}
-		if (before.isMap()) {
-			compare(before.schema().get("additionalProperties"), now.schema().get("additionalProperties"),
+		else if (isNumberAsString(written, read)) {
+			this.findings.warn(changed(place, before, now),
+					"callers of %s that do not use Jackson may fail to read it");
+		}
+	}
+
+	private static String changed(String place, Object before, Object now) {
+		return "%s changed from %s to %s".formatted(place, before, now);
+	}
+
+	private String unreadable() {
+		return this.findings.isRequest() ? "calls to %s that send it may fail" : "callers of %s may fail to read it";
+	}
+
+	private static boolean isNumberAsString(PayloadValue written, PayloadValue read) {
+		return Stream.of(written, read)
+			.map((value) -> value.types().stream().allMatch((type) -> type.type().equals("string")))
+			.distinct()
+			.count() > 1 && !written.isAnything();
+	}
+
+	private void compareNull(PayloadValue before, PayloadValue now, String place) {
+		if (!this.findings.isRequest()) {
+			if (now.mayBeNull() && !now.isAnything() && !before.mayBeNull() && !before.has(Keywords.OPTIONAL)
+					&& !before.isAnything()) {
+				this.findings.add(place + " may now be null", unreadable());
+			}
+		}
+		else if (before.mayBeNull() && now.has(Keywords.NON_NULL)) {
+			this.findings.add(place + " may no longer be null", "calls to %s with null fail");
+		}
+		else if (before.mayBeNull() && now.isPrimitive() && !before.isAnything()) {
+			this.findings.add(place + " may no longer be null",
+					"the service reads zero or false from callers of %s that send null");
+		}
+	}
+
+	// That is the usual way to keep accepting an old form. An existing one is assumed to
+	// read what the serializer writes
+	private boolean gainsCustomDeserializer(PayloadValue before, PayloadValue now) {
+		return this.findings.isRequest() && now.has(Keywords.ACCEPTS) && now.at(Keywords.ACCEPTS).isAnything()
+				&& !before.has(Keywords.ACCEPTS);
+	}
+
+	/**
+	 * Compare each written type with the type that reads it.
+	 * @return false if the value has changed as a whole
+	 */
+	private boolean compareTypes(PayloadValue written, List<PayloadType> readable, String place) {
+		List<PayloadType> types = written.types();
+		boolean subtypes = Stream.concat(types.stream(), readable.stream()).allMatch((type) -> type.tag() != null);
+		// A reader without subtypes cannot tell them apart
+		boolean merged = types.size() > 1 && !subtypes && readable.stream().anyMatch(PayloadType::isClass);
+		if (types.isEmpty() || merged
+				|| (!subtypes && !types.stream().allMatch((type) -> readable.stream().anyMatch(type::isReadAs)))) {
+			return false;
+		}
+		types.forEach((type) -> readable.stream()
+			.filter(type::isReadAs)
+			.findFirst()
+			.ifPresentOrElse((reader) -> compareContent(type, reader, place),
+					() -> addUnknownSubtype(type, readable, place)));
+		return true;
+	}
+
+	private void addUnknownSubtype(PayloadType type, List<PayloadType> readable, String place) {
+		String written = "'" + type.discriminator() + "'";
+		String expected = "'" + readable.get(0).discriminator() + "'";
+		if (!written.equals(expected)) {
+			String before = this.findings.isRequest() ? written : expected;
+			String now = this.findings.isRequest() ? expected : written;
+			this.findings.add(changed("the discriminator of " + place, before, now), unreadable());
+		}
+		else if (this.findings.isRequest()) {
+			this.findings.add("%s can no longer be a '%s'".formatted(place, type.tag()),
+					"calls to %s that send one fail");
+		}
+		else {
+			this.findings.add("%s can now be a '%s'".formatted(place, type.tag()), "callers of %s cannot read it");
+		}
+	}
+
+	private void compareContent(PayloadType writer, PayloadType reader, String place) {
+		PayloadType before = this.findings.isRequest() ? writer : reader;
+		PayloadType now = this.findings.isRequest() ? reader : writer;
+		if (reader.isEnum()) {
+			new EnumComparison(this.findings).compare(before, now, place);
+		}
+		else if (writer.isClass()) {
+			if (this.compared.add(List.of(before.identity(), now.identity()))
+					&& !gainsCustomDeserializer(before.value(), now.value())) {
+				this.pending.add(() -> new PropertyComparison(this, this.findings, before, now).compare());
+			}
+		}
+		else if (writer.type().equals("array")) {
+			compareItems(before, now, place);
+		}
+		else if (writer.type().equals("object")) {
+			compareKeys(before.value().at("propertyNames"), now.value().at("propertyNames"), "each key of " + place);
+			compare(before.value().at("additionalProperties"), now.value().at("additionalProperties"),
 					"each value of " + place);
 		}
-		compareFields(before, now);
 	}
 
-	private void compareFields(PayloadType before, PayloadType now) {
-		before.fields().properties().forEach((field) -> {
-			String place = "'%s.%s'".formatted(before.name(), field.getKey());
-			JsonNode same = now.fields().path(field.getKey());
-			if (same.isMissingNode()) {
-				add(place + " was removed", LOST, "callers of %s get null or zero for it");
-			}
-			else {
-				compare(field.getValue(), same, place);
-			}
-		});
-		if (this.side == Side.REQUEST) {
-			now.schema()
-				.path("required")
-				.valueStream()
-				.map(JsonNode::asString)
-				.filter((field) -> !before.fields().has(field))
-				.forEach((field) -> add("'%s.%s' is new and required".formatted(before.name(), field),
-						"calls to %s without it fail", ""));
+	private void compareItems(PayloadType before, PayloadType now, String place) {
+		if (this.direction.reader(before, now).schema().has("uniqueItems")
+				&& !this.direction.writer(before, now).schema().has("uniqueItems")) {
+			this.findings.warn(
+					this.findings.isRequest() ? changed(place, "list", "set") : changed(place, "set", "list"),
+					"calls to %s lose duplicates");
 		}
+		compare(before.value().at("items"), now.value().at("items"), "each item of " + place);
 	}
 
-	/**
-	 * A side of a call.
-	 */
-	enum Side {
-
-		/** Callers write, and the service reads. */
-		REQUEST,
-
-		/** The service writes, and callers read. */
-		RESPONSE
-
+	private void compareKeys(PayloadValue before, PayloadValue now, String place) {
+		List<PayloadType> written = this.direction.writer(before, now).types();
+		List<PayloadType> read = this.direction.reader(before, now).types();
+		if (read.isEmpty()) {
+			return;
+		}
+		if (!written.isEmpty() && ScalarConversions.isLosslessKey(written.get(0), read.get(0))) {
+			compareContent(written.get(0), read.get(0), place);
+		}
+		else {
+			this.findings.add(
+					changed(place, before.isAnything() ? "string" : before, now.isAnything() ? "string" : now),
+					unreadable());
+		}
 	}
 
 }

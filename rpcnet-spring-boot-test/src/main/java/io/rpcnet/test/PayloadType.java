@@ -1,123 +1,121 @@
 package io.rpcnet.test;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.rpcnet.internal.schema.Keywords;
+
 /**
- * A type that a value can have, without null.
+ * One type that a value can have, without null.
  *
- * @param name the name of the type, or what it is
- * @param type the type of JSON Schema; empty if it is not known
- * @param schema the schema, which may allow null as well
+ * @param type the type in JSON Schema
+ * @param value the schema, which may also allow null
+ * @param reference the reference to its definition, or null if it has none
+ * @param acceptedTags the discriminator values that select this subtype
  */
-record PayloadType(String name, String type, JsonNode schema) {
+record PayloadType(String type, PayloadValue value, @Nullable String reference, List<String> acceptedTags) {
+
+	private static final Map<String, String> NAMES = Map.of("array", "list", "object", "map");
+
+	JsonNode schema() {
+		return this.value.schema();
+	}
+
+	/**
+	 * Return the value of a keyword, or an empty string.
+	 */
+	String get(String keyword) {
+		return schema().path(keyword).asString("");
+	}
+
+	String name() {
+		if (schema().has("title")) {
+			String pattern = get(Keywords.TIME_PATTERN);
+			return get("title") + (pattern.isEmpty() ? "" : " as '%s'".formatted(pattern));
+		}
+		if (this.reference != null) {
+			return this.reference.substring(this.reference.lastIndexOf('/') + 1);
+		}
+		return isEnum() ? "enum" : schema().path("format")
+			.asString(schema().has("contentEncoding") ? "bytes" : NAMES.getOrDefault(this.type, this.type));
+	}
+
+	/**
+	 * Return a string that no other type in the same document has.
+	 */
+	String identity() {
+		return (this.reference != null) ? this.reference : schema().toString();
+	}
+
+	boolean isEnum() {
+		return schema().has("enum");
+	}
+
+	boolean isClass() {
+		return schema().has("properties");
+	}
 
 	/**
 	 * Return whether a reader of another type can read all values of this one, apart from
 	 * their content.
 	 */
-	boolean isReadAs(PayloadType other) {
-		boolean sameType = this.type.equals(other.type) || (this.type.equals("integer") && other.type.equals("number"));
-		return sameType && isMap() == other.isMap() && (other.tag() == null || other.tag().equals(tag()))
-				&& (!other.schema.has("enum") || this.schema.has("enum"))
-				&& (!other.schema.has("format") || isSame("format", other)) && isSame("contentEncoding", other)
-				&& isSame("contentMediaType", other);
+	boolean isReadAs(PayloadType reader) {
+		if (isClass()) {
+			return reader.isClass() ? hasTagOf(reader)
+					: reader.type.equals("object") && !reader.value.has("propertyNames");
+		}
+		return (this.type.equals("object") || this.type.equals("array"))
+				? this.type.equals(reader.type) && !reader.isClass() : ScalarConversions.isLossless(this, reader);
 	}
 
-	private boolean isSame(String keyword, PayloadType other) {
-		return this.schema.path(keyword).equals(other.schema.path(keyword));
-	}
-
-	boolean isMap() {
-		return this.schema.has("additionalProperties");
+	private boolean hasTagOf(PayloadType reader) {
+		String property = reader.discriminator();
+		if (property == null) {
+			return true;
+		}
+		return property.equals(discriminator())
+				? Objects.equals(tag(), reader.tag()) || reader.acceptedTags.contains(tag())
+				: !reader.requires(property);
 	}
 
 	/**
-	 * Return the name that tells this type from others in a payload, or null if there is
-	 * none.
+	 * Return the name of the property that identifies this subtype, or null.
 	 */
-	@Nullable String tag() {
-		return fields().valueStream()
-			.map((field) -> field.path("const").asString(null))
-			.filter(Objects::nonNull)
+	@Nullable String discriminator() {
+		return schema().path("properties")
+			.propertyStream()
+			.filter((property) -> property.getValue().has("const"))
+			.map(Map.Entry::getKey)
 			.findFirst()
 			.orElse(null);
 	}
 
-	JsonNode fields() {
-		return this.schema.path("properties");
-	}
-
-	List<String> constants() {
-		return this.schema.path("enum").valueStream().map(JsonNode::asString).toList();
-	}
-
-	@Override
-	public String toString() {
-		return this.name;
+	/**
+	 * Return the value of the discriminator, or null.
+	 */
+	@Nullable String tag() {
+		String property = discriminator();
+		return (property != null) ? schema().path("properties").path(property).path("const").asString("") : null;
 	}
 
 	/**
-	 * The types that a value can have.
-	 *
-	 * @param types the types other than null; none if it can be anything
-	 * @param mayBeNull whether it can be null
+	 * Return the properties other than the discriminator.
 	 */
-	record Alternatives(List<PayloadType> types, boolean mayBeNull) {
+	Map<String, PayloadValue> properties() {
+		Map<String, PayloadValue> properties = new LinkedHashMap<>();
+		PayloadValue all = this.value.at("properties");
+		all.schema().propertyNames().forEach((name) -> properties.put(name, all.at(name)));
+		properties.remove(discriminator());
+		return properties;
+	}
 
-		private static final Map<String, String> NAMES = Map.of("array", "list", "object", "map", "string", "text");
-
-		/**
-		 * Read a schema.
-		 * @param schema the schema, which may refer to definitions
-		 * @param contract the contract that has the definitions
-		 */
-		static Alternatives of(JsonNode schema, JsonNode contract) {
-			List<PayloadType> found = new ArrayList<>();
-			boolean anything = !collect(schema, contract, null, found);
-			boolean mayBeNull = found.removeIf((type) -> type.type().equals("null"));
-			return new Alternatives(anything ? List.of() : List.copyOf(found), anything || mayBeNull);
-		}
-
-		private static boolean collect(JsonNode schema, JsonNode contract, @Nullable String name,
-				List<PayloadType> found) {
-			if (schema.has("$ref")) {
-				String definition = schema.get("$ref").asString().replace("#/$defs/", "");
-				return collect(contract.path("$defs").path(definition), contract, definition, found);
-			}
-			JsonNode several = schema.has("oneOf") ? schema.get("oneOf") : schema.path("anyOf");
-			if (!several.isMissingNode()) {
-				return several.valueStream().allMatch((one) -> collect(one, contract, null, found));
-			}
-			JsonNode types = schema.path("type");
-			(types.isArray() ? types.valueStream() : Stream.of(types)).map((type) -> type.asString(""))
-				.forEach(
-						(type) -> found.add(new PayloadType((name != null) ? name : name(type, schema), type, schema)));
-			return !types.isMissingNode() || schema.has("const");
-		}
-
-		private static String name(String type, JsonNode schema) {
-			return schema.has("enum") ? "enum" : schema.path("format")
-				.asString(schema.has("contentEncoding") ? "bytes" : NAMES.getOrDefault(type, type));
-		}
-
-		boolean isAnything() {
-			return this.types.isEmpty();
-		}
-
-		@Override
-		public String toString() {
-			return isAnything() ? "anything"
-					: this.types.stream().map(PayloadType::name).collect(Collectors.joining("|"));
-		}
-
+	boolean requires(String property) {
+		return schema().path("required").valueStream().anyMatch((name) -> name.asString("").equals(property));
 	}
 
 }

@@ -13,10 +13,6 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.RpcMethod;
-import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.export.ContractSchemas;
-import io.rpcnet.internal.export.JsonSchemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,11 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ContractComparisonTests {
 
-	private final ContractSchemas schemas = new ContractSchemas(new JsonSchemas(PayloadCodecs.jsonMapper()));
-
 	private List<String> changes(Class<?> before, Class<?> now) {
-		return ContractComparison.changes(Map.of("Shop v1", this.schemas.describe(Contract.of(before))),
-				Map.of("Shop v1", this.schemas.describe(Contract.of(now))));
+		return Descriptions.compare(before, now).breaking();
 	}
 
 	@Test
@@ -62,9 +55,9 @@ class ContractComparisonTests {
 
 		}
 		assertThat(changes(Before.class, TypeOfFieldIsChanged.class)).containsExactlyInAnyOrder(
-				"Shop v1: 'Order.number' changed from integer to text, so callers of 'find' may fail to read it.",
-				"Shop v1: 'Order.day' changed from date to date-time, so callers of 'find' may fail to read it.",
-				"Shop v1: 'Order.count' changed from integer to number, so callers of 'find' may fail to read it.");
+				"Shop v1: 'Order.number' changed from int to string, so callers of 'find' may fail to read it.",
+				"Shop v1: 'Order.day' changed from LocalDate to Instant, so callers of 'find' may fail to read it.",
+				"Shop v1: 'Order.count' changed from int to double, so callers of 'find' may fail to read it.");
 	}
 
 	@Test
@@ -85,9 +78,9 @@ class ContractComparisonTests {
 		}
 		assertThat(changes(Before.class, Now.class))
 			.containsExactly("Shop v1: the method 'stock' was removed, so its callers fail.");
-		assertThat(ContractComparison.changes(Map.of("Shop v1", this.schemas.describe(Contract.of(Before.class))),
-				Map.of("Shop v2", this.schemas.describe(Contract.of(Before.class)))))
-			.containsExactly("Shop v1: no service exports this contract anymore, so all calls fail.");
+		assertThat(ContractComparison
+			.compare(Map.of("Shop v1", Descriptions.of(Before.class)), Map.of("Shop v2", Descriptions.of(Before.class)))
+			.breaking()).containsExactly("Shop v1: no service exports this contract anymore, so all calls fail.");
 	}
 
 	@Test
@@ -118,19 +111,19 @@ class ContractComparisonTests {
 		assertThat(changes(Before.class, RequestNeedsMore.class)).containsExactlyInAnyOrder(
 				"Shop v1: 'Order.day' is new and required, so calls to 'change' without it fail.",
 				"Shop v1: the argument 'id' of 'change' may no longer be null, so calls to 'change' with null fail.",
-				"Shop v1: the argument 'note' of 'change' is new and must not be null, so calls to 'change' without it fail.",
+				"Shop v1: the argument 'note' of 'change' is new and required, so calls to 'change' without it fail.",
 				"Shop v1: 'cancel' takes one argument instead of no arguments, so calls to 'cancel' fail.",
 				"Shop v1: 'print' takes 2 arguments instead of one argument, so calls to 'print' fail.");
 	}
 
 	@Test
 	void newArgumentWithADefaultValueInKotlinBreaksNothing() {
-		ObjectNode now = this.schemas.describe(Contract.of(RequestNeedsMore.class));
+		ObjectNode now = Descriptions.of(RequestNeedsMore.class);
 		ObjectNode before = now.deepCopy();
 		ArrayNode arguments = before.withArray("/methods/change/arguments");
 		arguments.remove(arguments.size() - 1);
 		((ObjectNode) now.at("/methods/change/arguments/" + arguments.size())).put("hasDefault", true);
-		assertThat(ContractComparison.changes(Map.of("Shop v1", before), Map.of("Shop v1", now))).isEmpty();
+		assertThat(Descriptions.compare(before, now).breaking()).isEmpty();
 	}
 
 	@Test
@@ -155,7 +148,7 @@ class ContractComparisonTests {
 	}
 
 	@Test
-	void enumsMayGrow() {
+	void constantIsRenamed() {
 		enum Color {
 
 			RED, BLUE
@@ -166,8 +159,9 @@ class ContractComparisonTests {
 			Color mix(List<Color> colors);
 
 		}
-		assertThat(changes(Before.class, EnumsMayGrow.class)).containsExactly(
-				"Shop v1: each item of the argument 'colors' of 'mix' can no longer be 'RED', so the service reads null or its default from callers of 'mix' that send it.");
+		assertThat(changes(Before.class, ConstantIsRenamed.class)).containsExactly(
+				"Shop v1: each item of the argument 'colors' of 'mix' can no longer be 'RED', so the service reads null or its default from callers of 'mix' that send it.",
+				"Shop v1: the result of 'mix' can now be 'GREEN' instead of 'RED', so callers of 'mix' read null or their default.");
 	}
 
 	@Test
@@ -190,7 +184,7 @@ class ContractComparisonTests {
 		assertThat(changes(Before.class, Before.class)).isEmpty();
 		assertThat(changes(Before.class, TypesMayContainThemselves.class)).containsExactlyInAnyOrder(
 				"Shop v1: 'Part.name' was removed, so callers of 'find' get null or zero for it.",
-				"Shop v1: each value of 'Part.spares' changed from Part to text, so callers of 'find' may fail to read it.");
+				"Shop v1: each value of 'Part.spares' changed from Part to string, so callers of 'find' may fail to read it.");
 	}
 
 	@Test
@@ -226,7 +220,7 @@ class ContractComparisonTests {
 
 			void count(String item);
 
-			int sum(Flux<String> numbers);
+			int sum(Flux<Short> numbers);
 
 			byte[] label(String image);
 
@@ -234,9 +228,9 @@ class ContractComparisonTests {
 		assertThat(changes(Before.class, Now.class)).containsExactly(
 				"Shop v1: 'count' is no longer idempotent, so callers of 'count' may still retry a call after a failure.",
 				"Shop v1: 'count' no longer returns a value, so callers of 'count' get null or zero.",
-				"Shop v1: the argument 'image' of 'label' changed from bytes to text, so calls to 'label' that send it may fail.",
+				"Shop v1: the argument 'image' of 'label' changed from bytes to string, so calls to 'label' that send it may fail.",
 				"Shop v1: 'names' changed from request-response to request-stream, so calls to 'names' fail.",
-				"Shop v1: each item that 'sum' takes changed from integer to text, so calls to 'sum' that send it may fail.");
+				"Shop v1: each item that 'sum' takes changed from Integer to Short, so calls to 'sum' that send it may fail.");
 	}
 
 	interface FieldIsRemoved {
@@ -270,7 +264,7 @@ class ContractComparisonTests {
 
 		Order find(String id);
 
-		record Order(long id, @Nullable String note, List<Order> parts) {
+		record Order(int id, @Nullable String note, List<Order> parts) {
 		}
 
 	}
@@ -288,7 +282,7 @@ class ContractComparisonTests {
 
 	}
 
-	interface EnumsMayGrow {
+	interface ConstantIsRenamed {
 
 		Color mix(List<Color> colors);
 

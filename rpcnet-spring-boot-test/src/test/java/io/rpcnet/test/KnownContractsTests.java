@@ -9,11 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.export.ContractSchemas;
-import io.rpcnet.internal.export.JsonSchemas;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -31,15 +26,17 @@ class KnownContractsTests {
 			      "$defs": {
 			        "Shelf": {
 			          "properties": {
-			            "aisle": {"type": "integer"},
-			            "properties": {"type": ["string", "null"]}
+			            "aisle": {"format": "int32", "title": "int", "type": "integer"},
+			            "properties": {"type": ["string", "null"], "x-optional": true}
 			          },
+			          "title": "Shelf",
 			          "type": "object"
 			        }
 			      },
+			      "format": 2,
 			      "methods": {
-			        "count": {"arguments": [{"name": "item", "type": "string"}], "interaction": "request-response", "response": {"type": "integer"}},
-			        "shelfOf": {"arguments": [{"name": "item", "type": "string"}], "interaction": "request-response", "response": {"$ref": "#/$defs/Shelf"}}
+			        "count": {"arguments": [{"name": "item", "nonNull": true, "type": "string"}], "interaction": "request-response", "response": {"format": "int32", "title": "int", "type": "integer"}},
+			        "shelfOf": {"arguments": [{"name": "item", "type": ["string", "null"], "x-optional": true}], "interaction": "request-response", "response": {"$ref": "#/$defs/Shelf"}}
 			      }
 			    }
 			  }
@@ -53,8 +50,7 @@ class KnownContractsTests {
 
 	private static KnownContracts contracts() {
 		TreeMap<String, JsonNode> contracts = new TreeMap<>();
-		contracts.put("shop.Stock v1",
-				new ContractSchemas(new JsonSchemas(PayloadCodecs.jsonMapper())).describe(Contract.of(Stock.class)));
+		contracts.put("shop.Stock v1", Descriptions.of(Stock.class));
 		return new KnownContracts("com.example.ShopApplication", contracts);
 	}
 
@@ -72,6 +68,9 @@ class KnownContractsTests {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> KnownContracts.parse("{\"application\": \"a\", \"contracts\": {\"b v1\": 3}}"))
 			.withMessageContaining("'b v1' must contain the field 'methods'");
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> KnownContracts.parse(TEXT.replace("\"format\": 2", "\"format\": 3")))
+			.withMessage("a newer version of RpcNet wrote 'shop.Stock v1'");
 	}
 
 	@Test
@@ -91,7 +90,7 @@ class KnownContractsTests {
 
 		Shelf shelfOf(@Nullable String item);
 
-		int count(@Nullable String item);
+		int count(String item);
 
 		record Shelf(@Nullable String properties, int aisle) {
 		}

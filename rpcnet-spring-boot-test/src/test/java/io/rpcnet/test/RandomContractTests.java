@@ -12,6 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.rpcnet.internal.schema.ContractDescription;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -51,18 +53,18 @@ class RandomContractTests {
 			.matches((sentence) -> sentence.contains("callers of 'm' get null") == read.contains(type));
 
 		JsonNode changed = contract.deepCopy();
-		fields(changed, type).putObject(field).put("type", "boolean");
+		fields(changed, type).putObject(field).put("type", "string").put("format", "uuid");
 		assertThat(changes(contract, changed)).singleElement()
 			.asString()
 			.startsWith("c v1: '%s.%s' changed from ".formatted(type, field));
 	}
 
 	private static List<String> changes(JsonNode before, JsonNode now) {
-		return ContractComparison.changes(Map.of("c v1", before), Map.of("c v1", now));
+		return ContractComparison.compare(Map.of("c v1", before), Map.of("c v1", now)).breaking();
 	}
 
 	private JsonNode contract() {
-		ObjectNode contract = JsonNodeFactory.instance.objectNode();
+		ObjectNode contract = JsonNodeFactory.instance.objectNode().put("format", ContractDescription.FORMAT);
 		for (int i = 0; i < TYPES; i++) {
 			ObjectNode type = contract.withObjectProperty("$defs").putObject("T" + i).put("type", "object");
 			for (int j = 0; j < FIELDS; j++) {

@@ -43,9 +43,10 @@ class ArchitectureTests {
 	 */
 	private static final List<Set<String>> LAYERS = List.of(Set.of("injection", "condition"),
 			Set.of("proxy", "web", "page"), Set.of("forward", "operations"), Set.of("client", "server", "cloud"),
-			Set.of("balancer", "export", "observability"), Set.of("readiness"), Set.of("connection", "cluster"),
-			Set.of("frame", "gossip", "credentials", "dev"), Set.of("codec", "net", "security"),
-			Set.of("call", "tls", "jwt"), Set.of("log", "settings", "wire", "contract", "cbor"));
+			Set.of("balancer", "export", "observability"), Set.of("readiness", "schema"),
+			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
+			Set.of("codec", "net", "security"), Set.of("call", "tls", "jwt"),
+			Set.of("log", "settings", "wire", "contract", "cbor"));
 
 	private static final String INTERNAL = "io.rpcnet.internal.";
 

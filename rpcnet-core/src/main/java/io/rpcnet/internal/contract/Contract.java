@@ -59,10 +59,12 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 			.filter((candidate) -> candidate.isAnnotationPresent(RpcContract.class))
 			.toList();
 		if (!annotated.isEmpty()) {
-			return annotated.stream().map(Contract::of).toList();
+			return annotated.stream().map((type) -> of(type, serviceType)).toList();
 		}
 		List<Class<?>> callable = interfaces.stream().filter((candidate) -> !candidates(candidate).isEmpty()).toList();
-		return ((!callable.isEmpty()) ? callable : List.<Class<?>>of(serviceType)).stream().map(Contract::of).toList();
+		return ((!callable.isEmpty()) ? callable : List.<Class<?>>of(serviceType)).stream()
+			.map((type) -> of(type, serviceType))
+			.toList();
 	}
 
 	static boolean isOfFramework(Class<?> type) {
@@ -77,6 +79,10 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 	 * method to call, or if a method cannot be called remotely
 	 */
 	public static Contract of(Class<?> type) {
+		return of(type, type);
+	}
+
+	private static Contract of(Class<?> type, Class<?> serviceType) {
 		String name = nameOf(type);
 		int version = versionOf(type);
 		if (!NAME.matcher(name).matches()) {
@@ -97,7 +103,7 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 		}
 		List<ContractMethod> read = methods.values()
 			.stream()
-			.map((method) -> new SignatureReader(type, name, method).read())
+			.map((method) -> new SignatureReader(type, name, method, serviceType).read())
 			.toList();
 		return new Contract(name, version, type, read);
 	}

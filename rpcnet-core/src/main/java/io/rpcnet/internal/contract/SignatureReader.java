@@ -21,6 +21,7 @@ import java.util.stream.BaseStream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.BridgeMethodResolver;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Nullness;
@@ -59,6 +60,8 @@ final class SignatureReader {
 
 	private final Class<?> type;
 
+	private final Class<?> serviceType;
+
 	private final Method method;
 
 	private final String route;
@@ -75,8 +78,9 @@ final class SignatureReader {
 
 	private int callerPosition = -1;
 
-	SignatureReader(Class<?> type, String contract, Method method) {
+	SignatureReader(Class<?> type, String contract, Method method, Class<?> serviceType) {
 		this.type = type;
+		this.serviceType = serviceType;
 		this.method = method;
 		this.route = contract + "." + method.getName();
 		this.suspending = KotlinDetector.isSuspendingFunction(method);
@@ -160,8 +164,19 @@ final class SignatureReader {
 		// Only kotlin-reflect tells which parameters have a default value. It is present
 		// if a parameter of Kotlin is required
 		boolean omissible = this.hasDefaults && (!required || MethodParameter.forParameter(declared).isOptional());
-		this.values.add(new Parameter(position, concrete(parameter, "parameter " + position),
-				declared.isNamePresent() ? declared.getName() : null, required, omissible));
+		this.values.add(new Parameter(position, concrete(parameter, "parameter " + position), name(position), required,
+				omissible));
+	}
+
+	// A module of contracts is often compiled without -parameters, unlike a Boot
+	// application
+	private @Nullable String name(int position) {
+		java.lang.reflect.Parameter parameter = this.method.getParameters()[position];
+		if (!parameter.isNamePresent()) {
+			parameter = BridgeMethodResolver.getMostSpecificMethod(this.method, this.serviceType)
+				.getParameters()[position];
+		}
+		return parameter.isNamePresent() ? parameter.getName() : null;
 	}
 
 	private static boolean isRequired(java.lang.reflect.Parameter parameter) {

@@ -80,7 +80,7 @@ interface Catalog {
 	 * @param response the schema of the response, or of an item if there may be many.
 	 * Absent when nothing is returned
 	 * @param parameterNames the names of the values that are sent first. Absent if there
-	 * are none, or the compiler has left them out
+	 * are none, or if both the contract and the service were compiled without them
 	 * @param idempotent true if a call may be repeated. Absent otherwise
 	 * @param errors the business errors, sorted by type. Absent if there are none
 	 */

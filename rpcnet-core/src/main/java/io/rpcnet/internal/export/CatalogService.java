@@ -2,19 +2,21 @@ package io.rpcnet.internal.export;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.schema.ContractDescription;
+import io.rpcnet.internal.schema.PayloadSchemas;
 
 /**
  * Describes the contracts of this node, once, on the first call.
@@ -34,29 +36,31 @@ public final class CatalogService implements Catalog {
 	/**
 	 * Create the service.
 	 * @param contracts returns the contracts in order
-	 * @param schemas creates the schemas, called once
+	 * @param schemas describes a contract, called once for each
 	 * @param forwarded returns the names of contracts of other nodes
 	 * @param other asks another node about one of these contracts. May block
 	 */
-	public CatalogService(Supplier<List<Contract>> contracts, Supplier<JsonSchemas> schemas,
-			Supplier<List<String>> forwarded, OtherCatalog other) {
-		this.contracts = SingletonSupplier.of(() -> {
-			JsonSchemas made = schemas.get();
-			return describe(contracts.get(), (method) -> describe(method, made));
-		});
+	public CatalogService(Supplier<List<Contract>> contracts,
+			BiFunction<ObjectMapper, Contract, ContractDescription> schemas, Supplier<List<String>> forwarded,
+			OtherCatalog other) {
+		this.contracts = SingletonSupplier.of(() -> contracts.get().stream().map((contract) -> {
+			ContractDescription description = schemas.apply(this.json.get(), contract);
+			return describe(contract, (method) -> describe(method, description));
+		}).toList());
 		// Called on event loops, which must not wait for each other
-		this.names = () -> describe(contracts.get(), (method) -> new MethodEntry(method.javaMethod().getName(),
-				method.interaction().toString(), null, null, null, null, null, null));
+		this.names = () -> contracts.get()
+			.stream()
+			.map((contract) -> describe(contract,
+					(method) -> new MethodEntry(method.name(), method.interaction().toString(), null, null, null, null,
+							null, null)))
+			.toList();
 		this.forwarded = forwarded;
 		this.other = other;
 	}
 
-	private static List<ContractEntry> describe(List<Contract> contracts,
-			Function<ContractMethod, MethodEntry> methods) {
-		return contracts.stream()
-			.map((contract) -> new ContractEntry(contract.name(), contract.version(),
-					contract.methods().stream().map(methods).toList()))
-			.toList();
+	private static ContractEntry describe(Contract contract, Function<ContractMethod, MethodEntry> methods) {
+		return new ContractEntry(contract.name(), contract.version(),
+				contract.methods().stream().map(methods).toList());
 	}
 
 	@Override
@@ -84,35 +88,22 @@ public final class CatalogService implements Catalog {
 		return contracts.stream().filter((contract) -> contract.name().equals(name)).toList();
 	}
 
-	private static MethodEntry describe(ContractMethod method, JsonSchemas schemas) {
-		JsonNode values = values(method, schemas);
-		JsonNode result = (method.resultType() != null) ? schemas.payload(method.resultType()) : null;
-		String name = method.javaMethod().getName();
-		String interaction = method.interaction().toString();
-		ContractMethod.Stream stream = method.stream();
+	private static MethodEntry describe(ContractMethod method, ContractDescription contract) {
+		PayloadSchemas schemas = new PayloadSchemas(contract, contract.method(method.name()));
+		boolean channel = method.stream() != null;
 		List<String> names = method.values().stream().map(ContractMethod.Parameter::name).toList();
-		return new MethodEntry(name, interaction, (stream != null) ? values : null,
-				(stream != null) ? schemas.payload(stream.type()) : values, result,
+		return new MethodEntry(method.name(), method.interaction().toString(), channel ? schemas.arguments() : null,
+				channel ? schemas.item() : schemas.arguments(), schemas.response(),
 				(names.isEmpty() || names.contains(null)) ? null : names, method.idempotent() ? true : null,
 				method.errors().isEmpty() ? null : errors(method, schemas));
 	}
 
-	private static List<ErrorEntry> errors(ContractMethod method, JsonSchemas schemas) {
+	private static List<ErrorEntry> errors(ContractMethod method, PayloadSchemas schemas) {
 		return method.errors()
 			.stream()
-			.map((error) -> new ErrorEntry(error.type(), error.status().name(), schemas.details(error)))
+			.map((error) -> new ErrorEntry(error.type(), error.status().name(), schemas.details(error.type())))
 			.sorted(Comparator.comparing(ErrorEntry::type))
 			.toList();
-	}
-
-	private static @Nullable JsonNode values(ContractMethod method, JsonSchemas schemas) {
-		List<ContractMethod.Parameter> values = method.values();
-		if (values.isEmpty()) {
-			return null;
-		}
-		boolean alone = values.size() == 1 && method.stream() == null;
-		return alone ? schemas.payload(values.get(0).type())
-				: schemas.array(values.stream().map(ContractMethod.Parameter::type).toList());
 	}
 
 	/**

@@ -1,5 +1,5 @@
 /**
- * Finds the services of the application, and adds health and the catalogue. Open
+ * Finds the services of the application, and adds health and the catalog. Open
  * {@link ServiceBeans} first.
  */
 @NullMarked

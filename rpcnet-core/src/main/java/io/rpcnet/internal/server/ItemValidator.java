@@ -1,27 +1,20 @@
 package io.rpcnet.internal.server;
 
-import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
-import jakarta.validation.Valid;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.MethodParameter;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotatedMethod;
-import org.springframework.validation.annotation.Validated;
 
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.ValidatedMethod;
 
 /**
  * Validates the items of one stream parameter with Jakarta Validation, which is optional.
@@ -46,26 +39,14 @@ final class ItemValidator {
 	 */
 	static @Nullable ItemValidator of(ServiceMethod method, BeanFactory beans) {
 		ContractMethod.Stream stream = method.contractMethod().stream();
-		Class<?> service = AopUtils.getTargetClass(method.service());
-		Validated ofService = (stream != null) ? AnnotatedElementUtils.findMergedAnnotation(service, Validated.class)
-				: null;
-		if (stream == null || ofService == null) {
+		ValidatedMethod validated = (stream != null)
+				? ValidatedMethod.of(method.contractMethod(), AopUtils.getTargetClass(method.service())) : null;
+		if (stream == null || validated == null || validated.itemGroups() == null) {
 			return null;
 		}
-		Method declared = method.contractMethod().javaMethod();
-		AnnotatedMethod handler = new AnnotatedMethod(AopUtils.getMostSpecificMethod(declared, service));
-		MethodParameter parameter = handler.getMethodParameters()[stream.position()];
-		Validated ofParameter = parameter.getParameterAnnotation(Validated.class);
-		if (ofParameter == null && !parameter.hasParameterAnnotation(Valid.class)) {
-			return null;
-		}
-		Validated closest = Stream.of(ofParameter, handler.getMethodAnnotation(Validated.class))
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElse(ofService);
 		Validator validator = beans.getBeanProvider(Validator.class).getIfUnique();
-		return (validator != null) ? new ItemValidator(validator, parameter.getParameter().getName(), closest.value())
-				: null;
+		String parameter = validated.handler().getParameters()[stream.position()].getName();
+		return (validator != null) ? new ItemValidator(validator, parameter, validated.itemGroups()) : null;
 	}
 
 	void validate(Object item) {

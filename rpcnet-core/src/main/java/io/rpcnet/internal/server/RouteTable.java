@@ -286,6 +286,14 @@ public final class RouteTable {
 	}
 
 	/**
+	 * Return the class of the service that implements one of these contracts.
+	 */
+	public Class<?> serviceType(Contract contract) {
+		ServiceMethod method = find(contract.methods().get(0).route(), contract.version());
+		return AopUtils.getTargetClass(Objects.requireNonNull(method, contract::name).service());
+	}
+
+	/**
 	 * A contract that needs access rules.
 	 *
 	 * @param exported describes it to the rules

@@ -4,8 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Flux;
+
+import io.rpcnet.internal.contract.ValidatedMethod;
 
 /**
  * Validates the items of the streams that callers send to {@code @Validated} services.
@@ -14,13 +15,10 @@ import reactor.core.publisher.Flux;
  */
 public final class StreamValidation {
 
-	private static final boolean constraintsPresent = ClassUtils.isPresent("jakarta.validation.Validator",
-			StreamValidation.class.getClassLoader());
-
 	private final Map<ServiceMethod, ItemValidator> validators = new HashMap<>();
 
 	public StreamValidation(RouteTable routes, BeanFactory beans) {
-		if (constraintsPresent) {
+		if (ValidatedMethod.VALIDATION_PRESENT) {
 			routes.methods().forEach((method) -> {
 				ItemValidator validator = ItemValidator.of(method, beans);
 				if (validator != null) {

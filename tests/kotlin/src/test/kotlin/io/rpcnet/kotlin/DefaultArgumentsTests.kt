@@ -8,8 +8,7 @@ import io.rpcnet.internal.codec.ContractHints
 import io.rpcnet.internal.codec.PayloadCodecs
 import io.rpcnet.internal.contract.Contract
 import io.rpcnet.internal.contract.KotlinDefaults
-import io.rpcnet.internal.export.ContractSchemas
-import io.rpcnet.internal.export.JsonSchemas
+import io.rpcnet.internal.schema.ContractSchemas
 import kotlinx.coroutines.runBlocking
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatExceptionOfType
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestInstance
 import org.springframework.aot.hint.RuntimeHints
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates
+import org.springframework.beans.factory.support.StaticListableBeanFactory
 
 /** Tests that parameters that an earlier caller does not send get their default values. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,11 +52,11 @@ class DefaultArgumentsTests {
 	}
 
 	@Test
-	fun descriptionNamesDefaultValuesOfRequiredParameters() {
-		val schemas = ContractSchemas(JsonSchemas(PayloadCodecs.jsonMapper()))
-		val methods = schemas.describe(Contract.of(Search::class.java))["methods"]
+	fun descriptionNamesDefaultValuesOfNonNullParameters() {
+		val schemas = ContractSchemas(PayloadCodecs.jsonMapper(), StaticListableBeanFactory())
+		val methods = schemas.describe(Contract.of(Search::class.java), Search::class.java).json["methods"]
 		assertThat(methods["find"]["arguments"].values().map { it.has("hasDefault") })
-			.containsExactly(false, false, false, true, false, false)
+			.containsExactly(false, false, true, true, false, false)
 	}
 
 	@Test

@@ -172,9 +172,9 @@ class BuiltInServicesTests {
 		JsonNode place = method("place");
 		assertThat(place.get("interaction").asString()).isEqualTo("request-response");
 		assertThat(place.get("request")).isEqualTo(json("""
-				{'$schema': 'https://json-schema.org/draft/2020-12/schema', 'type': 'object', 'properties':
-				{'item': {'type': 'string'}, 'quantity': {'type': 'integer'},
-				'note': {'type': ['string', 'null']}}}"""));
+				{'$schema': 'https://json-schema.org/draft/2020-12/schema', 'title': 'Order', 'type': 'object',
+				'properties': {'item': {'type': 'string'}, 'quantity': {'type': 'integer', 'format': 'int32'},
+				'note': {'type': ['string', 'null'], 'x-optional': true}}}"""));
 		assertThat(place.at("/response/type").asString()).isEqualTo("string");
 	}
 
@@ -182,7 +182,8 @@ class BuiltInServicesTests {
 	void catalogDescribesSeveralValuesAsTheirArray() {
 		JsonNode list = method("list");
 		assertThat(list.get("interaction").asString()).isEqualTo("request-stream");
-		assertThat(list.at("/request/prefixItems")).isEqualTo(json("[{'type': 'string'}, {'type': 'integer'}]"));
+		assertThat(list.at("/request/prefixItems"))
+			.isEqualTo(json("[{'type': 'string'}, {'type': 'integer', 'format': 'int32'}]"));
 		assertThat(list.at("/response/properties/item/type").asString()).isEqualTo("string");
 	}
 

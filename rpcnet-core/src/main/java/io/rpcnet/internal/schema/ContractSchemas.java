@@ -1,0 +1,39 @@
+package io.rpcnet.internal.schema;
+
+import org.springframework.beans.factory.BeanFactory;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.ValidatedMethod;
+
+/**
+ * Creates the {@link ContractDescription description} of a contract from the serializers
+ * and deserializers that calls use, and from the constraints that its service enforces.
+ *
+ * @param mapper the mapper of JSON payloads
+ * @param beans provides the application's validator
+ */
+public record ContractSchemas(ObjectMapper mapper, BeanFactory beans) {
+
+	/**
+	 * Describe a contract.
+	 * @param service the class of the service, not of a proxy
+	 */
+	public ContractDescription describe(Contract contract, Class<?> service) {
+		boolean validated = ValidatedMethod.of(contract.methods().get(0), service) != null;
+		SchemaWriter writer = new SchemaWriter(this.mapper,
+				validated ? ValidatorConstraintReader.of(service, this.beans) : ConstraintReader.NONE);
+		ObjectNode description = JsonNodeFactory.instance.objectNode().put("format", ContractDescription.FORMAT);
+		ObjectNode methods = description.putObject("methods");
+		for (ContractMethod method : contract.methods()) {
+			new MethodSchemas(writer, method, ValidatedMethod.of(method, service))
+				.describe(methods.putObject(method.name()));
+		}
+		writer.definitions().addTo(description);
+		return new ContractDescription(description);
+	}
+
+}

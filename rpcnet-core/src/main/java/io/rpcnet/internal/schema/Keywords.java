@@ -1,0 +1,61 @@
+package io.rpcnet.internal.schema;
+
+/**
+ * The keywords that descriptions add to JSON Schema. Contract files store them, so their
+ * names and meanings must not change.
+ */
+public final class Keywords {
+
+	/** The value is declared as optional, or a result may be empty. */
+	public static final String OPTIONAL = "x-optional";
+
+	/** The service rejects null. */
+	public static final String NON_NULL = "nonNull";
+
+	/** A missing value gets a default value instead of null or zero. */
+	public static final String HAS_DEFAULT = "hasDefault";
+
+	/** The serializer may leave out the property. */
+	public static final String OMITTED = "x-omitted";
+
+	/** Other names under which the deserializer accepts the property. */
+	public static final String ALIASES = "x-aliases";
+
+	/** Maps other names that the deserializer accepts to the constants of an enum. */
+	public static final String ENUM_ALIASES = "x-enum-aliases";
+
+	/** The constant that the deserializer uses for unknown ones. */
+	public static final String ENUM_DEFAULT = "x-enum-default";
+
+	/**
+	 * The schema that the deserializer accepts, if the serializer writes another. It is
+	 * empty for a custom deserializer.
+	 */
+	public static final String ACCEPTS = "x-accepts";
+
+	/** The smallest unit of a time, if it is larger than a nanosecond. */
+	public static final String PRECISION = "x-precision";
+
+	/** The {@code @JsonFormat} pattern of a time. */
+	public static final String TIME_PATTERN = "x-time-pattern";
+
+	/** The enforced validation constraints that JSON Schema has no keyword for. */
+	public static final String CONSTRAINTS = "x-constraints";
+
+	/** All declared validation constraints, each with its keywords and groups. */
+	static final String VALIDATION = "x-validation";
+
+	/** Validation cascades to the properties of the value. */
+	static final String VALID = "x-valid";
+
+	/**
+	 * The validation groups of a method or a constraint, unless it is only the default.
+	 */
+	static final String GROUPS = "groups";
+
+	static final String DEFINITIONS = "#/$defs/";
+
+	private Keywords() {
+	}
+
+}

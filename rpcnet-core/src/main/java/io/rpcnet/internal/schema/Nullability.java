@@ -1,0 +1,50 @@
+package io.rpcnet.internal.schema;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Adds null to the values that a schema allows, or removes it.
+ */
+public final class Nullability {
+
+	private Nullability() {
+	}
+
+	/**
+	 * Allow null. Add the keywords of the use site afterwards.
+	 */
+	public static void allow(ObjectNode schema) {
+		if (schema.path("type").isString() && !schema.has("enum")) {
+			String type = schema.get("type").asString();
+			schema.putArray("type").add(type).add("null");
+		}
+		else if (schema.has("$ref") || schema.has("enum")) {
+			ObjectNode value = schema.deepCopy();
+			schema.removeAll().putArray("anyOf").add(value).addObject().put("type", "null");
+		}
+	}
+
+	/**
+	 * Undo {@link #allow}, and keep all other keywords.
+	 */
+	public static void forbid(ObjectNode schema) {
+		if (schema.path("type").isArray()) {
+			schema.set("type", schema.get("type").get(0));
+		}
+		else if (schema.remove("anyOf") instanceof ArrayNode choices) {
+			schema.setAll((ObjectNode) choices.get(0));
+		}
+	}
+
+	/**
+	 * Return the type of the values other than null, or an empty string if the schema is
+	 * a reference or allows anything.
+	 */
+	public static String typeOf(JsonNode schema) {
+		JsonNode type = schema.path("type");
+		return (type.isArray() ? type.path(0) : type).asString("");
+	}
+
+}

@@ -1,0 +1,203 @@
+package io.rpcnet.internal.schema;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.Nulls;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.Nullness;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitable;
+import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
+import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ser.BeanPropertyWriter;
+
+/**
+ * Fills in the definition of a class with the properties that the serializer writes and
+ * those that the deserializer accepts. A property that is only written is
+ * {@code readOnly}, and one that is only accepted is {@code writeOnly}.
+ */
+final class ObjectSchema extends JsonObjectFormatVisitor.Base {
+
+	private final SchemaWriter writer;
+
+	private final JavaType type;
+
+	private final ObjectNode definition;
+
+	private final ObjectNode properties;
+
+	private final BeanDescription description;
+
+	private final AcceptedProperties accepted;
+
+	ObjectSchema(SchemaWriter writer, JavaType type, ObjectNode definition) {
+		super(writer.context());
+		this.writer = writer;
+		this.type = type;
+		this.definition = definition.put("type", "object");
+		this.properties = definition.putObject("properties");
+		this.description = writer.context().introspectBeanDescription(type);
+		this.accepted = new AcceptedProperties(writer.mapper(), type);
+	}
+
+	/**
+	 * Add the property that names the subtype.
+	 */
+	ObjectSchema discriminatedBy(String property, String value, boolean required) {
+		this.properties.putObject(property).put("type", "string").put("const", value);
+		if (required) {
+			require(property);
+		}
+		return this;
+	}
+
+	void describe(JsonFormatVisitable serializer) {
+		serializer.acceptJsonFormatVisitor(new JsonFormatVisitorWrapper.Base(getContext()) {
+
+			@Override
+			public JsonObjectFormatVisitor expectObjectFormat(JavaType type) {
+				return ObjectSchema.this;
+			}
+
+		}, this.type);
+		this.accepted.byName().values().forEach(this::addIfOnlyAccepted);
+		if (this.type.isAbstract() && this.properties.isEmpty()) {
+			// A value of such a type, like Serializable, may also be a string
+			this.definition.retain("title");
+			return;
+		}
+		if (this.accepted.acceptsAnyName()) {
+			this.definition.putObject("additionalProperties");
+		}
+		if (this.accepted.isCustom()) {
+			this.definition.putObject(Keywords.ACCEPTS);
+		}
+		this.writer.constraints().ofClass(this.type.getRawClass()).addTo(this.definition);
+	}
+
+	private void require(String property) {
+		this.definition.withArrayProperty("required").add(property);
+	}
+
+	@Override
+	public void property(BeanProperty property) {
+		// Otherwise the deserializer tells what it requires
+		if (!this.accepted.isKnown() && !this.properties.has(property.getName())) {
+			require(property.getName());
+		}
+		optionalProperty(property);
+	}
+
+	@Override
+	public void optionalProperty(BeanProperty property) {
+		if (this.properties.has(property.getName())) {
+			return;
+		}
+		JsonFormatVisitable handler = (property instanceof BeanPropertyWriter known && known.hasSerializer())
+				? known.getSerializer() : getContext().findPrimaryPropertySerializer(property.getType(), property);
+		UseSite site = site(property);
+		ObjectNode schema = this.writer.describe(property.getType(), handler, site);
+		this.properties.set(property.getName(), schema);
+		if (mayBeOmitted(property)) {
+			schema.put(Keywords.OMITTED, true);
+		}
+		SettableBeanProperty setter = this.accepted.byName().get(property.getName());
+		if (setter != null) {
+			describeSetter(setter, site, schema);
+			describeOtherType(setter, property.getType(), schema);
+		}
+		else if (this.accepted.ignores(property.getName())) {
+			schema.put("readOnly", true);
+		}
+	}
+
+	@Override
+	public void property(String name, JsonFormatVisitable handler, JavaType type) {
+		optionalProperty(name, handler, type);
+		require(name);
+	}
+
+	@Override
+	public void optionalProperty(String name, JsonFormatVisitable handler, JavaType type) {
+		this.properties.putIfAbsent(name,
+				this.writer.describe(type, handler, UseSite.UNSPECIFIED).put(Keywords.OMITTED, true));
+	}
+
+	private UseSite site(BeanProperty property) {
+		String pattern = property.findPropertyFormat(getContext().getConfig(), property.getType().getRawClass())
+			.getPattern();
+		Constraints constraints = this.description.findProperties()
+			.stream()
+			.filter((candidate) -> candidate.getName().equals(property.getName()))
+			.findFirst()
+			.map((found) -> this.writer.constraints().ofProperty(this.type.getRawClass(), found.getInternalName()))
+			.orElse(Constraints.NONE);
+		return UseSite.ofProperty(property.getMember(), pattern).with(constraints);
+	}
+
+	private boolean mayBeOmitted(BeanProperty property) {
+		JsonInclude.Value ofClass = this.description.findPropertyInclusion(JsonInclude.Value.empty());
+		JsonInclude.Include inclusion = ofClass
+			.withOverrides(property.findPropertyInclusion(getContext().getConfig(), this.type.getRawClass()))
+			.getValueInclusion();
+		boolean unwrapped = property.getMember() != null
+				&& !property.getMember().getDeclaringClass().isAssignableFrom(this.type.getRawClass());
+		return unwrapped || (inclusion != JsonInclude.Include.ALWAYS && inclusion != JsonInclude.Include.USE_DEFAULTS);
+	}
+
+	private void addIfOnlyAccepted(SettableBeanProperty setter) {
+		boolean unwrapped = setter.getMember() != null && setter.getMember().hasAnnotation(JsonUnwrapped.class);
+		if (!this.properties.has(setter.getName()) && !unwrapped) {
+			UseSite site = site(setter);
+			ObjectNode schema = this.accepted.isCustom(setter) ? this.properties.objectNode()
+					: this.writer.describe(setter.getType(), null, site);
+			this.properties.set(setter.getName(), schema.put("writeOnly", true));
+			describeSetter(setter, site, schema);
+		}
+	}
+
+	private void describeSetter(SettableBeanProperty setter, UseSite site, ObjectNode schema) {
+		this.accepted.aliases(setter).forEach((alias) -> schema.withArrayProperty(Keywords.ALIASES).add(alias));
+		boolean required = setter.isCreatorProperty() && setter.isRequired();
+		if (required) {
+			require(setter.getName());
+		}
+		// The Kotlin module rejects null, and requires a property without a default value
+		boolean kotlin = KotlinDetector.isKotlinType(this.type.getRawClass()) && setter.isCreatorProperty()
+				&& site.nullness() == Nullness.NON_NULL && !setter.getType().isPrimitive();
+		if (kotlin || setter.getMetadata().getValueNulls() == Nulls.FAIL) {
+			schema.put(Keywords.NON_NULL, true);
+		}
+		AnnotatedMember getter = site.member();
+		if ((kotlin && !required)
+				|| (schema.has(Keywords.VALIDATION) && getter != null && this.accepted.isInitialized(getter))) {
+			schema.put(Keywords.HAS_DEFAULT, true);
+		}
+	}
+
+	/**
+	 * Describe what the deserializer accepts, if the serializer writes something else.
+	 */
+	private void describeOtherType(SettableBeanProperty setter, JavaType written, ObjectNode schema) {
+		if (this.accepted.isCustom(setter)) {
+			schema.putObject(Keywords.ACCEPTS);
+			return;
+		}
+		Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(content(setter.getType()));
+		boolean quoted = Number.class.isAssignableFrom(raw) && Nullability.typeOf(schema).equals("string");
+		if (quoted || !ClassUtils.isAssignable(content(written), raw)) {
+			schema.set(Keywords.ACCEPTS, this.writer.describe(setter.getType(), null, site(setter)));
+		}
+	}
+
+	private static Class<?> content(JavaType type) {
+		return (type.isReferenceType() ? type.getReferencedType() : type).getRawClass();
+	}
+
+}

@@ -1,0 +1,163 @@
+package io.rpcnet.internal.schema;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.DateTimeException;
+import java.time.Year;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ser.std.ToStringSerializer;
+
+/**
+ * Describes numbers, booleans and strings. A type of the JDK has its name as the title,
+ * and a format if its values are restricted.
+ *
+ * @see "OpenAPI Format Registry"
+ */
+final class ScalarSchemas {
+
+	private static final Map<Class<?>, String> INTEGERS = Map.of(Byte.class, "int8", Short.class, "int16",
+			Integer.class, "int32", AtomicInteger.class, "int32", Year.class, "int32", Long.class, "int64",
+			AtomicLong.class, "int64");
+
+	private static final Map<Class<?>, String> NUMBERS = Map.of(Float.class, "float", Double.class, "double",
+			BigDecimal.class, "decimal");
+
+	private static final String INSTANT = "2026-01-31T09:30:00Z";
+
+	private static final String WITH_OFFSET = "2026-01-31T09:30:00+01:00";
+
+	private static final String MILLISECONDS = "milliseconds";
+
+	/** By the name of the class, because {@code java.sql} may be missing. */
+	private static final Map<String, Format> STRINGS = Map.ofEntries(format("java.time.Instant", "date-time", INSTANT),
+			format("java.time.OffsetDateTime", "date-time", WITH_OFFSET),
+			format("java.time.ZonedDateTime", "date-time-zoned", WITH_OFFSET + "[Europe/Berlin]"),
+			format("java.time.LocalDateTime", "date-time-local", "2026-01-31T09:30:00"),
+			format("java.time.LocalDate", "date", "2026-01-31"),
+			format("java.time.LocalTime", "time-local", "09:30:00"),
+			format("java.time.OffsetTime", "time", "09:30:00+01:00"), format("java.time.Duration", "duration", "PT5M"),
+			format("java.time.Period", "period", "P1D"), format("java.time.YearMonth", "year-month", "2026-01"),
+			format("java.time.MonthDay", "month-day", "--01-31"),
+			format("java.time.ZoneId", "zone-id", "Europe/Berlin"),
+			format("java.time.ZoneOffset", "zone-offset", "+01:00"), format("java.sql.Timestamp", "date-time", INSTANT),
+			Map.entry("java.util.Date", new Format("date-time", INSTANT, MILLISECONDS)),
+			Map.entry("java.util.Calendar", new Format("date-time", WITH_OFFSET, MILLISECONDS)),
+			Map.entry("java.util.GregorianCalendar", new Format("date-time", WITH_OFFSET, MILLISECONDS)),
+			Map.entry("java.sql.Time", new Format("time-local", "09:30:00", "seconds")),
+			// A day that is written with a time, and read with or without one
+			format("java.sql.Date", "", "2026-01-31"),
+			format("java.util.UUID", "uuid", "123e4567-e89b-12d3-a456-426614174000"),
+			format("java.lang.Character", "char", "a"), format("java.net.URI", "uri", "https://example.org/"),
+			format("java.net.URL", "", "https://example.org/"), format("java.util.Currency", "", "EUR"),
+			format("java.util.Locale", "", "en_US"), format("java.util.TimeZone", "", "Europe/Berlin"));
+
+	private ScalarSchemas() {
+	}
+
+	private static Map.Entry<String, Format> format(String type, String name, String example) {
+		return Map.entry(type, new Format(name, example, ""));
+	}
+
+	/**
+	 * Describe a number or a boolean.
+	 * @param type the type in JSON Schema
+	 */
+	static void describe(String type, Class<?> raw, ObjectNode schema) {
+		schema.put("type", type);
+		addTitle(raw, schema);
+		String format = (type.equals("integer") ? INTEGERS : NUMBERS).get(ClassUtils.resolvePrimitiveIfNecessary(raw));
+		if (format != null) {
+			schema.put("format", format);
+		}
+	}
+
+	static void describeString(Class<?> raw, UseSite site, ObjectNode schema) {
+		schema.put("type", "string");
+		if (ByteBuf.class.isAssignableFrom(raw)) {
+			schema.put("title", "ByteBuf").put("contentEncoding", "base64");
+		}
+		// A custom serializer may write any format
+		if (site.member() != null && hasCustomSerializer(site.member().getAnnotation(JsonSerialize.class))) {
+			return;
+		}
+		addTitle(raw, schema);
+		Format format = STRINGS.get(ClassUtils.resolvePrimitiveIfNecessary(raw).getName());
+		if (format != null && !site.timePattern().isEmpty()) {
+			describePattern(site.timePattern(), schema);
+		}
+		else if (format != null) {
+			format.addTo(schema);
+		}
+	}
+
+	private static boolean hasCustomSerializer(@Nullable JsonSerialize annotation) {
+		return annotation != null && annotation.using() != ValueSerializer.None.class
+				&& annotation.using() != ToStringSerializer.class;
+	}
+
+	private static void describePattern(String pattern, ObjectNode schema) {
+		schema.put(Keywords.TIME_PATTERN, pattern);
+		try {
+			String example = DateTimeFormatter.ofPattern(pattern).format(ZonedDateTime.parse(INSTANT));
+			schema.putArray("examples").add(example);
+		}
+		catch (IllegalArgumentException | DateTimeException ex) {
+			// Only SimpleDateFormat supports the pattern, so there is no example
+		}
+	}
+
+	/**
+	 * Describe the keys of a map, unless they can be any string.
+	 */
+	static void describeKey(Class<?> raw, ObjectNode schema) {
+		if (isSpecial(raw)) {
+			describeString(raw, UseSite.UNSPECIFIED, schema);
+			String width = INTEGERS.get(raw);
+			if (width != null) {
+				schema.put("format", width);
+			}
+			if (width != null || raw == BigInteger.class) {
+				schema.put("pattern", "^-?[0-9]+$");
+			}
+		}
+	}
+
+	private static void addTitle(Class<?> raw, ObjectNode schema) {
+		if (isSpecial(raw)) {
+			// Distinguishes java.sql.Date from java.util.Date
+			schema.put("title", raw.getPackageName().equals("java.sql") ? raw.getName() : raw.getSimpleName());
+		}
+	}
+
+	// Classes of the application can be renamed without changing their values
+	private static boolean isSpecial(Class<?> raw) {
+		return raw.getPackageName().matches("javax?\\..*") && !raw.isAssignableFrom(String.class)
+				&& !CharSequence.class.isAssignableFrom(raw) && !raw.isEnum();
+	}
+
+	private record Format(String name, String example, String precision) {
+
+		void addTo(ObjectNode schema) {
+			if (!this.name.isEmpty()) {
+				schema.put("format", this.name);
+			}
+			if (!this.precision.isEmpty()) {
+				schema.put(Keywords.PRECISION, this.precision);
+			}
+			schema.putArray("examples").add(this.example);
+		}
+
+	}
+
+}

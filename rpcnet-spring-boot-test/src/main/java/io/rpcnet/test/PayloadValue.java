@@ -1,0 +1,92 @@
+package io.rpcnet.test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.JsonNode;
+
+import io.rpcnet.internal.schema.Keywords;
+import io.rpcnet.internal.schema.Nullability;
+
+/**
+ * An argument, result, property or element, with the types that it can have.
+ *
+ * @param schema the schema at the place of use
+ * @param document the schema that has the definitions
+ */
+record PayloadValue(JsonNode schema, JsonNode document) {
+
+	static PayloadValue of(JsonNode document) {
+		return new PayloadValue(document, document);
+	}
+
+	PayloadValue at(String keyword) {
+		return new PayloadValue(this.schema.path(keyword), this.document);
+	}
+
+	boolean has(String keyword) {
+		return this.schema.has(keyword);
+	}
+
+	/**
+	 * Return the types other than null, or none if the value can be anything.
+	 */
+	List<PayloadType> types() {
+		List<PayloadType> found = new ArrayList<>();
+		return collect(this.schema, null, List.of(), found, 0) ? found : List.of();
+	}
+
+	/**
+	 * Add the types of a schema.
+	 * @return false if it allows anything
+	 */
+	private boolean collect(JsonNode schema, @Nullable String reference, List<String> aliases, List<PayloadType> found,
+			int depth) {
+		// A sealed type has the most levels: nullable, reference, choice, reference
+		if (schema.has("$ref") && depth < 8) {
+			String target = schema.get("$ref").asString();
+			return collect(this.document.at(target.substring(1)), target, aliases, found, depth + 1);
+		}
+		JsonNode choices = schema.has("oneOf") ? schema.get("oneOf") : schema.path("anyOf");
+		if (!choices.isEmpty()) {
+			return choices.valueStream()
+				.allMatch((choice) -> collect(choice, null, namesOf(choice, schema), found, depth + 1));
+		}
+		String type = Nullability.typeOf(schema);
+		if (!type.equals("null")) {
+			found.add(new PayloadType(type, new PayloadValue(schema, this.document), reference, aliases));
+		}
+		return !type.isEmpty() || schema.has("enum");
+	}
+
+	private static List<String> namesOf(JsonNode subtype, JsonNode parent) {
+		return parent.at("/discriminator/mapping")
+			.propertyStream()
+			.filter((entry) -> entry.getValue().equals(subtype.path("$ref")))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	boolean isAnything() {
+		return types().isEmpty();
+	}
+
+	boolean mayBeNull() {
+		return !has(Keywords.NON_NULL) && (this.schema.path("type").isArray() || has("anyOf") || isAnything());
+	}
+
+	boolean isPrimitive() {
+		Class<?> named = ClassUtils.resolvePrimitiveClassName(this.schema.path("title").asString(""));
+		return named != null && named.isPrimitive() && !isAnything();
+	}
+
+	@Override
+	public String toString() {
+		return isAnything() ? "anything" : types().stream().map(PayloadType::name).collect(Collectors.joining("|"));
+	}
+
+}
