@@ -28,6 +28,7 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.Backoff;
 import io.rpcnet.internal.net.ConnectFailures;
 import io.rpcnet.internal.tls.TlsFailures;
+import io.rpcnet.internal.wire.InternalRequest;
 
 /**
  * The connection to one node. It is opened at once, and again whenever it is lost, until
@@ -452,6 +453,17 @@ public final class NodeConnection {
 		if (this.inFlight.decrementAndGet() == 0 && this.retired) {
 			closeWhenIdle();
 		}
+	}
+
+	/**
+	 * Send a request of this library, which keeps the connection open like a call.
+	 * @return the response; empty if the connection is not open
+	 */
+	public Mono<byte[]> send(InternalRequest request) {
+		return Mono.defer(() -> {
+			RSocket current = begin();
+			return (current != null) ? request.send(current).doFinally((signal) -> end()) : Mono.empty();
+		});
 	}
 
 	/** Take no new calls, and close the connection after the last one. */

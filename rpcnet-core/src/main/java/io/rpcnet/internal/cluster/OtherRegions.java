@@ -4,6 +4,9 @@ import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+
+import io.rpcnet.internal.wire.InternalRequest;
 
 /**
  * The other regions to which this node sends calls that no worker of its own region
@@ -44,6 +47,15 @@ public interface OtherRegions {
 	 */
 	default boolean areConnected() {
 		return all().stream().anyMatch(Region::connected);
+	}
+
+	/**
+	 * Send a request to a director of each connected region, one after the other.
+	 * @param request the request
+	 * @return the responses in the order of the regions, followed by any failure
+	 */
+	default Flux<byte[]> query(InternalRequest request) {
+		return Flux.empty();
 	}
 
 	/**

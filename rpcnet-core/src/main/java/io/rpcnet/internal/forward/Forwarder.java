@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
@@ -73,17 +74,16 @@ public final class Forwarder implements RouteForwarder {
 	@Override
 	public List<String> contracts() {
 		String self = this.membership.self().id();
-		return this.membership.nodes()
+		Stream<String> exported = this.membership.nodes()
 			.all()
 			.stream()
 			.filter((node) -> !node.id().equals(self))
 			.map(Node::contracts)
 			.flatMap(List::stream)
-			.map(NodeContract::name)
-			.filter(this::isForwarded)
-			.distinct()
-			.sorted()
-			.toList();
+			.map(NodeContract::name);
+		Stream<String> failingOver = Stream.of(this.patterns)
+			.filter((pattern) -> !pattern.contains("*") && this.client.mayLeave(pattern));
+		return Stream.concat(exported, failingOver).filter(this::isForwarded).distinct().sorted().toList();
 	}
 
 	@Override

@@ -7,8 +7,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
@@ -17,6 +20,8 @@ import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.WaitingCalls;
 import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.net.Suspendable;
+import io.rpcnet.internal.wire.InternalRequest;
+import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * The connections to other regions. They are kept open, so that an unreachable region
@@ -101,6 +106,11 @@ public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 		return this.waiting.add(() -> pick(refusing, Set.of()));
 	}
 
+	@Override
+	public Flux<byte[]> query(InternalRequest request) {
+		return Flux.fromIterable(this.regions).concatMapDelayError((region) -> region.query(request));
+	}
+
 	/**
 	 * Return the contracts that had a worker in this region, and whose calls leave it.
 	 */
@@ -169,6 +179,17 @@ public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 		private @Nullable NodeConnection pick(Set<String> refusing, Set<String> failing) {
 			NodeConnection picked = this.selector.pick(Map.of(), refusing, failing, null);
 			return (picked == null || !picked.isDoubtful()) ? picked : this.selector.pickResponsive(Map.of(), refusing);
+		}
+
+		private Mono<byte[]> query(InternalRequest request) {
+			NodeConnection director = pick(Set.of(), Set.of());
+			return (director == null) ? Mono.empty()
+					: director.send(request)
+						.timeout(request.time(),
+								Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
+										"The region '%s' did not respond in time.".formatted(this.name))))
+						.onErrorMap((ex) -> !(ex instanceof RpcException),
+								(ex) -> WireErrors.decode(ex, request.requestId(), true));
 		}
 
 		private Region describe() {

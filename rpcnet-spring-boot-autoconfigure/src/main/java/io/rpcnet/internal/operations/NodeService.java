@@ -79,7 +79,8 @@ public final class NodeService implements NodeOperations {
 	}
 
 	/**
-	 * Ask a node that exports a contract to describe it, on behalf of a caller. Blocks.
+	 * Ask a node that exports a contract to describe it, on behalf of a caller. Without
+	 * such a node, ask the regions to which its calls fail over. Blocks.
 	 * @param contract the name of the contract
 	 * @param context the call to this node
 	 * @return the answer of {@code rpcnet.Catalog}, or null if no node exports the
@@ -98,6 +99,8 @@ public final class NodeService implements NodeOperations {
 						(failure) -> failure instanceof RpcException known && known.status() == RpcStatus.UNIMPLEMENTED,
 						(earlier) -> this.others.get().ask(node, "rpcnet.Catalog.services", NOTHING, caller)))
 			.next()
+			.switchIfEmpty(Mono.defer(() -> new RegionCatalogs(this.report.get().reachability().regions(), json.get())
+				.describe(contract, caller, context)))
 			.block();
 	}
 

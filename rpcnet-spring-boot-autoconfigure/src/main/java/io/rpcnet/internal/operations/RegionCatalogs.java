@@ -1,0 +1,58 @@
+package io.rpcnet.internal.operations;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import tools.jackson.databind.ObjectMapper;
+
+import io.rpcnet.RpcContext;
+import io.rpcnet.internal.cluster.OtherRegions;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.wire.BearerToken;
+import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.InternalRequest;
+import io.rpcnet.internal.wire.RouteMetadata;
+
+/**
+ * Requests the description of a contract from other regions, on behalf of a caller.
+ *
+ * @param regions the regions to which calls fail over
+ * @param json reads the responses
+ */
+record RegionCatalogs(OtherRegions regions, ObjectMapper json) {
+
+	/** Marks a request from another region, which must not go on to a third region. */
+	private static final String FROM_REGION = "text/x.rpcnet.from-region";
+
+	private static final RouteMetadata ROUTE = new RouteMetadata("rpcnet.Catalog.contract", 0, PayloadCodecs.JSON);
+
+	/** Includes the time in which the other director queries its workers. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+	/**
+	 * Return the response of the first region that has a contract.
+	 * @param context the call to this node
+	 * @return the response of {@code rpcnet.Catalog}; empty if no region has the
+	 * contract, or its calls must not leave this region
+	 */
+	Mono<byte[]> describe(String contract, Caller caller, RpcContext context) {
+		if (!this.regions.mayTake(contract) || context.metadata().containsKey(FROM_REGION)) {
+			return Mono.empty();
+		}
+		String names = caller.certificateNames();
+		Map<String, String> entries = (names != null) ? Map.of(FROM_REGION, "", CallMetadata.CALLER_MIME_TYPE, names)
+				: Map.of(FROM_REGION, "");
+		InternalRequest request = new InternalRequest(ROUTE, this.json.writeValueAsBytes(contract),
+				CallMetadata.newRequestId(), TIMEOUT, entries,
+				Objects.requireNonNullElse(caller.token(), BearerToken.NOBODY));
+		return this.regions.query(request)
+			.publishOn(Schedulers.boundedElastic())
+			.filter((response) -> !this.json.readTree(response).path("contracts").isEmpty())
+			.next();
+	}
+
+}
