@@ -1,24 +1,31 @@
 package io.rpcnet.cli;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.rpcnet.cli.connection.Address;
+import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Frame;
 import io.rpcnet.cli.json.Json;
 
 /**
- * Calls a method at a steady rate, whether answers come or not, and measures from when a
- * call was due. A client that waits for answers would send less to a slow node, and make
- * it look fast.
+ * Calls a method at a fixed rate without waiting for responses, and measures each latency
+ * from the time when the call was due. This avoids coordinated omission: a client that
+ * waits sends fewer calls to a slow node, which makes the node look fast.
  */
 final class BenchCommand {
 
 	private static final int RATE = 100;
 
-	private static final int SECONDS = 10;
+	private static final Duration DURATION = Duration.ofSeconds(10);
 
-	/** More than this is worth a remark. */
+	/** How long an interrupted benchmark waits for in-flight calls. */
+	private static final Duration GRACE = Duration.ofSeconds(1);
+
+	/** Calls that are sent later than this cause a warning. */
 	private static final long LATE = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private final Session session;
@@ -27,29 +34,47 @@ final class BenchCommand {
 
 	private final long calls;
 
+	private final Measurement measurement = new Measurement();
+
+	/** The current callee last. The others stay open for their in-flight calls. */
+	private final List<Callee> callees = new ArrayList<>();
+
+	/** Whether a draining node may be replaced. */
+	private boolean replaceable;
+
+	private long sent;
+
+	private long maxDelay;
+
 	BenchCommand(Session session) {
 		this.session = session;
 		this.rate = session.line().number("--rate", RATE);
-		this.calls = (long) this.rate * session.line().number("--seconds", SECONDS);
+		this.calls = Math.max(1, this.rate * session.line().duration("--duration", DURATION).toMillis() / 1000);
+		this.replaceable = !session.line().has("--node");
 	}
 
 	/**
 	 * Measure a method.
-	 * @return whether all calls succeeded
+	 * @return whether all calls were sent and succeeded
 	 */
+	@SuppressWarnings("try")
 	boolean run() {
 		List<String> words = this.session.line().words();
 		if (words.isEmpty()) {
 			throw new MisuseException("'bench' needs a method in the form contract.method");
 		}
-		try (Callee callee = Callee.find(this.session, words.get(0))) {
+		Callee callee = Callee.find(this.session, words.get(0));
+		this.callees.add(callee);
+		try {
 			check(callee.method());
 			byte[] data = Payload.of(callee.method(), words.subList(1, words.size()), this.session);
-			Measurement measurement = new Measurement();
-			long late = send(callee, data, measurement);
-			measurement.await(callee.node().timeout());
-			print(measurement.result().with("calls", this.calls), late);
-			return measurement.result().at("succeeded").number() == this.calls;
+			try (ShutdownGuard guard = new ShutdownGuard()) {
+				send(callee, data);
+				return report(callee.node().timeout());
+			}
+		}
+		finally {
+			this.callees.forEach(Callee::close);
 		}
 	}
 
@@ -63,29 +88,76 @@ final class BenchCommand {
 		}
 	}
 
-	/** Return how many nanoseconds calls were late at most. */
-	private long send(Callee callee, byte[] data, Measurement measurement) {
+	private void send(Callee first, byte[] data) {
+		Callee callee = first;
 		byte[] metadata = callee.metadata(callee.node().timeout());
 		long start = System.nanoTime();
-		long late = 0;
-		for (long i = 0; i < this.calls; i++) {
-			long due = start + i * TimeUnit.SECONDS.toNanos(1) / this.rate;
-			for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
-				LockSupport.parkNanos(left);
+		for (; this.sent < this.calls; this.sent++) {
+			long due = start + (long) (this.sent * 1e9 / this.rate);
+			if (!waitUntil(due)) {
+				return;
 			}
-			late = Math.max(late, System.nanoTime() - due);
-			callee.node().connection().call(Frame.REQUEST_RESPONSE, 0, metadata, data, measurement.begin(due));
+			if (this.replaceable && callee.isDraining()) {
+				callee = replace(callee);
+			}
+			this.maxDelay = Math.max(this.maxDelay, System.nanoTime() - due);
+			callee.node().connection().call(Frame.REQUEST_RESPONSE, 0, metadata, data, this.measurement.begin(due));
 		}
-		return late;
 	}
 
-	private void print(Json result, long late) {
+	/** Return false if the thread is interrupted. */
+	private static boolean waitUntil(long due) {
+		while (!Thread.currentThread().isInterrupted()) {
+			long left = due - System.nanoTime();
+			if (left <= 0) {
+				return true;
+			}
+			LockSupport.parkNanos(left);
+		}
+		return false;
+	}
+
+	private Callee replace(Callee draining) {
+		Address address = draining.node().connection().address();
+		try {
+			Callee next = Callee.find(this.session.target(), draining.method().route(), draining.method().version());
+			this.callees.add(next);
+			this.session.terminal()
+				.say("! %s is draining, so the remaining calls go to %s.".formatted(address,
+						next.node().connection().address()));
+			return next;
+		}
+		catch (CallFailedException | MisuseException ex) {
+			this.session.terminal().say("! " + ex.getMessage());
+			this.replaceable = false;
+			return draining;
+		}
+	}
+
+	private boolean report(Duration timeout) {
+		boolean interrupted = Thread.interrupted();
+		Json result = this.measurement.await(interrupted ? GRACE : timeout).with("calls", this.sent);
+		interrupted |= Thread.currentThread().isInterrupted();
+		try {
+			print(interrupted ? result.with("interrupted", Json.of(true)) : result);
+		}
+		catch (Terminal.ClosedException ex) {
+			// The exit status still reports the outcome
+		}
+		if (interrupted) {
+			this.session.terminal().say("! Interrupted after %d of %d calls.".formatted(this.sent, this.calls));
+			Thread.currentThread().interrupt();
+		}
+		return result.at("succeeded").number() == this.calls;
+	}
+
+	private void print(Json result) {
 		Terminal terminal = this.session.terminal();
 		if (this.session.json()) {
 			terminal.print(result, true);
 		}
 		else {
-			terminal.print("%s of %d calls succeeded".formatted(result.at("succeeded").text(), this.calls));
+			terminal.print("%s of %d calls succeeded".formatted(result.at("succeeded").text(), this.sent));
 			result.at("failed")
 				.fields()
 				.forEach((status, count) -> terminal.print("%s failed: %s".formatted(count, status)));
@@ -93,9 +165,9 @@ final class BenchCommand {
 			result.at("millis").fields().forEach((name, time) -> times.append("  %s %s ms".formatted(name, time)));
 			terminal.print(times.toString().strip());
 		}
-		if (late > LATE) {
+		if (this.maxDelay > LATE) {
 			terminal.say("! This machine sent calls up to %d ms late, which adds to the latencies. Try a lower --rate."
-				.formatted(TimeUnit.NANOSECONDS.toMillis(late)));
+				.formatted(TimeUnit.NANOSECONDS.toMillis(this.maxDelay)));
 		}
 	}
 

@@ -1,80 +1,89 @@
 package io.rpcnet.cli;
 
 import java.time.Duration;
-import java.util.TreeSet;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.CallOptions;
 import io.rpcnet.cli.connection.RequestMetadata;
+import io.rpcnet.cli.connection.Trace;
+import io.rpcnet.cli.json.Json;
 
 /**
- * A method, and a connected node that can be called for it.
+ * A method, and a connected node that accepts calls to it.
  *
  * @param node the node
  * @param method the method
+ * @param options the optional metadata of calls
  */
-record Callee(Node node, Method method) implements AutoCloseable {
+record Callee(Node node, Method method, CallOptions options) implements AutoCloseable {
 
 	/**
-	 * Look for a method where the command line says.
+	 * Find a method, as the options of the command line specify.
 	 * @param route the contract and the method
 	 */
 	static Callee find(Session session, String route) {
-		return find(session.target(), route, session.contractVersion());
+		Map<String, String> entries = HeaderOption.parse(session);
+		CalleeFinder finder = new CalleeFinder(route, session.contractVersion());
+		Target target = session.target();
+		String name = session.line().value("--node");
+		Callee found = (name != null) ? finder.on(NamedNode.connect(target, name)) : finder.among(target);
+		// The calls of a benchmark must not share an id
+		String requestId = (target.trace().isEnabled() && session.line().command().equals("call"))
+				? HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()) : null;
+		Callee callee = new Callee(found.node, found.method,
+				new CallOptions(entries, found.options.identity(), requestId));
+		if (target.trace().isEnabled()) {
+			callee.describeTo(target.trace());
+		}
+		return callee;
 	}
 
 	/**
-	 * Look for a method on the nodes of a cluster.
+	 * Find a method on the nodes of a cluster.
 	 * @param route the contract and the method
 	 * @param version the version of the contract, or 0 for the newest
 	 */
 	static Callee find(Target target, String route, int version) {
-		int end = route.lastIndexOf('.');
-		if (end <= 0 || end == route.length() - 1) {
-			throw new MisuseException("'%s' is not a valid method name; expected contract.method".formatted(route));
-		}
-		String contract = route.substring(0, end);
-		CallFailedException reason = null;
-		for (Address address : target.addresses()) {
-			try {
-				Node node = target.connect(address);
-				Method method = find(node, contract, route, version);
-				if (method != null) {
-					return new Callee(node, method);
-				}
-				node.close();
-			}
-			catch (CallFailedException ex) {
-				reason = (reason != null) ? reason : ex;
-			}
-		}
-		throw (reason != null) ? reason : new CallFailedException("UNIMPLEMENTED",
-				"None of the queried nodes has %sthe contract '%s'."
-					.formatted((version > 0) ? "version %d of ".formatted(version) : "", contract),
-				"Run 'rpcnet describe' to list the contracts. A director has only its own, and those in 'rpcnet.director.forward'.");
+		return new CalleeFinder(route, version).among(target);
 	}
 
-	/** Return null if the node does not have the contract. */
-	private static @Nullable Method find(Node node, String contract, String route, int version) {
-		Catalog catalog;
+	private void describeTo(Trace trace) {
+		trace.log("Node: %s%s", describeNode(),
+				(this.options.identity() != null) ? ", which forwards to " + this.options.identity() : "");
+		trace.log("Route: %s, %s, %s", this.method.route(),
+				(this.method.version() > 0) ? "version " + this.method.version() : "newest version",
+				this.method.interaction());
+		if (!this.options.entries().isEmpty()) {
+			trace.log("Metadata: %s", String.join(", ", this.options.entries().keySet()));
+		}
+		if (this.options.requestId() != null) {
+			trace.log("Request id: %s", this.options.requestId());
+		}
+	}
+
+	private String describeNode() {
+		Address address = this.node.connection().address();
 		try {
-			catalog = Catalog.of(node, contract).ofVersion(version);
+			Json self = this.node.view("node").at("node");
+			return "%s (%s) at %s".formatted(self.at("label").text(), self.at("role").text(), address);
 		}
 		catch (CallFailedException ex) {
-			if (ex.isUnimplemented() || ex.isRefused()) {
-				// The method may be open all the same
-				return Method.unknown(route, version);
-			}
-			throw ex;
+			// The label needs the 'rpcnet:read' permission, but the call does not
+			return address.toString();
 		}
-		Method method = catalog.method(route);
-		if (method == null && !catalog.contracts().isEmpty()) {
-			throw new MisuseException("there is no method '%s'; %s has %s".formatted(route, contract,
-					String.join(", ", new TreeSet<>(Catalog.names(catalog.methods())))));
-		}
-		return (method == null && catalog.forwarded().contains(contract)) ? Method.unknown(route, version) : method;
+	}
+
+	/**
+	 * Return whether the node is draining, and therefore rejects calls to the method.
+	 */
+	boolean isDraining() {
+		return this.node.connection().isDraining() && !this.method.route().startsWith("rpcnet.");
 	}
 
 	/**
@@ -82,7 +91,8 @@ record Callee(Node node, Method method) implements AutoCloseable {
 	 * @param timeout the time limit, or null for none
 	 */
 	byte[] metadata(@Nullable Duration timeout) {
-		return RequestMetadata.ofRequest(this.method.route(), this.method.version(), timeout, this.method.idempotent());
+		return RequestMetadata.ofRequest(this.method.route(), this.method.version(), timeout, this.method.idempotent(),
+				this.options);
 	}
 
 	@Override

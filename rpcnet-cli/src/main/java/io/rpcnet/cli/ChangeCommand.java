@@ -1,5 +1,6 @@
 package io.rpcnet.cli;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -12,7 +13,7 @@ import io.rpcnet.cli.json.Json;
 final class ChangeCommand {
 
 	/** How long {@code --wait} takes at most, unless the user says otherwise. */
-	private static final int WAIT = 30;
+	private static final Duration WAIT = Duration.ofSeconds(30);
 
 	private final Session session;
 
@@ -58,7 +59,7 @@ final class ChangeCommand {
 
 	/** Draining a node that drains changes nothing, and tells how far it is. */
 	private Json await(Node node, Json change, Json first) {
-		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(this.session.line().number("--timeout", WAIT));
+		long deadline = System.nanoTime() + this.session.line().duration("--timeout", WAIT).toNanos();
 		Json result = first;
 		while (result.at("drain").text().equals("DRAINING")) {
 			if (System.nanoTime() > deadline) {

@@ -2,6 +2,7 @@ package io.rpcnet.cli;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -11,14 +12,14 @@ import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 
 /**
- * Asks questions about a cluster, one on each line, and says what to do where the answer
- * is no.
+ * Checks a cluster, and names the runbook for each problem. A check that could not see
+ * all relevant nodes is reported as unknown.
  */
 final class CheckCommand {
 
 	private final Session session;
 
-	private boolean fine = true;
+	private Question.Result worst = Question.Result.YES;
 
 	CheckCommand(Session session) {
 		this.session = session;
@@ -26,10 +27,10 @@ final class CheckCommand {
 	}
 
 	/**
-	 * Ask all questions.
-	 * @return whether all answers are yes
+	 * Run all checks.
+	 * @return the worst result
 	 */
-	boolean run() {
+	Question.Result run() {
 		try (Node node = connect()) {
 			if (node != null) {
 				ask(node);
@@ -39,9 +40,12 @@ final class CheckCommand {
 			if (!ex.isUnimplemented()) {
 				throw ex;
 			}
+			List<String> reason = List.of("Not checked: the queried node runs an older RpcNet version");
+			questions(Collections.nCopies(4, List.of()), List.of(), Instant.now(), Instant.now())
+				.forEach((question) -> print(question.withUnchecked(reason)));
 			this.session.terminal().say("! This node runs an older RpcNet version and cannot report on its cluster.");
 		}
-		return this.fine;
+		return this.worst;
 	}
 
 	/** Return the first node that can be asked, or null. */
@@ -93,15 +97,7 @@ final class CheckCommand {
 		List<List<Json>> views = node.views("node", "cluster", "workers", "certificates");
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
-		print(ClusterQuestions.answers(nodes));
-		print(ClusterQuestions.failed(clusters));
-		print(ClusterQuestions.members(clusters));
-		print(ClusterQuestions.unreachable(clusters));
-		print(ClusterQuestions.versions(nodes));
-		print(ClusterQuestions.certificates(views.get(3), answered));
-		print(ClusterQuestions.drains(nodes, answered));
-		print(ClusterQuestions.regions(views.get(2)));
-		print(ClusterQuestions.clocks(calls, asked, answered));
+		questions(views, calls, asked, answered).forEach(this::print);
 		ClusterQuestions.sharedContracts(clusters).forEach((note) -> this.session.terminal().say("! " + note));
 		List<String> refusing = ClusterQuestions.refusing(nodes);
 		if (!refusing.isEmpty()) {
@@ -112,16 +108,43 @@ final class CheckCommand {
 		}
 	}
 
+	private static List<Question> questions(List<List<Json>> views, List<Json> calls, Instant asked, Instant answered) {
+		List<Json> nodes = views.get(0);
+		List<Json> clusters = views.get(1);
+		List<String> members = MissingViews.of(clusters, (node) -> !node.at("id").text().startsWith("attached/"));
+		// Gossip carries the versions, and a node that denies access has responded
+		return List.of(ClusterQuestions.answers(nodes), ClusterQuestions.failed(clusters).withUnchecked(members),
+				ClusterQuestions.members(clusters).withUnchecked(members),
+				ClusterQuestions.unreachable(clusters).withUnchecked(MissingViews.of(clusters)),
+				ClusterQuestions.versions(nodes),
+				ClusterQuestions.certificates(views.get(3), answered).withUnchecked(MissingViews.of(views.get(3))),
+				ClusterQuestions.drains(nodes, answered)
+					.withUnchecked(MissingViews.of(nodes, (node) -> !node.at("role").text().equals("client"))),
+				ClusterQuestions.regions(views.get(2))
+					.withUnchecked(MissingViews.of(views.get(2), (node) -> node.at("role").text().equals("director"))),
+				ClusterQuestions.clocks(calls, asked, answered).withUnchecked(MissingViews.of(calls)));
+	}
+
 	private void print(Question question) {
-		this.fine &= question.isFine();
+		this.worst = Collections.max(List.of(this.worst, question.result()));
+		try {
+			write(question);
+		}
+		catch (Terminal.ClosedException ex) {
+			// The exit status must still cover all checks
+		}
+	}
+
+	private void write(Question question) {
 		Terminal terminal = this.session.terminal();
 		if (this.session.json()) {
 			terminal.print(question.json(), true);
 			return;
 		}
-		terminal.print((question.isFine() ? "yes  " : "NO   ") + question.text());
+		terminal.print(question.result().prefix() + question.text());
 		question.problems().forEach((problem) -> terminal.print("     " + problem));
-		if (!question.isFine()) {
+		question.unchecked().forEach((reason) -> terminal.print("     " + reason));
+		if (question.result() == Question.Result.NO) {
 			terminal.print("     See the runbook '%s'".formatted(question.runbook()));
 		}
 	}

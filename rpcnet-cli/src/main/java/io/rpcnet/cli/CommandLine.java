@@ -1,42 +1,42 @@
 package io.rpcnet.cli;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user typed.
+ * The parsed command line.
  *
- * @param command the command, or an empty text
- * @param words what follows it
- * @param options the values of each option, in their order
+ * @param command the command, or an empty string
+ * @param words the arguments after the command that are not options
+ * @param options the values of each option, in their order. An alias counts as the option
+ * that it stands for
  */
 record CommandLine(String command, List<String> words, Map<String, List<String>> options) {
 
-	private static final Set<String> COMMANDS = Set.of("top", "check", "describe", "call", "drain", "resume", "weight",
-			"bench", "ui");
-
-	private static final Set<String> FLAGS = Set.of("--plain", "--verify-host-names", "--json", "--help");
-
-	private static final Set<String> WITH_VALUE = Set.of("--to", "-c", "--ca", "--certificate", "--key", "--token",
-			"--timeout");
-
-	/** Alternative names of options. An alias counts as the option that it maps to. */
-	private static final Map<String, String> ALIASES = Map.of("-h", "--help", "--authority", "--ca");
-
-	/** Options that not all commands have, with those that do. */
-	private static final Map<String, Set<String>> OWN_FLAGS = Map.of("--wait", Set.of("drain"), "--yes",
-			Set.of("bench"), "--allow-unknown", Set.of("call", "bench"), "--raw", Set.of("call"));
-
-	private static final Map<String, Set<String>> OWN_WITH_VALUE = Map.of("-d", Set.of("call", "bench"), "--rate",
-			Set.of("bench"), "--seconds", Set.of("bench"), "--port", Set.of("ui"), "--contract-version",
-			Set.of("call", "bench"));
+	static final List<String> COMMANDS = List.of("top", "ui", "check", "describe", "call", "drain", "resume", "weight",
+			"bench", "completion", "help");
 
 	static CommandLine parse(List<String> arguments) {
+		CommandLine line = read(arguments);
+		requireCommand(line.command);
+		for (Option option : Option.values()) {
+			if (!option.appliesTo(line.command) && line.has(option.names().get(0))) {
+				throw new MisuseException("option %s applies only to '%s'"
+					.formatted(String.join(" or ", option.names()), String.join("' and '", option.commands())));
+			}
+		}
+		return line;
+	}
+
+	/**
+	 * Parse a line that may be incomplete, so its options need not fit its command.
+	 */
+	static CommandLine read(List<String> arguments) {
 		List<String> words = new ArrayList<>();
 		Map<String, List<String>> options = new HashMap<>();
 		int i = 0;
@@ -52,21 +52,23 @@ record CommandLine(String command, List<String> words, Map<String, List<String>>
 			}
 			int end = argument.startsWith("--") ? argument.indexOf('=') : -1;
 			String typed = (end < 0) ? argument : argument.substring(0, end);
-			String name = ALIASES.getOrDefault(typed, typed);
+			Option option = Option.named(typed);
+			if (option == null) {
+				throw new MisuseException("unknown option '%s'".formatted(typed));
+			}
 			String value = "";
-			if (WITH_VALUE.contains(name) || OWN_WITH_VALUE.containsKey(name)) {
+			if (option.value() != Option.Value.NONE) {
 				if (end < 0 && i == arguments.size()) {
 					throw new MisuseException("%s needs a value".formatted(typed));
 				}
 				value = (end < 0) ? arguments.get(i++) : argument.substring(end + 1);
 			}
-			else if (end >= 0 || !(FLAGS.contains(name) || OWN_FLAGS.containsKey(name))) {
-				throw new MisuseException("unknown option '%s'".formatted(argument));
+			else if (end >= 0) {
+				throw new MisuseException("%s takes no value".formatted(typed));
 			}
-			options.computeIfAbsent(name, (key) -> new ArrayList<>()).add(value);
+			options.computeIfAbsent(option.names().get(0), (key) -> new ArrayList<>()).add(value);
 		}
 		String command = words.isEmpty() ? "" : words.remove(0);
-		check(command, options.keySet());
 		return new CommandLine(command, List.copyOf(words), options);
 	}
 
@@ -75,17 +77,23 @@ record CommandLine(String command, List<String> words, Map<String, List<String>>
 		return argument.length() > 1 && argument.startsWith("-") && !Character.isDigit(argument.charAt(1));
 	}
 
-	private static void check(String command, Set<String> options) {
+	static void requireCommand(String command) {
 		if (!command.isEmpty() && !COMMANDS.contains(command)) {
 			throw new MisuseException("unknown command '%s'".formatted(command));
 		}
-		for (String option : options) {
-			Set<String> owners = OWN_FLAGS.getOrDefault(option, OWN_WITH_VALUE.get(option));
-			if (owners != null && !owners.contains(command)) {
-				throw new MisuseException(
-						"option %s applies only to '%s'".formatted(option, String.join("' and '", owners)));
-			}
-		}
+	}
+
+	List<String> values(String option) {
+		return this.options.getOrDefault(option, List.of());
+	}
+
+	/**
+	 * Return a duration, such as {@code 500ms}. A number without a unit means seconds.
+	 * @param usual the value without the option
+	 */
+	Duration duration(String option, Duration usual) {
+		String value = value(option);
+		return (value != null) ? Durations.parse(option, value) : usual;
 	}
 
 	boolean has(String option) {

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
@@ -21,17 +22,39 @@ import io.rpcnet.cli.connection.Address;
  * certificates. Each node has a file with its namespace, its address for gossip and its
  * address for calls, and locks it for as long as it runs.
  *
- * @param directory the folder of the certificates
+ * @param directory the directory of the certificates
  */
 record DevelopmentNodes(Path directory) {
+
+	private static final String DIRECTORY = ".rpcnet/dev";
 
 	/** What a node locks of its file. */
 	private static final long LOCKED = Long.MAX_VALUE - 1;
 
-	static DevelopmentNodes ofThisUser() {
+	/**
+	 * Return the nodes of this user.
+	 * @param namespace the namespace that the user has chosen, or null
+	 */
+	static DevelopmentNodes ofThisUser(Homes homes, @Nullable String namespace) {
 		String directory = System.getenv("RPCNET_DEV_DIRECTORY");
-		return new DevelopmentNodes((directory != null && !directory.isEmpty()) ? Path.of(directory)
-				: Path.of(System.getProperty("user.home", ""), ".rpcnet", "dev"));
+		return (directory != null && !directory.isEmpty()) ? new DevelopmentNodes(Path.of(directory))
+				: in(homes, namespace);
+	}
+
+	/**
+	 * Choose the first home directory with running nodes, or else with certificates.
+	 */
+	static DevelopmentNodes in(Homes homes, @Nullable String namespace) {
+		if (homes.directories().size() > 1) {
+			for (Path home : homes.directories()) {
+				DevelopmentNodes nodes = new DevelopmentNodes(home.resolve(DIRECTORY));
+				Set<String> running = nodes.running().keySet();
+				if ((namespace != null) ? running.contains(namespace) : !running.isEmpty()) {
+					return nodes;
+				}
+			}
+		}
+		return new DevelopmentNodes(homes.containing(DIRECTORY + "/ca.pem").resolve(DIRECTORY));
 	}
 
 	boolean hasCertificates() {

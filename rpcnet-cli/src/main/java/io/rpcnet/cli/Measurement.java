@@ -45,10 +45,11 @@ final class Measurement {
 	}
 
 	/**
-	 * Wait for the calls that are open, and count those that have not ended by then as
+	 * Wait for the in-flight calls, and count those that have not ended by then as
 	 * failed.
+	 * @return the number of calls by outcome, and the latencies in milliseconds
 	 */
-	synchronized void await(Duration timeout) {
+	synchronized Json await(Duration timeout) {
 		long deadline = System.nanoTime() + timeout.toNanos();
 		try {
 			while (this.open > 0 && System.nanoTime() < deadline) {
@@ -61,12 +62,10 @@ final class Measurement {
 		if (this.open > 0) {
 			this.failures.merge("no answer", this.open, Long::sum);
 		}
+		return result();
 	}
 
-	/**
-	 * Return the numbers of calls by their outcome, and the times in milliseconds.
-	 */
-	synchronized Json result() {
+	private Json result() {
 		Json failed = Json.EMPTY;
 		for (Map.Entry<String, Long> failure : this.failures.entrySet()) {
 			failed = failed.with(failure.getKey(), failure.getValue());

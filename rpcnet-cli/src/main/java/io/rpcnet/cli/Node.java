@@ -35,6 +35,13 @@ record Node(Connection connection, Duration timeout) implements AutoCloseable {
 	}
 
 	/**
+	 * Return a view of this node.
+	 */
+	Json view(String name) {
+		return ask("rpcnet.Node.view", Json.of(name));
+	}
+
+	/**
 	 * Ask for views of all nodes of the cluster, at the same time.
 	 * @param names the names of the views
 	 * @return for each view, an entry for each node

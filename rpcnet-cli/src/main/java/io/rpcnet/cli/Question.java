@@ -5,28 +5,72 @@ import java.util.List;
 import io.rpcnet.cli.json.Json;
 
 /**
- * A question about a cluster with its answer, which is yes if there are no problems.
+ * A check of a cluster, with its findings.
  *
  * @param id the question in JSON output, which never changes because scripts identify the
  * check by it
  * @param text the question in terminal output
- * @param problems what speaks against a yes, each as a sentence
- * @param runbook the section of the runbooks that says what to do
+ * @param problems the problems that were found, each as a sentence
+ * @param runbook the runbook that explains how to fix them
+ * @param unchecked what could not be checked and why, each as a sentence
  */
-record Question(String id, String text, List<String> problems, String runbook) {
+record Question(String id, String text, List<String> problems, String runbook, List<String> unchecked) {
+
+	Question(String id, String text, List<String> problems, String runbook) {
+		this(id, text, problems, runbook, List.of());
+	}
 
 	Question(String id, List<String> problems, String runbook) {
 		this(id, id, problems, runbook);
 	}
 
-	boolean isFine() {
-		return this.problems.isEmpty();
+	Question withUnchecked(List<String> unchecked) {
+		return new Question(this.id, this.text, this.problems, this.runbook, unchecked);
+	}
+
+	Result result() {
+		return !this.problems.isEmpty() ? Result.NO : this.unchecked.isEmpty() ? Result.YES : Result.UNKNOWN;
 	}
 
 	Json json() {
-		Json json = Json.EMPTY.with("question", this.id).with("yes", Json.of(isFine()));
-		return isFine() ? json : json.with("problems", Json.of(this.problems.stream().map(Json::of).toList()))
-			.with("runbook", this.runbook);
+		Json json = Json.EMPTY.with("question", this.id).with("yes", Json.of(result() == Result.YES));
+		if (result() == Result.NO) {
+			json = json.with("problems", strings(this.problems)).with("runbook", this.runbook);
+		}
+		if (result() == Result.UNKNOWN) {
+			json = json.with("unknown", Json.of(true));
+		}
+		return this.unchecked.isEmpty() ? json : json.with("unchecked", strings(this.unchecked));
+	}
+
+	private static Json strings(List<String> values) {
+		return Json.of(values.stream().map(Json::of).toList());
+	}
+
+	/**
+	 * The result of a check, from the best to the worst.
+	 */
+	enum Result {
+
+		YES("yes  ", 0), UNKNOWN("unknown  ", 3), NO("NO   ", 1);
+
+		private final String prefix;
+
+		private final int exitStatus;
+
+		Result(String prefix, int exitStatus) {
+			this.prefix = prefix;
+			this.exitStatus = exitStatus;
+		}
+
+		String prefix() {
+			return this.prefix;
+		}
+
+		int exitStatus() {
+			return this.exitStatus;
+		}
+
 	}
 
 }

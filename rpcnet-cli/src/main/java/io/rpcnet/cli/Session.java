@@ -56,7 +56,7 @@ final class Session {
 	Target target() {
 		Target found = this.target;
 		if (found == null) {
-			found = TargetFinder.of(this.line).find();
+			found = TargetFinder.of(this.line, this.terminal).find();
 			this.target = found;
 		}
 		return found;

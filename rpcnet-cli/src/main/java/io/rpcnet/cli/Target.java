@@ -9,6 +9,7 @@ import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Tls;
+import io.rpcnet.cli.connection.Trace;
 
 /**
  * The cluster that the user means, and how to connect to it.
@@ -18,12 +19,13 @@ import io.rpcnet.cli.connection.Tls;
  * @param token the caller's token, or null
  * @param timeout how long to wait for a connection or an answer
  * @param development whether these are nodes in development mode on this machine
+ * @param trace reports connections and calls
  */
-record Target(List<Address> addresses, @Nullable Tls tls, @Nullable String token, Duration timeout,
-		boolean development) {
+record Target(List<Address> addresses, @Nullable Tls tls, @Nullable String token, Duration timeout, boolean development,
+		Trace trace) {
 
 	Node connect(Address address) {
-		return new Node(Connection.open(address, this.tls, this.token, this.timeout), this.timeout);
+		return new Node(Connection.open(address, this.tls, this.token, this.timeout, this.trace), this.timeout);
 	}
 
 	/**
@@ -37,6 +39,7 @@ record Target(List<Address> addresses, @Nullable Tls tls, @Nullable String token
 				return connect(address);
 			}
 			catch (CallFailedException ex) {
+				this.trace.skipped(address, ex);
 				reason = (reason != null) ? reason : ex;
 			}
 		}

@@ -1,90 +1,101 @@
 package io.rpcnet.cli;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Tls;
+import io.rpcnet.cli.connection.Trace;
 
 /**
- * Finds out which cluster the user means: by options, by an entry of a file, or else the
- * one that runs in development mode.
+ * Determines the cluster to connect to: from options, from the clusters file, or else
+ * from the nodes that run in development mode.
  */
 final class TargetFinder {
 
-	private static final int TIMEOUT = 10;
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-	/** The entry that is used without {@code -c}, unless there are other nodes to ask. */
+	/** The cluster without {@code -c}, unless nodes run in development mode. */
 	private static final String USUAL = "default";
 
 	private final CommandLine line;
 
 	private final DevelopmentNodes development;
 
-	/** The file of entries, to which paths in it are relative. */
-	private final Path file;
+	private final ClustersFile file;
 
-	private final Properties entries = new Properties();
+	private final Terminal terminal;
 
 	private final String name;
 
 	/**
 	 * Create a finder.
-	 * @param file the file of entries, which may be missing
+	 * @param terminal receives warnings, and the output of {@code -v}
 	 */
-	TargetFinder(CommandLine line, DevelopmentNodes development, Path file) {
+	TargetFinder(CommandLine line, DevelopmentNodes development, ClustersFile file, Terminal terminal) {
 		this.line = line;
 		this.development = development;
 		this.file = file;
+		this.terminal = terminal;
 		String named = line.value("-c");
-		if (Files.exists(file)) {
-			try (Reader reader = Files.newBufferedReader(file)) {
-				this.entries.load(reader);
-			}
-			catch (IOException | IllegalArgumentException ex) {
-				throw new MisuseException("the file %s cannot be read".formatted(file));
-			}
-		}
-		boolean usual = this.entries.containsKey(USUAL + ".to") && development.running().isEmpty();
+		boolean usual = file.clusters().contains(USUAL) && development.running().isEmpty();
 		this.name = (named != null) ? named : usual ? USUAL : "";
 	}
 
-	static TargetFinder of(CommandLine line) {
-		return new TargetFinder(line, DevelopmentNodes.ofThisUser(),
-				Path.of(System.getProperty("user.home", ""), ".rpcnet", "clusters.properties"));
+	static TargetFinder of(CommandLine line, Terminal terminal) {
+		Homes homes = Homes.ofThisUser();
+		return new TargetFinder(line, DevelopmentNodes.ofThisUser(homes, line.value("-c")), ClustersFile.in(homes),
+				terminal);
 	}
 
 	Target find() {
+		if (!this.file.keys().isEmpty()) {
+			new ClustersFileValidator(this.file, this.name, this::warn).validate();
+		}
 		List<Address> addresses = addresses();
-		boolean plain = this.line.has("--plain") || entry("plain").equals("true");
-		String token = token();
+		ConnectionSettings settings = new ConnectionSettings(this.line, this.file, this.name);
+		boolean plain = settings.isEnabled("plain");
+		String token = settings.token();
 		if (plain && token != null) {
 			throw new MisuseException("a token is never sent in plain text: remove --plain or the token");
 		}
-		return new Target(addresses, plain ? null : tls(), token,
-				Duration.ofSeconds(this.line.number("--timeout", TIMEOUT)),
-				this.line.value("--to") == null && entry("to").isEmpty());
+		if (plain && settings.isEnabled("verify-host-names")) {
+			warn("Host names are not verified, because 'plain' disables TLS.");
+		}
+		if (!this.name.isEmpty() && this.file.keys().stream().noneMatch((key) -> key.startsWith(this.name + "."))
+				&& !this.development.running().containsKey(this.name)) {
+			warn("There is no cluster '%s' in %s, so only the options apply.".formatted(this.name, this.file));
+		}
+		return new Target(addresses, plain ? null : settings.tls(this.development), token,
+				this.line.duration("--timeout", TIMEOUT), !this.line.has("--to") && configuredAddresses().isEmpty(),
+				this.line.has("--verbose") ? new Trace(this.terminal::say) : Trace.OFF);
+	}
+
+	private void warn(String message) {
+		this.terminal.say("! " + message);
+	}
+
+	/**
+	 * Return the values that {@code -c} accepts.
+	 */
+	Set<String> clusters() {
+		Set<String> names = new TreeSet<>(this.development.running().keySet());
+		names.addAll(this.file.clusters());
+		return names;
+	}
+
+	private String configuredAddresses() {
+		return this.file.value(this.name, "to");
 	}
 
 	private List<Address> addresses() {
-		List<String> named = new ArrayList<>(this.line.options().getOrDefault("--to", List.of()));
-		if (named.isEmpty() && !entry("to").isEmpty()) {
-			named.add(entry("to"));
-		}
+		String named = this.line.has("--to") ? String.join(",", this.line.values("--to")) : configuredAddresses();
 		List<Address> addresses = new ArrayList<>();
-		for (String text : String.join(",", named).split(",")) {
+		for (String text : named.split(",")) {
 			if (!text.isBlank()) {
 				Address address = Address.parse(text.strip());
 				if (address == null) {
@@ -109,10 +120,7 @@ final class TargetFinder {
 		if (chosen != null) {
 			return chosen;
 		}
-		Set<String> names = new TreeSet<>(running.keySet());
-		for (String key : this.entries.stringPropertyNames()) {
-			names.add(key.replaceFirst("\\.[^.]*$", ""));
-		}
+		Set<String> names = clusters();
 		if (!this.name.isEmpty()) {
 			throw new MisuseException("there is no cluster '%s' in %s%s".formatted(this.name, this.file,
 					names.isEmpty() ? "" : "; available clusters: " + String.join(", ", names)));
@@ -124,68 +132,6 @@ final class TargetFinder {
 		throw new CallFailedException("UNAVAILABLE",
 				"No node of this version is running in development mode on this machine.",
 				"Specify a node with --to host:port, or a cluster from %s with -c.".formatted(this.file));
-	}
-
-	private Tls tls() {
-		Path authority = authority();
-		Path certificate = path("certificate");
-		Path key = path("key");
-		if (authority == null && certificate == null && entry("to").isEmpty() && this.development.hasCertificates()) {
-			authority = this.development.authority();
-			certificate = this.development.certificate();
-			key = this.development.key();
-		}
-		return new Tls(authority, certificate, key,
-				this.line.has("--verify-host-names") || entry("verify-host-names").equals("true"));
-	}
-
-	/**
-	 * Return the file of the trusted CA certificates, or null. In an entry,
-	 * {@code authority} is an alias of {@code ca}.
-	 */
-	private @Nullable Path authority() {
-		Path ca = path("ca");
-		if (this.line.has("--ca") || entry("authority").isEmpty()) {
-			return ca;
-		}
-		Path alias = this.file.resolveSibling(entry("authority"));
-		if (ca != null && !ca.equals(alias)) {
-			throw new MisuseException("'%s.ca' and its alias '%s.authority' have different values in %s; remove one"
-				.formatted(this.name, this.name, this.file));
-		}
-		return alias;
-	}
-
-	private @Nullable Path path(String name) {
-		String option = this.line.value("--" + name);
-		if (option != null) {
-			return Path.of(option);
-		}
-		return entry(name).isEmpty() ? null : this.file.resolveSibling(entry(name));
-	}
-
-	private @Nullable String token() {
-		String option = this.line.value("--token");
-		if (option != null) {
-			return option.startsWith("@") ? read(Path.of(option.substring(1))) : option;
-		}
-		if (!entry("token-file").isEmpty()) {
-			return read(this.file.resolveSibling(entry("token-file")));
-		}
-		return entry("token").isEmpty() ? null : entry("token");
-	}
-
-	private static String read(Path file) {
-		try {
-			return Files.readString(file).strip();
-		}
-		catch (IOException ex) {
-			throw new MisuseException("the token file %s cannot be read".formatted(file));
-		}
-	}
-
-	private String entry(String key) {
-		return this.entries.getProperty(this.name + "." + key, "").strip();
 	}
 
 }

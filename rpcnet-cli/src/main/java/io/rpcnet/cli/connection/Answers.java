@@ -45,7 +45,8 @@ public final class Answers implements Receiver {
 	public static Answers call(Connection connection, int type, byte[] metadata, byte[] data) {
 		Answers answers = new Answers(connection);
 		boolean many = type == Frame.REQUEST_STREAM || type == Frame.REQUEST_CHANNEL;
-		answers.stream = connection.call(type, many ? CREDIT : 0, metadata, data, answers);
+		answers.stream = connection.call(type, many ? CREDIT : 0, metadata, data,
+				connection.trace().observe(metadata, answers));
 		return answers;
 	}
 
@@ -93,8 +94,9 @@ public final class Answers implements Receiver {
 	}
 
 	private static CallFailedException late(@Nullable Duration timeout) {
+		long millis = (timeout != null) ? timeout.toMillis() : 0;
 		return new CallFailedException("DEADLINE_EXCEEDED",
-				"No response within %d s.".formatted((timeout != null) ? timeout.toSeconds() : 0),
+				"No response within %s.".formatted((millis % 1000 == 0) ? millis / 1000 + " s" : millis + " ms"),
 				"Increase --timeout to wait longer.");
 	}
 

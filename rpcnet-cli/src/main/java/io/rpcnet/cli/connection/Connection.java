@@ -27,7 +27,9 @@ public final class Connection implements AutoCloseable {
 
 	private final Address address;
 
-	private final boolean secured;
+	private final @Nullable Tls tls;
+
+	private final Trace trace;
 
 	private final Wire wire;
 
@@ -37,11 +39,14 @@ public final class Connection implements AutoCloseable {
 
 	private volatile long lastFrame;
 
+	private volatile boolean draining;
+
 	private volatile @Nullable CallFailedException end;
 
-	private Connection(Address address, boolean secured, Wire wire) {
+	private Connection(Address address, @Nullable Tls tls, Trace trace, Wire wire) {
 		this.address = address;
-		this.secured = secured;
+		this.tls = tls;
+		this.trace = trace;
 		this.wire = wire;
 	}
 
@@ -51,7 +56,9 @@ public final class Connection implements AutoCloseable {
 	 * @param token the caller's token, or null
 	 * @param timeout how long connecting may take
 	 */
-	public static Connection open(Address address, @Nullable Tls tls, @Nullable String token, Duration timeout) {
+	public static Connection open(Address address, @Nullable Tls tls, @Nullable String token, Duration timeout,
+			Trace trace) {
+		long start = System.nanoTime();
 		Socket socket = new Socket();
 		try {
 			int millis = (int) timeout.toMillis();
@@ -60,7 +67,8 @@ public final class Connection implements AutoCloseable {
 			socket.setSoTimeout(millis);
 			Socket usable = (tls != null) ? tls.secure(socket, address) : socket;
 			usable.setSoTimeout(0);
-			Connection connection = new Connection(address, tls != null, new Wire(usable));
+			trace.connected(address, usable, tls, start);
+			Connection connection = new Connection(address, tls, trace, new Wire(usable));
 			connection.wire.send(
 					List.of(Frame.setup(KEEPALIVE, LIFETIME, RequestMetadata.ofConnection(token)), Frame.keepalive()));
 			start("rpcnet-read", connection::read);
@@ -69,7 +77,7 @@ public final class Connection implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			close(socket);
-			throw ConnectionProblem.explain(address, ex, tls != null);
+			throw ConnectionProblem.explain(address, ex, tls);
 		}
 	}
 
@@ -90,6 +98,18 @@ public final class Connection implements AutoCloseable {
 
 	public Address address() {
 		return this.address;
+	}
+
+	Trace trace() {
+		return this.trace;
+	}
+
+	/**
+	 * Return whether the node has sent a drain notice. A node that is already draining
+	 * sends the notice before its first response.
+	 */
+	public boolean isDraining() {
+		return this.draining;
 	}
 
 	/**
@@ -149,7 +169,7 @@ public final class Connection implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			fail(isAnswered() ? ConnectionProblem.lost(this.address)
-					: ConnectionProblem.explain(this.address, ex, this.secured));
+					: ConnectionProblem.explain(this.address, ex, this.tls));
 		}
 		catch (CallFailedException ex) {
 			fail(ex);
@@ -164,6 +184,9 @@ public final class Connection implements AutoCloseable {
 		if (frame.stream() == 0) {
 			if (frame.type() == Frame.ERROR) {
 				throw CallFailedException.of(frame.error());
+			}
+			if (frame.type() == Frame.METADATA_PUSH && RequestMetadata.isDrainNotice(frame.body())) {
+				this.draining = true;
 			}
 			if (frame.type() == Frame.KEEPALIVE && frame.has(Frame.RESPOND)) {
 				send(List.of(new Frame(0, Frame.KEEPALIVE, 0, frame.body())));

@@ -2,6 +2,7 @@ package io.rpcnet.cli.connection;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
@@ -25,9 +26,9 @@ final class ConnectionProblem {
 
 	/**
 	 * Explain why a node did not answer.
-	 * @param secured whether the connection should use TLS
+	 * @param tls the TLS settings of the connection, or null for plain text
 	 */
-	static CallFailedException explain(Address address, IOException reason, boolean secured) {
+	static CallFailedException explain(Address address, IOException reason, @Nullable Tls tls) {
 		if (reason instanceof UnknownHostException) {
 			return unavailable("The host name '%s' cannot be resolved.".formatted(address.host()),
 					"Check the name, or use an IP address.");
@@ -37,16 +38,24 @@ final class ConnectionProblem {
 					"Check that the node is running and that this is its RPC port (%d by default)."
 						.formatted(Address.USUAL_PORT));
 		}
+		if (reason instanceof NoRouteToHostException) {
+			return unavailable("There is no route to %s.".formatted(address), "Check the address and the network.");
+		}
 		if (reason instanceof SocketTimeoutException) {
 			return unavailable("The connection to %s timed out.".formatted(address),
 					"Check that the machine is up and that no firewall blocks the port.");
 		}
+		// With TLS 1.3, a rejected client may see an alert, a reset or the end of the
+		// stream
+		CallFailedException rejection = (tls != null && find(reason, CertificateException.class) == null)
+				? tls.diagnose(address) : null;
+		if (rejection != null) {
+			return rejection;
+		}
 		if (reason instanceof SSLException) {
 			return explainTls(address, reason);
 		}
-		// A node may close the connection before it is known that it refused the
-		// certificate
-		return unavailable("%s closed the connection.".formatted(address), secured ? CLIENT_CERTIFICATE
+		return unavailable("%s closed the connection.".formatted(address), (tls != null) ? CLIENT_CERTIFICATE
 				: "Check that this is the RPC port, and use --plain only for nodes without TLS.");
 	}
 

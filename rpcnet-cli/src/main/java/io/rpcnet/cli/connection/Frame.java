@@ -39,6 +39,8 @@ public record Frame(int stream, int type, int flags, byte[] body) {
 
 	public static final int ERROR = 0x0B;
 
+	public static final int METADATA_PUSH = 0x0C;
+
 	public static final int METADATA = 0x100;
 
 	/** Of a KEEPALIVE frame: the other side has to send it back. */

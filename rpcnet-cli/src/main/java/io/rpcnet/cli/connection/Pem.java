@@ -1,10 +1,7 @@
 package io.rpcnet.cli.connection;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -25,92 +22,110 @@ final class Pem {
 
 	private static final String BEGIN = "-----BEGIN ";
 
-	private Pem() {
+	private static final String DASHES = "-----";
+
+	private final KeyFile file;
+
+	private final List<Block> blocks = new ArrayList<>();
+
+	Pem(KeyFile file) {
+		this.file = file;
+		// PEM is ASCII, so removing the zero bytes decodes UTF-16
+		String text = new String(file.read(), StandardCharsets.ISO_8859_1).replace("\0", "");
+		for (int begin = text.indexOf(BEGIN); begin >= 0; begin = text.indexOf(BEGIN, begin + 1)) {
+			int label = text.indexOf(DASHES, begin + BEGIN.length());
+			int end = text.indexOf("-----END ", begin);
+			if (label < 0 || end < label + DASHES.length()) {
+				throw file.unusable("is truncated.", "Copy the file again.");
+			}
+			this.blocks.add(new Block(text.substring(begin + BEGIN.length(), label),
+					text.substring(label + DASHES.length(), end)));
+		}
 	}
 
 	/**
-	 * Read all certificates of a file, in their order.
+	 * Return whether the file contains no PEM data.
 	 */
-	static List<X509Certificate> certificates(Path file) {
+	boolean isEmpty() {
+		return this.blocks.isEmpty();
+	}
+
+	/**
+	 * Return all certificates, in their order.
+	 */
+	List<X509Certificate> certificates() {
 		List<X509Certificate> certificates = new ArrayList<>();
 		try {
 			CertificateFactory factory = CertificateFactory.getInstance("X.509");
-			for (Block block : blocks(file)) {
-				if (block.label().equals("CERTIFICATE")) {
+			for (Block block : this.blocks) {
+				if (block.label().endsWith("CERTIFICATE")) {
 					certificates
-						.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.content())));
+						.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(decode(block))));
 				}
 			}
 		}
 		catch (GeneralSecurityException ex) {
-			throw unusable(file, "contains a corrupt certificate.", "Copy the file again.");
+			throw this.file.unusable("contains a corrupt certificate.", "Copy the file again.");
 		}
 		if (certificates.isEmpty()) {
-			throw unusable(file, "contains no certificate in PEM format.",
-					"Convert other formats with 'openssl x509 -inform der' or 'openssl pkcs12 -nokeys'.");
+			throw this.file.unusable("contains no certificate in PEM format.", "Check the path.");
 		}
 		return certificates;
 	}
 
 	/**
-	 * Read the private key of a file.
-	 * @param owner the key of its certificate, which tells the algorithm
+	 * Return the first private key, in any format that Spring Boot's PEM bundles accept.
+	 * @param owner the public key of its certificate, which determines the algorithm
 	 */
-	static PrivateKey key(Path file, PublicKey owner) {
-		for (Block block : blocks(file)) {
-			if (block.label().equals("PRIVATE KEY")) {
+	PrivateKey key(PublicKey owner) {
+		for (Block block : this.blocks) {
+			if (block.label().endsWith("PRIVATE KEY")) {
 				try {
-					return KeyFactory.getInstance(owner.getAlgorithm())
-						.generatePrivate(new PKCS8EncodedKeySpec(block.content()));
+					return KeyFactory.getInstance(owner.getAlgorithm()).generatePrivate(toPkcs8(block, owner));
 				}
 				catch (GeneralSecurityException ex) {
-					throw unusable(file, "contains a key that does not match the certificate.",
+					throw this.file.unusable("contains a key that is corrupt or does not belong to the certificate.",
 							"Use the certificate and key of the same node.");
 				}
 			}
-			if (block.label().endsWith("PRIVATE KEY")) {
-				throw unusable(file,
-						"contains a key in the '%s' format, but unencrypted PKCS #8 is required."
-							.formatted(block.label()),
-						"Convert it: openssl pkcs8 -topk8 -nodes -in %s -out key.pem".formatted(file));
-			}
 		}
-		throw unusable(file, "contains no private key in PEM format.",
-				"Convert other formats with 'openssl pkey -inform der' or 'openssl pkcs12 -nodes -nocerts'.");
+		throw this.file.unusable("contains no private key in PEM format.",
+				"Specify the key with --key. Convert DER with 'openssl pkey -inform der'.");
 	}
 
-	private static List<Block> blocks(Path file) {
-		String text;
+	private PKCS8EncodedKeySpec toPkcs8(Block block, PublicKey owner) {
+		if (block.text().contains("Proc-Type:")) {
+			throw unsupported("legacy OpenSSL encryption");
+		}
+		return switch (block.label()) {
+			case "PRIVATE KEY" -> new PKCS8EncodedKeySpec(decode(block));
+			case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> Pkcs8.wrap(decode(block), owner);
+			case "ENCRYPTED PRIVATE KEY" -> Pkcs8.decrypt(decode(block), this.file);
+			default -> throw unsupported("the '%s' format".formatted(block.label()));
+		};
+	}
+
+	private CallFailedException unsupported(String format) {
+		return this.file.unusable("contains a key with %s, which is not supported.".formatted(format),
+				"Convert it: openssl pkcs8 -topk8 -in %s -out key.pem".formatted(this.file));
+	}
+
+	private byte[] decode(Block block) {
 		try {
-			text = Files.readString(file, StandardCharsets.ISO_8859_1);
+			return Base64.getMimeDecoder().decode(block.text());
 		}
-		catch (IOException ex) {
-			throw unusable(file, "cannot be read.", "Check the path and the file permissions.");
+		catch (IllegalArgumentException ex) {
+			throw this.file.unusable("contains invalid Base64.", "Copy the file again.");
 		}
-		List<Block> blocks = new ArrayList<>();
-		for (int begin = text.indexOf(BEGIN); begin >= 0; begin = text.indexOf(BEGIN, begin + 1)) {
-			int content = text.indexOf("-----", begin + BEGIN.length());
-			int end = text.indexOf("-----END ", begin);
-			if (content < 0 || end < content) {
-				throw unusable(file, "is truncated.", "Copy the file again.");
-			}
-			String label = text.substring(begin + BEGIN.length(), content);
-			blocks.add(new Block(label, Base64.getMimeDecoder().decode(text.substring(content + 5, end))));
-		}
-		return blocks;
-	}
-
-	private static CallFailedException unusable(Path file, String reason, String advice) {
-		return new CallFailedException("", "The file %s %s".formatted(file, reason), advice);
 	}
 
 	/**
 	 * A part of a PEM file.
 	 *
 	 * @param label the kind of content, such as {@code CERTIFICATE}
-	 * @param content the decoded content
+	 * @param text the encoded content
 	 */
-	private record Block(String label, byte[] content) {
+	private record Block(String label, String text) {
 
 	}
 

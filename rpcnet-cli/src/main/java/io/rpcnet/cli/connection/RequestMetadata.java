@@ -4,11 +4,12 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes composite metadata.
+ * Writes composite metadata, and recognizes drain notices.
  *
  * @see "The page 'Wire protocol' of the guide"
  */
@@ -17,6 +18,16 @@ public final class RequestMetadata {
 	private static final int BEARER = 0x81;
 
 	private static final int REMAINING_TIME = 1;
+
+	private static final int REQUEST_ID = 2;
+
+	private static final int NODE_TAGS = 4;
+
+	private static final String ROUTING = "message/x.rsocket.routing.v0";
+
+	private static final String DRAINING = "message/x.rpcnet.draining.v0";
+
+	private static final String REPLACEMENT = "message/x.rpcnet.connection.v0";
 
 	private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -29,6 +40,7 @@ public final class RequestMetadata {
 	 */
 	public static byte[] ofConnection(@Nullable String token) {
 		RequestMetadata metadata = new RequestMetadata();
+		metadata.add(DRAINING, Frame.NOTHING);
 		if (token != null) {
 			byte[] text = token.getBytes(StandardCharsets.UTF_8);
 			metadata.add("message/x.rsocket.authentication.v0",
@@ -38,40 +50,88 @@ public final class RequestMetadata {
 	}
 
 	/**
-	 * Return the metadata of a request.
+	 * Return the metadata of a request without options.
 	 * @param version the version of the contract, or 0 for the newest
-	 * @param timeout how long the caller waits, or null for ever
+	 * @param timeout how long the caller waits, or null for no limit
 	 * @param repeatable whether a director may send the request to several nodes
 	 */
 	public static byte[] ofRequest(String route, int version, @Nullable Duration timeout, boolean repeatable) {
+		return ofRequest(route, version, timeout, repeatable, CallOptions.NONE);
+	}
+
+	/**
+	 * Return the metadata of a request.
+	 * @param version the version of the contract, or 0 for the newest
+	 * @param timeout how long the caller waits, or null for no limit
+	 * @param repeatable whether a director may send the request to several nodes
+	 */
+	public static byte[] ofRequest(String route, int version, @Nullable Duration timeout, boolean repeatable,
+			CallOptions options) {
 		RequestMetadata metadata = new RequestMetadata();
 		ByteArrayOutputStream tags = new ByteArrayOutputStream();
-		tag(tags, route);
+		write(tags, route, "method name");
 		if (version > 0) {
-			tag(tags, "v=" + version);
+			write(tags, "v=" + version, "version");
 		}
 		if (repeatable) {
-			tag(tags, "r");
+			write(tags, "r", "tag");
 		}
-		metadata.add("message/x.rsocket.routing.v0", tags.toByteArray());
-		if (timeout != null) {
-			metadata.add("message/x.rpcnet.call.v0",
-					ByteBuffer.allocate(6)
-						.put((byte) REMAINING_TIME)
-						.put((byte) Integer.BYTES)
-						.putInt((int) timeout.toMillis())
-						.array());
+		metadata.add(ROUTING, tags.toByteArray());
+		byte[] header = callHeader(timeout, options);
+		if (header.length > 0) {
+			metadata.add("message/x.rpcnet.call.v0", header);
+		}
+		for (Map.Entry<String, String> entry : options.entries().entrySet()) {
+			metadata.add(entry.getKey(), entry.getValue().getBytes(StandardCharsets.UTF_8));
 		}
 		return metadata.bytes.toByteArray();
 	}
 
-	private static void tag(ByteArrayOutputStream tags, String tag) {
-		byte[] text = tag.getBytes(StandardCharsets.UTF_8);
-		if (text.length > 0xFF) {
-			throw new CallFailedException("INVALID_ARGUMENT", "The method name is longer than 255 bytes.", "");
+	private static byte[] callHeader(@Nullable Duration timeout, CallOptions options) {
+		ByteArrayOutputStream header = new ByteArrayOutputStream();
+		if (timeout != null) {
+			header.write(REMAINING_TIME);
+			header.write(Integer.BYTES);
+			header.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt((int) timeout.toMillis()).array());
 		}
-		tags.write(text.length);
-		tags.writeBytes(text);
+		if (options.requestId() != null) {
+			header.write(REQUEST_ID);
+			write(header, options.requestId(), "request id");
+		}
+		if (options.identity() != null) {
+			header.write(NODE_TAGS);
+			write(header, "identity=" + options.identity(), "identity of the node");
+		}
+		return header.toByteArray();
+	}
+
+	/** Write a string after its length of one byte. */
+	private static void write(ByteArrayOutputStream out, String value, String description) {
+		byte[] text = value.getBytes(StandardCharsets.UTF_8);
+		if (text.length > 0xFF) {
+			throw new CallFailedException("INVALID_ARGUMENT", "The %s is longer than 255 bytes.".formatted(description),
+					"");
+		}
+		out.write(text.length);
+		out.writeBytes(text);
+	}
+
+	/**
+	 * Return the route in the result of {@link #ofRequest}.
+	 */
+	static String route(byte[] metadata) {
+		int start = 1 + ROUTING.length() + 3;
+		return new String(metadata, start + 1, metadata[start] & 0xFF, StandardCharsets.UTF_8);
+	}
+
+	/**
+	 * Return whether the metadata of a METADATA_PUSH frame announces a drain, rather than
+	 * the replacement of the connection.
+	 */
+	static boolean isDrainNotice(byte[] metadata) {
+		// Notices contain no other text, so their entries need not be parsed
+		String text = new String(metadata, StandardCharsets.ISO_8859_1);
+		return text.contains(DRAINING) && !text.contains(REPLACEMENT);
 	}
 
 	private void add(String type, byte[] content) {

@@ -2,12 +2,9 @@ package io.rpcnet.cli.connection;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
-import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -24,29 +21,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * Secures connections to nodes.
  * <p>
- * As for typed clients, a node needs a certificate of the authority, for whatever host,
- * because nodes move. The names are compared if the user wants it, and always if no
- * authority is set: everybody can get a certificate of a public one.
+ * As for typed clients, any certificate from the CA is accepted, because the addresses of
+ * nodes change. Host names are verified on request, and always if no CA is specified,
+ * because anyone can get a certificate from a public CA.
  */
 public final class Tls {
 
 	private final SSLContext context;
 
+	private final ClientKeyManager keyManager;
+
 	private final boolean verifyHostNames;
 
 	/**
-	 * Read the files.
+	 * Create the TLS context.
 	 * @param authority the trusted certificates, or null for those that Java trusts
-	 * @param certificate the client's own certificate, or null
-	 * @param key its key, or null if it is in the same file
-	 * @param verifyHostNames whether the certificate of a node must be for its host
+	 * @param certificate the client's certificate, or null
+	 * @param verifyHostNames whether the certificate of a node must match its host name
 	 */
-	public Tls(@Nullable Path authority, @Nullable Path certificate, @Nullable Path key, boolean verifyHostNames) {
+	public Tls(@Nullable KeyFile authority, @Nullable ClientCertificate certificate, boolean verifyHostNames) {
 		this.verifyHostNames = verifyHostNames || authority == null;
+		this.keyManager = new ClientKeyManager(certificate);
 		try {
 			this.context = SSLContext.getInstance("TLS");
-			this.context.init((certificate != null) ? identify(certificate, (key != null) ? key : certificate) : null,
-					(authority != null) ? trust(authority) : null, null);
+			this.context.init(new KeyManager[] { this.keyManager }, (authority != null) ? trust(authority) : null,
+					null);
 		}
 		catch (GeneralSecurityException ex) {
 			throw new CallFailedException("", "This JVM does not support TLS: %s.".formatted(ex.getMessage()),
@@ -54,13 +53,10 @@ public final class Tls {
 		}
 	}
 
-	private static KeyManager[] identify(Path certificate, Path key) {
-		List<X509Certificate> chain = Pem.certificates(certificate);
-		return new KeyManager[] { new PemKeyManager(chain, Pem.key(key, chain.get(0).getPublicKey())) };
-	}
-
-	private static TrustManager[] trust(Path authority) throws GeneralSecurityException {
-		Set<TrustAnchor> anchors = Pem.certificates(authority)
+	private static TrustManager[] trust(KeyFile authority) throws GeneralSecurityException {
+		Pem pem = new Pem(authority);
+		Set<TrustAnchor> anchors = (pem.isEmpty() ? new KeyStoreFile(authority, "--ca-password").trusted()
+				: pem.certificates())
 			.stream()
 			.map((certificate) -> new TrustAnchor(certificate, null))
 			.collect(Collectors.toSet());
@@ -71,10 +67,21 @@ public final class Tls {
 		return factory.getTrustManagers();
 	}
 
+	public boolean verifiesHostNames() {
+		return this.verifyHostNames;
+	}
+
+	/**
+	 * Return why a node has rejected this client, or null if no cause is known.
+	 */
+	@Nullable CallFailedException diagnose(Address address) {
+		return this.keyManager.diagnose(address);
+	}
+
 	/**
 	 * Do the handshake on a connected socket.
 	 */
-	public Socket secure(Socket socket, Address address) throws IOException {
+	public SSLSocket secure(Socket socket, Address address) throws IOException {
 		SSLSocket secured = (SSLSocket) this.context.getSocketFactory()
 			.createSocket(socket, address.host(), address.port(), true);
 		if (this.verifyHostNames) {

@@ -3,6 +3,7 @@ package io.rpcnet.cli;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -130,7 +131,8 @@ class ClusterCommandsTests {
 					"worker-2: 'CN=worker' of bundle 'node' expires on ", "the runbook 'A certificate expires'",
 					"worker-2 is DRAINED for 14 min. Run the 'resume' script on that node",
 					"worker-2 is 5 min behind this machine", "the runbook 'Clocks differ'")
-			.doesNotContain("worker-1: 'CN=worker'", "old");
+			.contains("Not checked (older RpcNet version): old\\n", "Not checked (no response): worker-4")
+			.doesNotContain("worker-1: 'CN=worker'", "old\\n does not respond");
 	}
 
 	@Test
@@ -176,7 +178,9 @@ class ClusterCommandsTests {
 			default -> null;
 		})) {
 			assertThat(earlier.run().out()).contains("UP     1.0      shop.Stock\n");
-			assertThat(earlier.run("check").status()).isZero();
+			CommandRun check = earlier.run("check");
+			assertThat(check.status()).isEqualTo(3);
+			assertThat(check.out().lines()).filteredOn((line) -> line.startsWith("unknown")).hasSize(9);
 		}
 	}
 
@@ -190,8 +194,33 @@ class ClusterCommandsTests {
 			default -> null;
 		})) {
 			CommandRun run = asked.run("check");
-			assertThat(run.status()).isZero();
+			assertThat(run.status()).isEqualTo(3);
+			assertThat(run.out()).contains("yes  Do all nodes respond?",
+					"unknown  Are all clocks synchronized?\n     Not checked (access denied): director-1\n");
 			assertThat(run.err()).contains("Access to director-1 through this node was denied");
+			assertThat(asked.run("check", "--json").out()).endsWith(
+					"""
+							{"question":"Do all clocks agree?","yes":false,"unknown":true,"unchecked":["Not checked (access denied): director-1"]}
+							""");
+		}
+	}
+
+	@Test
+	void whenPipeIsClosedThenCheckStillFails() throws IOException {
+		OutputStream closed = OutputStream.nullOutputStream();
+		closed.close();
+		assertThat(new RpcNetCommand(CommandRun.terminal(closed)).run(this.cluster.arguments("check"))).isEqualTo(1);
+	}
+
+	@Test
+	void whenOlderDirectorHasRegionsThenUndescribedContractIsCalled() {
+		try (StubCluster director = new StubCluster((route, argument) -> switch (route) {
+			case "rpcnet.Catalog.contract" -> "{\"contracts\": []}";
+			case "rpcnet.Node.view" -> "{\"regions\": [{\"name\": \"west\", \"connected\": true}]}";
+			case "shop.Stock.count" -> "3";
+			default -> null;
+		})) {
+			assertThat(director.run("call", "shop.Stock.count", "tea").out()).isEqualTo("3\n");
 		}
 	}
 

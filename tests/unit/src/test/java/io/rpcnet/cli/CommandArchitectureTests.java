@@ -3,6 +3,7 @@ package io.rpcnet.cli;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,14 +28,19 @@ class CommandArchitectureTests {
 	}
 
 	@Test
-	void connectionsKnowNoCommand() {
+	void subpackagesDoNotDependOnCommands() {
 		ArchRuleDefinition.noClasses()
 			.that()
-			.resideInAPackage("io.rpcnet.cli.connection")
+			.resideInAPackage("io.rpcnet.cli.*..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.rpcnet.cli")
 			.check(classes);
+	}
+
+	@Test
+	void packagesHaveNoCycles() {
+		SlicesRuleDefinition.slices().matching("io.rpcnet.cli.(*)..").should().beFreeOfCycles().check(classes);
 	}
 
 	@Test

@@ -2,6 +2,8 @@ package io.rpcnet.cli;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,6 +19,12 @@ record CommandRun(int status, String out, String err) {
 
 	static CommandRun of(String... arguments) {
 		return withInput("", arguments);
+	}
+
+	/** Return a terminal without input, which writes everything to one stream. */
+	static Terminal terminal(OutputStream output) {
+		PrintStream stream = new PrintStream(output, false, StandardCharsets.UTF_8);
+		return new Terminal(InputStream.nullInputStream(), stream, stream);
 	}
 
 	static CommandRun withInput(String input, String... arguments) {

@@ -1,6 +1,7 @@
 package io.rpcnet.cli;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.netty.pkitesting.X509Bundle;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -201,7 +203,7 @@ class RpcNetCommandTests {
 	@Test
 	void measuresMethodsThatMayBeRepeated() {
 		assertThat(run("bench", "shop.Stock.clear", "item=tea", "count=0").err()).contains("add --yes");
-		CommandRun measured = run("bench", "shop.Stock.count", "tea", "--rate", "50", "--seconds", "1");
+		CommandRun measured = run("bench", "shop.Stock.count", "tea", "--rate", "250", "--duration", "200ms");
 		assertThat(measured.out()).startsWith("50 of 50 calls succeeded").contains("p99 ");
 	}
 
@@ -217,11 +219,50 @@ class RpcNetCommandTests {
 	void saysWhichCertificateIsWrong() {
 		String port = "127.0.0.1:" + node.getBean(RpcServer.class).address().getPort();
 		String authority = directory.resolve("ca.pem").toString();
-		assertThat(CommandRun.of("describe", "--to", port, "--ca", authority).err()).contains("--certificate");
+		assertThat(CommandRun.of("describe", "--to", port, "--ca", authority).err()).contains("none was specified",
+				"--certificate");
 		assertThat(CommandRun
 			.of("describe", "--to", port, "--certificate", directory.resolve("cert.pem").toString(), "--key",
 					directory.resolve("key.pem").toString())
 			.err()).contains("not trusted", "--ca");
+	}
+
+	@Test
+	void namesTheCauseOfARejectedCertificate() {
+		X509Bundle valid = certificates.node("ada");
+		assertThat(callAs(certificates.expired("ada"))).contains("'CN=ada'", "has expired");
+		assertThat(callAs(certificates.notYetValid("ada"))).contains("is not valid until");
+		assertThat(callAs(valid.getCertificatePathPEM() + certificates.node("bob").getPrivateKeyPEM()))
+			.contains("does not belong to the certificate");
+		// The JDK accepts Ed25519, but BoringSSL does not
+		assertThat(callAs(certificates.ed25519("ada"))).matches("(?s)|.*does not accept client certificates with Ed.*");
+	}
+
+	private static String callAs(X509Bundle client) {
+		return callAs(client.getCertificatePathPEM() + client.getPrivateKeyPEM());
+	}
+
+	private static String callAs(String pem) {
+		try {
+			return CommandRun
+				.of("call", "shop.Stock.count", "tea", "--timeout", "1m", "--to",
+						"127.0.0.1:" + node.getBean(RpcServer.class).address().getPort(), "--ca",
+						directory.resolve("ca.pem").toString(), "--certificate",
+						Files.writeString(directory.resolve("client.pem"), pem).toString())
+				.err();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	@Test
+	void verboseOutputShowsTlsButNoSecrets() {
+		CommandRun run = run("call", "shop.Stock.count", "tea", "-v", "--token", "s3cret", "-H", "text/x.key: s3cret");
+		assertThat(run.err())
+			.contains("* TLS: TLSv1.3", "host name not verified", "* Server certificate: 'CN=node'",
+					"* Metadata: text/x.key")
+			.doesNotContain("s3cret");
 	}
 
 	@Test
@@ -236,7 +277,7 @@ class RpcNetCommandTests {
 	@Test
 	void saysThatAPortIsSilent() throws IOException {
 		try (ServerSocket silent = new ServerSocket(0, 1, node.getBean(RpcServer.class).address().getAddress())) {
-			CommandRun failed = CommandRun.of("describe", "--plain", "--timeout", "1", "--to",
+			CommandRun failed = CommandRun.of("describe", "--plain", "--timeout", "400ms", "--to",
 					"127.0.0.1:" + silent.getLocalPort());
 			assertThat(failed.err()).contains("does not respond", "gossip");
 			assertThat(failed.status()).isEqualTo(1);

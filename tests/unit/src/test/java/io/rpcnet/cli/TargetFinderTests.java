@@ -1,17 +1,22 @@
 package io.rpcnet.cli;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.rpcnet.TestCertificates;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 
@@ -23,13 +28,107 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class TargetFinderTests {
 
+	private static final TestCertificates certificates = new TestCertificates();
+
 	@TempDir
 	private Path directory;
 
+	private final ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+
 	private Target find(String... arguments) {
 		return new TargetFinder(CommandLine.parse(List.of(arguments)), new DevelopmentNodes(this.directory),
-				this.directory.resolve("clusters.properties"))
+				new ClustersFile(this.directory.resolve("home"), this.directory.resolve("clusters.properties")),
+				CommandRun.terminal(this.warnings))
 			.find();
+	}
+
+	private Target findProd(String lines, String... arguments) throws IOException {
+		Files.writeString(this.directory.resolve("ca.pem"), certificates.authorityPem());
+		Files.writeString(this.directory.resolve("clusters.properties"), "prod.to=a\nprod.ca=ca.pem\n" + lines);
+		return find(Stream.concat(Stream.of("-c", "prod"), Stream.of(arguments)).toArray(String[]::new));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "True, true", "yes, true", "ON, true", "False, false" })
+	void booleansAreReadAsSpringReadsThem(String value, boolean verified) throws IOException {
+		assertThat(findProd("prod.verify-host-names = " + value).tls().verifiesHostNames()).isEqualTo(verified);
+		assertThat(this.warnings.toString()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "prod.verify-hostnames=true", "prod.verifyHostNames=true", "prod.verify.host.names=true",
+			"prod.vrify-hots-names=true", "Prod.verify-host-names=true", "prod-verify-host-names=true",
+			"prod.verify-host-names=ture", "prod.verify-host-names", "prod.verify-host-names=true # always" })
+	void whenVerifyHostNamesIsMisspeltThenItIsAUsageError(String line) {
+		assertThatExceptionOfType(MisuseException.class).isThrownBy(() -> findProd(line))
+			.withMessageContaining("'prod.verify-host-names");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "prod.colour=red, unknown key 'prod.colour'",
+			"test.verify-hostnames=true, unknown key 'test.verify-hostnames'",
+			"verify-host-names=true, unknown key 'verify-host-names'",
+			"prd.verify-host-names=true, there is no 'prd.to'", "prod.to=b, several values",
+			"0123456789abcdefghij, key '01234567...'" })
+	void keysWithoutEffectGetAWarning(String line, String warning) throws IOException {
+		findProd(line);
+		assertThat(this.warnings.toString()).contains(warning).hasLineCount(1);
+	}
+
+	@Test
+	void nameOfAClusterMayBeginWithThatOfAnother() throws IOException {
+		assertThat(findProd("prod.eu.to=b\nprod.eu.verify-host-names=true").tls().verifiesHostNames()).isFalse();
+		assertThat(this.warnings.toString()).isEmpty();
+	}
+
+	@Test
+	void whenSettingsCannotApplyThenWarns() throws IOException {
+		findProd("prod.verify-host-names=true", "--plain");
+		find("-c", "prd", "--to", "a", "--plain");
+		assertThat(this.warnings.toString()).contains("Host names are not verified", "no cluster 'prd'");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "ISO-8859-1, false" })
+	void readsFilesAsEditorsSaveThem(Charset charset, boolean marked) throws IOException {
+		String mark = marked ? "\uFEFF" : "";
+		Files.writeString(Files.createDirectory(this.directory.resolve("home")).resolve("token"), mark + "secret\r\n",
+				charset);
+		Files.writeString(this.directory.resolve("clusters.properties"),
+				mark + "prod.to=a\r\n# Zürich\r\nprod.token-file=~/token \r\n", charset);
+		assertThat(find("-c", "prod").token()).isEqualTo("secret");
+	}
+
+	@Test
+	void whenTokenFileIsEmptyThenCallIsNotAnonymous() throws IOException {
+		Files.writeString(this.directory.resolve("token"), "\n");
+		assertThatExceptionOfType(MisuseException.class).isThrownBy(() -> findProd("prod.token-file=token"))
+			.withMessageContaining("is empty");
+	}
+
+	@Test
+	void prefersHomeVariableToUserHome() throws IOException {
+		Path variable = this.directory.resolve("variable");
+		Path property = this.directory.resolve("property");
+		Homes homes = Homes.of(variable.toString(), property.toString());
+		for (Path home : List.of(property, variable)) {
+			Files.writeString(Files.createDirectories(home.resolve(".rpcnet")).resolve("clusters.properties"), "");
+			assertThat(ClustersFile.in(homes).expand("~/ca.pem")).isEqualTo(home.resolve("ca.pem"));
+		}
+	}
+
+	@Test
+	void prefersTheHomeInWhichNodesRun() throws IOException {
+		Path idle = Files.createDirectories(this.directory.resolve("variable/.rpcnet/dev"));
+		Files.createFile(idle.resolve("ca.pem"));
+		Path nodes = Files.createDirectories(this.directory.resolve("property/.rpcnet/dev/nodes"));
+		Path running = Files.writeString(nodes.resolve("running.node"), "default\n127.0.0.1:3\n127.0.0.1:4\n");
+		Homes homes = Homes.of(this.directory + "/variable", this.directory + "/property");
+		assertThat(DevelopmentNodes.in(homes, null).directory()).isEqualTo(idle);
+		try (FileChannel channel = FileChannel.open(running, StandardOpenOption.WRITE)) {
+			channel.lock(Long.MAX_VALUE - 1, 1, false);
+			assertThat(DevelopmentNodes.in(homes, null).directory()).isEqualTo(nodes.getParent());
+		}
 	}
 
 	@Test

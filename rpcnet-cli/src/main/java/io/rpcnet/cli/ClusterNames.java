@@ -1,0 +1,107 @@
+package io.rpcnet.cli;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import io.rpcnet.cli.connection.Address;
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.Trace;
+import io.rpcnet.cli.json.Json;
+
+/**
+ * Looks up the names of clusters, nodes, contracts and methods for shell completion.
+ */
+final class ClusterNames {
+
+	/** The shell is blocked until completion ends. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private final CommandLine line;
+
+	private final TargetFinder finder;
+
+	ClusterNames(CommandLine line) {
+		PrintStream discarded = new PrintStream(OutputStream.nullOutputStream());
+		this.line = line;
+		this.finder = TargetFinder.of(line, new Terminal(InputStream.nullInputStream(), discarded, discarded));
+	}
+
+	Set<String> clusters() {
+		return this.finder.clusters();
+	}
+
+	/**
+	 * Return the label of each node, or its id if the label is ambiguous or needs quotes.
+	 */
+	Set<String> nodes() {
+		return collect((node) -> {
+			List<Json> members = NamedNode.members(node);
+			Map<String, Long> counts = members.stream()
+				.collect(Collectors.groupingBy(ClusterNames::label, Collectors.counting()));
+			return members.stream()
+				.map((member) -> (counts.getOrDefault(label(member), 0L) == 1 && Completion.isSafe(label(member)))
+						? label(member) : member.at("id").text())
+				.toList();
+		});
+	}
+
+	private static String label(Json member) {
+		return member.at("label").text();
+	}
+
+	/**
+	 * Return the names of contracts, and the routes of a contract that has been typed.
+	 * @param prefix the incomplete name
+	 * @param suffix appended to the name of each contract
+	 */
+	Set<String> routes(String prefix, String suffix) {
+		return collect((node) -> {
+			Catalog catalog = Catalog.all(node);
+			Set<String> contracts = new TreeSet<>(Catalog.names(catalog.contracts()));
+			contracts.addAll(catalog.forwarded());
+			List<String> names = new ArrayList<>();
+			for (String contract : contracts) {
+				if (prefix.startsWith(contract + ".")) {
+					Catalog.names(Catalog.of(node, contract).methods())
+						.forEach((method) -> names.add(contract + "." + method));
+				}
+				else if (!prefix.isEmpty() || !contract.startsWith("rpcnet.")) {
+					names.add(contract + suffix);
+				}
+			}
+			return names;
+		});
+	}
+
+	/** Query the nodes one after the other, until the time is up. */
+	private Set<String> collect(Function<Node, List<String>> query) {
+		Target found = this.finder.find();
+		Duration timeout = this.line.duration("--timeout", TIMEOUT);
+		Target target = new Target(found.addresses(), found.tls(), found.token(), timeout, found.development(),
+				Trace.OFF);
+		long deadline = System.nanoTime() + timeout.multipliedBy(2).toNanos();
+		Set<String> names = new TreeSet<>();
+		for (Address address : target.addresses()) {
+			try (Node node = target.connect(address)) {
+				names.addAll(query.apply(node));
+			}
+			catch (CallFailedException ex) {
+				// The other nodes may have the same names
+			}
+			if (System.nanoTime() - deadline > 0) {
+				break;
+			}
+		}
+		return names;
+	}
+
+}
