@@ -62,8 +62,8 @@ final class ContractComparison {
 			this.breaking.add("'%s' is no longer idempotent".formatted(name),
 					"callers of %s may still retry a call after a failure", name);
 		}
-		compareRequest(method, new Findings(Direction.REQUEST, name, this.breaking, this.warnings));
-		Findings response = new Findings(Direction.RESPONSE, name, this.breaking, this.warnings);
+		compareRequest(method, new Findings(Direction.REQUEST, method, this.breaking, this.warnings));
+		Findings response = new Findings(Direction.RESPONSE, method, this.breaking, this.warnings);
 		compareResult(method, response);
 		compareErrors(method, response);
 	}

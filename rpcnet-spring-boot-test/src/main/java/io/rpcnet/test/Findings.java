@@ -4,11 +4,11 @@ package io.rpcnet.test;
  * Records the changes of one direction of one method.
  *
  * @param direction the direction
- * @param method the name of the method
+ * @param method the method
  * @param breaking collects the changes that break callers
  * @param warnings collects the changes that affect only some kinds of callers or values
  */
-record Findings(Direction direction, String method, ContractChanges breaking, ContractChanges warnings) {
+record Findings(Direction direction, MethodVersions method, ContractChanges breaking, ContractChanges warnings) {
 
 	static final String LOST = "any value that callers of %s send for it is ignored";
 
@@ -21,11 +21,11 @@ record Findings(Direction direction, String method, ContractChanges breaking, Co
 	 * @param effect what happens to callers, with {@code %s} for the method
 	 */
 	void add(String change, String effect) {
-		this.breaking.add(change, effect, this.method);
+		this.breaking.add(change, effect, this.method.name());
 	}
 
 	void warn(String change, String effect) {
-		this.warnings.add(change, effect, this.method);
+		this.warnings.add(change, effect, this.method.name());
 	}
 
 }

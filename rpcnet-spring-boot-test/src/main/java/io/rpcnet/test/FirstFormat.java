@@ -26,6 +26,8 @@ final class FirstFormat {
 	private static final Map<String, String> FORMATS = Map.of("Instant", "date-time", "OffsetDateTime", "date-time",
 			"LocalDate", "date", "UUID", "uuid");
 
+	private static final String PRIMITIVE_LONG = "x-long";
+
 	private FirstFormat() {
 	}
 
@@ -46,6 +48,13 @@ final class FirstFormat {
 		schema.retain(KEYWORDS).remove("format");
 		if (FORMATS.containsKey(title) && Nullability.typeOf(schema).equals("string") && !schema.has("enum")) {
 			schema.put("format", FORMATS.get(title));
+		}
+		if (title.equals("long")) {
+			schema.put(PRIMITIVE_LONG, true);
+		}
+		// Jackson reports the items of a long[] as numbers
+		if (schema.get("items") instanceof ObjectNode items && items.has(PRIMITIVE_LONG)) {
+			items.put("type", "number");
 		}
 		if (title.equals("ByteBuf")) {
 			schema.remove("contentEncoding");

@@ -50,7 +50,10 @@ record MethodVersions(String name, ContractDescription known, ContractDescriptio
 				: this.current.extract(now(), value, UNCHANGED));
 	}
 
-	private boolean isCoarse() {
+	/**
+	 * Return whether the known contract has the {@link FirstFormat first format}.
+	 */
+	boolean isCoarse() {
 		return this.known.format() == 1;
 	}
 

@@ -45,7 +45,12 @@ final class PayloadComparison {
 		compareNull(before, now, place);
 		PayloadValue written = this.direction.writer(before, now);
 		PayloadValue read = this.direction.reader(before, now);
-		if (read.isAnything() || gainsCustomDeserializer(before, now)) {
+		// Raw bytes are not CBOR or JSON, so not every reader can read them
+		if ((read.isAnything() && !written.has("contentMediaType")) || gainsCustomDeserializer(before, now)) {
+			return;
+		}
+		// Format 1 describes some types as anything that are now described exactly
+		if (written.isAnything() && this.findings.method().isCoarse()) {
 			return;
 		}
 		List<PayloadType> readable = Stream.of(read, read.at(Keywords.ACCEPTS))

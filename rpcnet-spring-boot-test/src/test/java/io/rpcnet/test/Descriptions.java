@@ -30,8 +30,12 @@ final class Descriptions {
 	 * Describe a contract that stands for its own service, as it is read from the file.
 	 */
 	static ObjectNode of(Class<?> contract) {
+		return of(contract, contract);
+	}
+
+	static ObjectNode of(Class<?> contract, Class<?> service) {
 		TreeMap<String, JsonNode> contracts = new TreeMap<>(
-				Map.of("Shop v1", SCHEMAS.describe(Contract.of(contract), contract).json()));
+				Map.of("Shop v1", SCHEMAS.describe(Contract.of(contract), service).json()));
 		return (ObjectNode) KnownContracts.parse(new KnownContracts("Shop", contracts).toText())
 			.contracts()
 			.get("Shop v1");

@@ -87,11 +87,11 @@ final class ScalarSchemas {
 		if (ByteBuf.class.isAssignableFrom(raw)) {
 			schema.put("title", "ByteBuf").put("contentEncoding", "base64");
 		}
+		addTitle(raw, schema);
 		// A custom serializer may write any format
 		if (site.member() != null && hasCustomSerializer(site.member().getAnnotation(JsonSerialize.class))) {
 			return;
 		}
-		addTitle(raw, schema);
 		Format format = STRINGS.get(ClassUtils.resolvePrimitiveIfNecessary(raw).getName());
 		if (format != null && !site.timePattern().isEmpty()) {
 			describePattern(site.timePattern(), schema);

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
@@ -95,9 +94,7 @@ record SubtypeSchemas(SchemaWriter writer, JavaType type, TypeSerializer typeNam
 			.stream()
 			.filter((named) -> named.getType() == subtype && named.hasName())
 			.map(NamedType::getName);
-		JsonAlias alias = subtype.getAnnotation(JsonAlias.class);
-		Stream<String> aliases = (alias != null) ? Stream.of(alias.value()) : Stream.empty();
-		return Stream.concat(Stream.of(name(subtype)), Stream.concat(declared, aliases).sorted());
+		return Stream.concat(Stream.of(name(subtype)), declared.sorted());
 	}
 
 }
