@@ -183,13 +183,15 @@ public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 
 		private Mono<byte[]> query(InternalRequest request) {
 			NodeConnection director = pick(Set.of(), Set.of());
-			return (director == null) ? Mono.empty()
-					: director.send(request)
-						.timeout(request.time(),
-								Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
-										"The region '%s' did not respond in time.".formatted(this.name))))
-						.onErrorMap((ex) -> !(ex instanceof RpcException),
-								(ex) -> WireErrors.decode(ex, request.requestId(), true));
+			if (director == null) {
+				return Mono.empty();
+			}
+			return director.send(request)
+				.timeout(request.time(),
+						Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
+								"The region '%s' did not respond in time.".formatted(this.name))))
+				.onErrorMap((ex) -> !(ex instanceof RpcException),
+						(ex) -> WireErrors.decode(ex, request.requestId(), true));
 		}
 
 		private Region describe() {
