@@ -1,6 +1,7 @@
 package io.rpcnet.cli.json;
 
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,52 +14,84 @@ public final class JsonReader {
 	/** As deep as Jackson reads, and shallow enough for the stack. */
 	private static final int MAX_DEPTH = 500;
 
-	private final String text;
+	private final TextCursor text;
 
-	private int position;
+	private final boolean uniqueKeys;
 
-	private JsonReader(String text) {
+	private JsonReader(TextCursor text, boolean uniqueKeys) {
 		this.text = text;
+		this.uniqueKeys = uniqueKeys;
 	}
 
 	/**
-	 * Read a text that is one value.
-	 * @throws JsonException if it is not
+	 * Read a string that is one value. Of duplicate keys, the last one counts.
+	 * @throws JsonException if it is not one value
 	 */
 	public static Json read(String text) {
-		JsonReader reader = new JsonReader(text);
-		Json value = reader.value(0);
-		reader.next();
-		if (reader.position < text.length()) {
-			throw reader.unexpected();
-		}
+		return new JsonReader(new TextCursor(text), false).onlyValue();
+	}
+
+	/**
+	 * Read a string that is one value without duplicate keys.
+	 * @throws JsonException if it is not
+	 */
+	public static Json readUnique(String text) {
+		return of(new TextCursor(text)).onlyValue();
+	}
+
+	/**
+	 * Create a reader for a sequence of values without duplicate keys.
+	 */
+	public static JsonReader of(TextCursor text) {
+		return new JsonReader(text, true);
+	}
+
+	private Json onlyValue() {
+		Json value = value();
+		expectEnd();
 		return value;
 	}
 
 	/**
-	 * Return the next character that is not white space, or 0 at the end.
+	 * Read the next value, without waiting for the one after it.
 	 */
-	private char next() {
-		while (this.position < this.text.length()) {
-			char next = this.text.charAt(this.position);
-			if (next != ' ' && next != '\t' && next != '\n' && next != '\r') {
-				return next;
-			}
-			this.position++;
-		}
-		return 0;
+	public Json value() {
+		return value(0);
 	}
 
-	private boolean skip(char expected) {
+	/**
+	 * Skip white space, and return the next character or {@link TextCursor#END}.
+	 */
+	public int next() {
+		while (isWhiteSpace(this.text.peek())) {
+			this.text.take();
+		}
+		return this.text.peek();
+	}
+
+	public static boolean isWhiteSpace(int character) {
+		return character == ' ' || character == '\t' || character == '\n' || character == '\r';
+	}
+
+	/**
+	 * Consume the next character if it is the expected one.
+	 */
+	public boolean skip(char expected) {
 		boolean found = next() == expected;
 		if (found) {
-			this.position++;
+			this.text.take();
 		}
 		return found;
 	}
 
-	private void expect(char expected) {
+	public void expect(char expected) {
 		if (!skip(expected)) {
+			throw unexpected();
+		}
+	}
+
+	public void expectEnd() {
+		if (next() != TextCursor.END) {
 			throw unexpected();
 		}
 	}
@@ -80,8 +113,10 @@ public final class JsonReader {
 		expect('{');
 		if (!skip('}')) {
 			do {
-				next();
 				String name = string();
+				if (this.uniqueKeys && fields.containsKey(name)) {
+					throw new JsonException("duplicate key '%s' at %s".formatted(name, this.text.location()));
+				}
 				expect(':');
 				fields.put(name, value(depth + 1));
 			}
@@ -108,61 +143,53 @@ public final class JsonReader {
 		expect('"');
 		StringBuilder string = new StringBuilder();
 		while (true) {
-			char next = take();
+			if (this.text.peek() < ' ') {
+				throw unexpected();
+			}
+			char next = this.text.take();
 			if (next == '"') {
 				return string.toString();
-			}
-			if (next < ' ') {
-				this.position--;
-				throw unexpected();
 			}
 			string.append((next == '\\') ? escaped() : next);
 		}
 	}
 
-	private char take() {
-		if (this.position == this.text.length()) {
+	private char escaped() {
+		if (this.text.peek() == 'u') {
+			this.text.take();
+			return (char) ((hex() << 12) | (hex() << 8) | (hex() << 4) | hex());
+		}
+		int index = "\"\\/bfnrt".indexOf(this.text.peek());
+		if (index < 0) {
 			throw unexpected();
 		}
-		return this.text.charAt(this.position++);
-	}
-
-	private char escaped() {
-		char code = take();
-		return switch (code) {
-			case '"', '\\', '/' -> code;
-			case 'b' -> '\b';
-			case 'f' -> '\f';
-			case 'n' -> '\n';
-			case 'r' -> '\r';
-			case 't' -> '\t';
-			case 'u' -> (char) ((hex() << 12) | (hex() << 8) | (hex() << 4) | hex());
-			default -> throw unexpected();
-		};
+		this.text.take();
+		return "\"\\/\b\f\n\r\t".charAt(index);
 	}
 
 	private int hex() {
-		int digit = Character.digit(take(), 16);
-		if (digit < 0) {
+		if (!HexFormat.isHexDigit(this.text.peek())) {
 			throw unexpected();
 		}
-		return digit;
+		return HexFormat.fromHexDigit(this.text.take());
 	}
 
 	private Json literal() {
-		int start = this.position;
-		while (this.position < this.text.length() && isPartOfLiteral(this.text.charAt(this.position))) {
-			this.position++;
+		StringBuilder characters = new StringBuilder();
+		while (isPartOfLiteral(this.text.peek(characters.length()))) {
+			characters.append((char) this.text.peek(characters.length()));
 		}
-		String literal = this.text.substring(start, this.position);
+		String literal = characters.toString();
 		if (!isLiteral(literal)) {
-			this.position = start;
 			throw unexpected();
+		}
+		for (int i = 0; i < literal.length(); i++) {
+			this.text.take();
 		}
 		return literal.equals("null") ? Json.NULL : new Json.Literal(literal);
 	}
 
-	private static boolean isPartOfLiteral(char next) {
+	private static boolean isPartOfLiteral(int next) {
 		return (next >= '0' && next <= '9') || (next >= 'a' && next <= 'z') || next == '-' || next == '+' || next == '.'
 				|| next == 'E';
 	}
@@ -207,9 +234,10 @@ public final class JsonReader {
 	}
 
 	private JsonException unexpected() {
-		return new JsonException((this.position >= this.text.length()) ? "unexpected end of input"
-				: "unexpected character at position %d: '%s'".formatted(this.position + 1,
-						Printable.text(this.text.substring(this.position, this.position + 1))));
+		int next = this.text.peek();
+		return new JsonException(
+				(next == TextCursor.END) ? "unexpected end of input" : "unexpected character at %s: '%s'"
+					.formatted(this.text.location(), Printable.text(String.valueOf((char) next))));
 	}
 
 	/**

@@ -33,6 +33,14 @@ class JsonTests {
 	}
 
 	@Test
+	void rejectsDuplicateKeysOnlyOnRequest() {
+		String text = "[{\"a\":1,\n \"a\":2}]";
+		assertThat(JsonReader.read(text)).hasToString("[{\"a\":2}]");
+		assertThatExceptionOfType(JsonReader.JsonException.class).isThrownBy(() -> JsonReader.readUnique(text))
+			.withMessage("duplicate key 'a' at line 2, column 5");
+	}
+
+	@Test
 	void writesNoCharacterThatATerminalObeys() {
 		assertThat(JsonReader.read("\"\\u001b[2J\\n\\u202e\\ud800 \\ud83d\\ude00é\""))
 			.hasToString("\"\\u001B[2J\\n\\u202E\\uD800 😀é\"");
