@@ -1,20 +1,17 @@
 package io.rpcnet.cli;
 
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.connection.Answers;
 import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Frame;
+import io.rpcnet.cli.schema.Schema;
 
 /**
- * Calls a method and prints each answer on a line.
+ * Calls a method and prints each response on a line.
  */
 final class CallCommand {
 
@@ -36,14 +33,17 @@ final class CallCommand {
 
 	private void call(Callee callee, List<String> words) {
 		Method method = callee.method();
-		// A stream may be silent for long, and a person can end it
+		if (this.session.line().has("--raw")) {
+			requireBytes(method);
+		}
+		// A stream may be idle for a long time, and the user can interrupt it
 		Duration timeout = (!method.isStream() || this.session.line().has("--timeout")) ? callee.node().timeout()
 				: null;
 		byte[] metadata = callee.metadata(timeout);
 		Connection connection = callee.node().connection();
 		Answers answers;
 		if (method.isChannel()) {
-			answers = new ChannelInput(method, words, this::lines).call(connection, metadata);
+			answers = new ChannelInput(method, this.session).call(words, connection, metadata);
 		}
 		else {
 			// One-way methods, too: this way, the node reports a failure
@@ -53,25 +53,33 @@ final class CallCommand {
 		print(answers, method, timeout);
 	}
 
-	private void print(Answers answers, Method method, @Nullable Duration timeout) {
-		byte[] answer = answers.take(timeout);
-		while (answer != null) {
-			this.session.terminal().print(Payload.decode(answer, method.response()), this.session.json());
-			// The time was for the first answer of a stream, as for typed clients
-			answer = answers.take(method.isStream() ? null : timeout);
+	private void requireBytes(Method method) {
+		if (this.session.json()) {
+			throw new MisuseException("--raw and --json cannot be combined");
+		}
+		boolean described = method.parameters() != null;
+		if (described && (method.response() == null || !method.response().isBytes())) {
+			throw new MisuseException("--raw needs a method that returns bytes, not " + method.describe());
 		}
 	}
 
-	/**
-	 * Open the items of a channel: the data if there is any, otherwise standard input.
-	 */
-	private Stream<String> lines() {
-		String data = this.session.line().value("-d");
-		if (data == null || data.equals("-") || data.equals("@-")) {
-			return new BufferedReader(new InputStreamReader(this.session.terminal().in(), StandardCharsets.UTF_8))
-				.lines();
+	private void print(Answers answers, Method method, @Nullable Duration timeout) {
+		byte[] response = answers.take(timeout);
+		while (response != null) {
+			print(response, method.response());
+			// As for typed clients, the timeout applies only to a stream's first item
+			response = answers.take(method.isStream() ? null : timeout);
 		}
-		return Payload.text(data, this.session.terminal()).lines();
+	}
+
+	private void print(byte[] response, @Nullable Schema type) {
+		if (!this.session.line().has("--raw")) {
+			this.session.terminal().print(Payload.decode(response, type), this.session.json());
+			return;
+		}
+		boolean inJson = type != null && type.isBytes() && !type.isBinary();
+		byte[] decoded = inJson ? Payload.decodeBase64(Payload.decode(response, type)) : null;
+		this.session.terminal().write((decoded != null) ? decoded : response);
 	}
 
 }

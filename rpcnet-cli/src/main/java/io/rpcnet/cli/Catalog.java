@@ -20,9 +20,9 @@ record Catalog(List<Json> contracts, List<String> forwarded) {
 	 * Ask a node for all contracts.
 	 */
 	static Catalog all(Node node) {
-		Json answer = node.ask("rpcnet.Catalog.services", null);
-		return new Catalog(answer.at("contracts").items(),
-				answer.at("forwarded").items().stream().map(Json::text).toList());
+		Json response = node.ask("rpcnet.Catalog.services", null);
+		return new Catalog(response.at("contracts").items(),
+				response.at("forwarded").items().stream().map(Json::text).toList());
 	}
 
 	/**
@@ -84,9 +84,9 @@ record Catalog(List<Json> contracts, List<String> forwarded) {
 	@Nullable Method method(String route) {
 		Method newest = null;
 		for (Json entry : methods()) {
-			Method method = Method.of(entry);
-			if (method.route().equals(route) && (newest == null || method.version() > newest.version())) {
-				newest = method;
+			if (route.equals(entry.at("contract").text() + "." + name(entry))
+					&& (newest == null || entry.at("version").number() > newest.version())) {
+				newest = Method.of(entry);
 			}
 		}
 		return newest;

@@ -1,20 +1,25 @@
 package io.rpcnet.cli;
 
-import java.io.UncheckedIOException;
-import java.util.Iterator;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.Queue;
+
+import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.connection.Answers;
-import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Frame;
+import io.rpcnet.cli.input.ItemReader;
+import io.rpcnet.cli.input.Source;
+import io.rpcnet.cli.input.Words;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.schema.InvalidValueException;
+import io.rpcnet.cli.schema.Schema;
+import io.rpcnet.cli.schema.Validator;
 
 /**
- * Calls a channel. Its items are the words of the command line, or the lines of a text if
- * there are no words, or the words are values that the method takes before the items.
+ * Sends the payloads of a channel. Items on the command line are all validated before the
+ * call starts. Items from a file or standard input are validated and sent as they arrive.
  */
 final class ChannelInput {
 
@@ -22,58 +27,106 @@ final class ChannelInput {
 
 	private final Schema type;
 
-	private final List<String> words;
+	private final Session session;
 
-	private final Supplier<Stream<String>> lines;
+	private final Validator validator;
 
-	/**
-	 * Create the input.
-	 * @param lines opens the text
-	 */
-	ChannelInput(Method method, List<String> words, Supplier<Stream<String>> lines) {
+	/** The payloads from the command line. */
+	private final Queue<byte[]> prepared = new ArrayDeque<>();
+
+	private @Nullable ItemReader reader;
+
+	private long count;
+
+	ChannelInput(Method method, Session session) {
 		this.method = method;
 		this.type = (method.item() != null) ? method.item() : Schema.ANYTHING;
-		this.words = words;
-		this.lines = lines;
+		this.session = session;
+		this.validator = Payload.validator(session);
 	}
 
 	/**
-	 * Begin the call. Another thread sends the items while this one prints answers.
+	 * Start the call. Another thread sends the items while this one prints responses.
+	 * @param words the method's arguments, or the items if it has no other parameters
 	 */
-	Answers call(Connection connection, byte[] metadata) {
-		List<Method.Parameter> parameters = this.method.parameters();
-		boolean hasValues = parameters != null && !parameters.isEmpty();
-		Iterator<byte[]> items = items(!hasValues && !this.words.isEmpty());
-		byte[] first = hasValues ? values() : items.hasNext() ? items.next() : Frame.NOTHING;
-		Answers answers = Answers.call(connection, Frame.REQUEST_CHANNEL, metadata, first);
-		Thread thread = new Thread(() -> send(items, answers), "rpcnet-input");
+	Answers call(List<String> words, Connection connection, byte[] metadata) {
+		byte[] first;
+		try {
+			prepare(words);
+			first = next();
+		}
+		catch (InvalidValueException ex) {
+			throw new MisuseException(ex.getMessage());
+		}
+		Answers answers = Answers.call(connection, Frame.REQUEST_CHANNEL, metadata,
+				(first != null) ? first : Frame.NOTHING);
+		Thread thread = new Thread(() -> send(answers), "rpcnet-input");
 		thread.setDaemon(true);
 		thread.start();
 		return answers;
 	}
 
-	private byte[] values() {
-		Json values = MethodArguments.read(this.method, this.words);
-		return Payload.encode((values != null) ? values : Json.NULL, Schema.ANYTHING);
+	private void prepare(List<String> words) {
+		DataOption data = DataOption.of(this.session);
+		List<Method.Parameter> parameters = this.method.parameters();
+		if (parameters != null && !parameters.isEmpty()) {
+			this.prepared
+				.add(Payload.encode(MethodArguments.read(this.method, words, this.validator), Schema.ANYTHING));
+		}
+		else if (data != null) {
+			data.requireAlone(words);
+		}
+		else if (!words.isEmpty()) {
+			for (String word : words) {
+				Words.requireDecoded(word);
+				this.prepared.add(encode(Words.read(word, this.type, nextName())));
+			}
+			return;
+		}
+		this.reader = new ItemReader((data != null) ? data.open() : Source.standardInput(this.session.terminal().in()),
+				this.type);
+		if (data != null && data.isInline()) {
+			for (byte[] item = read(); item != null; item = read()) {
+				this.prepared.add(item);
+			}
+		}
 	}
 
-	private Iterator<byte[]> items(boolean areWords) {
-		Stream<Json> items = areWords ? this.words.stream().map((word) -> this.type.read(word, "each item"))
-				: this.lines.get()
-					.filter((line) -> !line.isBlank())
-					.map((line) -> this.type.readData(line, "each line"));
-		return items.map((item) -> Payload.encode(item, this.type)).iterator();
+	private byte @Nullable [] next() {
+		return this.prepared.isEmpty() ? read() : this.prepared.remove();
 	}
 
-	private static void send(Iterator<byte[]> items, Answers answers) {
+	private byte @Nullable [] read() {
+		Json item = (this.reader != null) ? this.reader.next(nextName()) : null;
+		return (item != null) ? encode(item) : null;
+	}
+
+	private String nextName() {
+		return "item " + (this.count + 1);
+	}
+
+	private byte[] encode(Json item) {
+		if (item.isNull()) {
+			throw new InvalidValueException(nextName() + " is null, but the items of a channel cannot be null");
+		}
+		this.validator.validate(item, this.type, nextName());
+		byte[] payload = Payload.encode(item, this.type);
+		this.count++;
+		return payload;
+	}
+
+	private void send(Answers answers) {
 		try {
-			items.forEachRemaining(answers::send);
+			for (byte[] item = next(); item != null; item = next()) {
+				answers.send(item);
+			}
 			answers.complete();
 		}
-		catch (UncheckedIOException ex) {
-			answers.abort(new MisuseException("the items cannot be read"));
+		catch (InvalidValueException ex) {
+			answers.abort(new MisuseException("%s; the call was cancelled after %d item%s".formatted(ex.getMessage(),
+					this.count, (this.count == 1) ? "" : "s")));
 		}
-		catch (MisuseException | CallFailedException ex) {
+		catch (RuntimeException ex) {
 			answers.abort(ex);
 		}
 	}

@@ -1,5 +1,6 @@
 package io.rpcnet.cli;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,6 +13,10 @@ import io.rpcnet.cli.json.Json;
  * Shows which contracts there are, or what the methods of one take and return.
  */
 final class DescribeCommand {
+
+	/** The options that select a cluster. Examples omit tokens and passwords. */
+	private static final List<String> CLUSTER_OPTIONS = List.of("-c", "--to", "--key-alias", "--plain", "--ca",
+			"--certificate", "--key", "--verify-host-names");
 
 	private final Session session;
 
@@ -87,25 +92,23 @@ final class DescribeCommand {
 				.filter((method) -> Catalog.name(method).equals(name.substring(end + 1)))
 				.toList();
 		}
-		boolean several = methods.stream().mapToLong((method) -> method.at("version").number()).distinct().count() > 1;
-		for (Json method : methods) {
-			String version = several ? "  (version %s)".formatted(method.at("version").text()) : "";
-			this.session.terminal()
-				.print(this.session.json() ? method.toString()
-						: Method.of(method).describe() + errors(method) + version);
+		if (this.session.json()) {
+			methods.forEach((method) -> this.session.terminal().print(method, true));
+		}
+		else {
+			ContractDescription.lines(methods, clusterOptions()).forEach(this.session.terminal()::print);
 		}
 		return !methods.isEmpty();
 	}
 
-	private static String errors(Json method) {
-		List<String> errors = method.at("errors").items().stream().map(DescribeCommand::error).toList();
-		return errors.isEmpty() ? "" : "  throws " + String.join(", ", errors);
-	}
-
-	private static String error(Json error) {
-		Json details = error.at("details");
-		return error.at("type").text()
-				+ (details.at("properties").fields().isEmpty() ? "" : " " + Schema.of(details).describe());
+	private List<String> clusterOptions() {
+		List<String> words = new ArrayList<>();
+		for (String option : CLUSTER_OPTIONS) {
+			for (String value : this.session.line().options().getOrDefault(option, List.of())) {
+				words.addAll(value.isEmpty() ? List.of(option) : List.of(option, value));
+			}
+		}
+		return words;
 	}
 
 }

@@ -6,16 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.schema.Schema;
+import io.rpcnet.cli.schema.TypeNames;
 
 /**
- * A method of a contract, as the catalogue of a node describes it.
+ * A method of a contract, as the catalog of a node describes it.
  *
  * @param route the contract and the method
  * @param version the version of the contract, or 0 if it is unknown
  * @param interaction how it is called, as {@code request-response}
  * @param parameters the values that it takes, or null if they are unknown
  * @param item the type of what a channel takes in any number, or null for other methods
- * @param response the type of an answer, or null if there is none
+ * @param response the type of a response, or null if there is none
  * @param idempotent whether it may be called again
  */
 record Method(String route, int version, String interaction, @Nullable List<Parameter> parameters,
@@ -48,10 +50,12 @@ record Method(String route, int version, String interaction, @Nullable List<Para
 			return List.of();
 		}
 		Schema schema = Schema.of(request);
-		List<Schema> types = schema.values().isEmpty() ? List.of(schema) : schema.values();
+		// A named type that is an array in JSON is still a single parameter
+		boolean several = !schema.positions().isEmpty() && schema.title().isEmpty();
+		List<Schema> types = several ? schema.positions() : List.of(schema);
 		List<Parameter> parameters = new ArrayList<>();
 		for (int i = 0; i < types.size(); i++) {
-			parameters.add(new Parameter((i < names.size()) ? names.get(i).text() : "", types.get(i)));
+			parameters.add(new Parameter((i < names.size()) ? names.get(i).text() : "", i, types.get(i)));
 		}
 		return parameters;
 	}
@@ -72,7 +76,7 @@ record Method(String route, int version, String interaction, @Nullable List<Para
 	}
 
 	/**
-	 * Describe the method for people, as {@code count(item: string) -> integer}.
+	 * Describe the method for people, as {@code count(item: string) -> int32}.
 	 */
 	String describe() {
 		List<String> taken = new ArrayList<>();
@@ -80,23 +84,40 @@ record Method(String route, int version, String interaction, @Nullable List<Para
 			this.parameters.forEach((parameter) -> taken.add(parameter.describe()));
 		}
 		if (this.item != null) {
-			taken.add("stream of " + this.item.describe());
+			taken.add("stream of " + TypeNames.of(this.item));
 		}
-		String answer = (this.response == null) ? "nothing" : this.response.describe();
-		return "%s(%s) -> %s%s%s".formatted(name(), String.join(", ", taken), isStream() ? "stream of " : "", answer,
+		String result = (this.response == null) ? "nothing" : TypeNames.ofResult(this.response);
+		return "%s(%s) -> %s%s%s".formatted(name(), String.join(", ", taken), isStream() ? "stream of " : "", result,
 				this.idempotent ? "  (idempotent)" : "");
+	}
+
+	/**
+	 * List the parameters for an error message.
+	 */
+	String usage() {
+		List<String> taken = (this.parameters != null) ? this.parameters.stream().map(Parameter::describe).toList()
+				: List.of();
+		return "%s takes %s".formatted(this.route, taken.isEmpty() ? "no arguments" : String.join(", ", taken));
 	}
 
 	/**
 	 * A value that a method takes.
 	 *
-	 * @param name the name, empty if the node does not tell it
+	 * @param name the name, empty if the node does not report it
+	 * @param index the position, from 0
 	 * @param type the type
 	 */
-	record Parameter(String name, Schema type) {
+	record Parameter(String name, int index, Schema type) {
+
+		/**
+		 * Return the name for messages.
+		 */
+		String label() {
+			return this.name.isEmpty() ? "argument " + (this.index + 1) : this.name;
+		}
 
 		String describe() {
-			return (this.name.isEmpty() ? "" : this.name + ": ") + this.type.describe();
+			return (this.name.isEmpty() ? "" : this.name + ": ") + TypeNames.of(this.type);
 		}
 
 	}

@@ -5,104 +5,189 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.cli.Method.Parameter;
+import io.rpcnet.cli.input.Assignment;
+import io.rpcnet.cli.input.Spelling;
+import io.rpcnet.cli.input.ValueAssembler;
+import io.rpcnet.cli.input.Words;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.schema.Schema;
+import io.rpcnet.cli.schema.Schema.Kind;
+import io.rpcnet.cli.schema.Validator;
 
 /**
- * Turns words of the command line into the values that a method takes.
+ * Assigns the words of the command line to a method's parameters, by name or by position.
  */
 final class MethodArguments {
 
+	private static final int BASE64_BLOCK = 4;
+
 	private final Method method;
 
-	private final List<Method.Parameter> parameters;
+	private final List<Parameter> parameters;
 
-	private final List<@Nullable Json> values = new ArrayList<>();
+	private final Validator validator;
 
-	private MethodArguments(Method method, List<Method.Parameter> parameters) {
+	private final List<List<Assignment>> assignments = new ArrayList<>();
+
+	private MethodArguments(Method method, List<Parameter> parameters, Validator validator) {
 		this.method = method;
 		this.parameters = parameters;
-		parameters.forEach((parameter) -> this.values.add(null));
+		this.validator = validator;
+		for (int i = 0; i < parameters.size(); i++) {
+			this.assignments.add(new ArrayList<>());
+		}
 	}
 
 	/**
-	 * Read the arguments of a method.
+	 * Read and validate the arguments of a method.
 	 * @return the payload, or null if the method takes none
 	 */
-	static @Nullable Json read(Method method, List<String> words) {
-		List<Method.Parameter> parameters = method.parameters();
-		if (parameters == null) {
-			List<Json> values = words.stream().map((word) -> Schema.ANYTHING.read(word, "it")).toList();
-			return (values.size() > 1) ? Json.of(values) : values.isEmpty() ? null : values.get(0);
+	static @Nullable Json read(Method method, List<String> words, Validator validator) {
+		for (String word : words) {
+			Words.requireDecoded(word);
 		}
-		MethodArguments arguments = new MethodArguments(method, parameters);
-		words.forEach(arguments::add);
-		return arguments.payload();
-	}
-
-	private void add(String word) {
-		int end = word.indexOf('=');
-		String path = (end > 0) ? word.substring(0, end) : "";
-		String value = word.substring(end + 1);
-		String first = path.contains(".") ? path.substring(0, path.indexOf('.')) : path;
-		for (int i = 0; i < this.parameters.size(); i++) {
-			Method.Parameter parameter = this.parameters.get(i);
-			if (!first.isEmpty() && parameter.name().equals(first)) {
-				this.values.set(i, path.equals(first) ? parameter.type().read(value, path)
-						: fill(this.values.get(i), parameter.type(), path.substring(first.length() + 1), value));
-				return;
+		List<Parameter> parameters = method.parameters();
+		if (parameters == null) {
+			parameters = new ArrayList<>();
+			while (parameters.size() < words.size()) {
+				parameters.add(new Parameter("", parameters.size(), Schema.ANYTHING));
 			}
 		}
-		if (!path.isEmpty() && this.parameters.size() == 1 && this.parameters.get(0).type().type().equals("object")) {
-			this.values.set(0, fill(this.values.get(0), this.parameters.get(0).type(), path, value));
-			return;
-		}
-		addInOrder(word);
+		return new MethodArguments(method, parameters, validator).read(words);
 	}
 
-	private static Json fill(@Nullable Json object, Schema type, String path, String value) {
-		int end = path.indexOf('.');
-		String name = (end < 0) ? path : path.substring(0, end);
-		Schema field = type.field(name);
-		Json filled = (object != null) ? object : Json.EMPTY;
-		return filled.with(name,
-				(end < 0) ? field.read(value, name) : fill(filled.at(name), field, path.substring(end + 1), value));
+	private @Nullable Json read(List<String> words) {
+		boolean anyNamed = false;
+		for (String word : words) {
+			anyNamed |= isNamed(word);
+		}
+		for (String word : words) {
+			if (isNamed(word)) {
+				addNamed(word);
+			}
+			else {
+				addPositional(word, anyNamed);
+			}
+		}
+		List<@Nullable Json> values = new ArrayList<>();
+		for (Parameter parameter : this.parameters) {
+			List<Assignment> given = this.assignments.get(parameter.index());
+			values.add(given.isEmpty() ? null
+					: new ValueAssembler(this.validator).assemble(given, parameter.type(), parameter.label()));
+		}
+		return new ArgumentList(this.method, this.parameters).payload(values, this.validator);
 	}
 
-	private void addInOrder(String word) {
-		int next = this.values.indexOf(null);
-		Json last = (this.values.size() == 1) ? this.values.get(0) : null;
-		if (next >= 0) {
-			Method.Parameter parameter = this.parameters.get(next);
-			this.values.set(next, parameter.type()
-				.read(word, parameter.name().isEmpty() ? "argument " + (next + 1) : parameter.name()));
+	private boolean isNamed(String word) {
+		return word.indexOf('=') > 0 && !Words.startsLikeJson(word) && (parameter(word) != null || takesOneObject());
+	}
+
+	private boolean takesOneObject() {
+		return this.parameters.size() == 1 && this.parameters.get(0).type().isObject();
+	}
+
+	private @Nullable Parameter parameter(String word) {
+		String name = name(word);
+		for (Parameter parameter : this.parameters) {
+			if (!name.isEmpty() && parameter.name().equals(name)) {
+				return parameter;
+			}
 		}
-		else if (last instanceof Json.Items) {
-			List<Json> items = new ArrayList<>(last.items());
-			items.addAll(this.parameters.get(0).type().read(word, "each item").items());
-			this.values.set(0, Json.of(items));
+		return null;
+	}
+
+	/**
+	 * Return the first name of a word such as {@code order.customer=ada}.
+	 */
+	private static String name(String word) {
+		String path = word.substring(0, word.indexOf('='));
+		return path.contains(".") ? path.substring(0, path.indexOf('.')) : path;
+	}
+
+	private void addNamed(String word) {
+		int end = word.indexOf('=');
+		Assignment assignment = new Assignment(word.substring(0, end), word.substring(end + 1));
+		Parameter parameter = parameter(word);
+		if (parameter == null || isFieldWithSameName(assignment, parameter)) {
+			this.assignments.get(0).add(assignment);
 		}
 		else {
-			throw wrongNumber();
+			this.assignments.get(parameter.index()).add(assignment.below(parameter.name()));
 		}
 	}
 
-	private @Nullable Json payload() {
-		List<Json> complete = new ArrayList<>();
-		for (Json value : this.values) {
-			if (value == null) {
-				throw wrongNumber();
+	/**
+	 * For {@code greet(Name name)}, {@code name=ada} can only mean a field.
+	 */
+	private boolean isFieldWithSameName(Assignment assignment, Parameter parameter) {
+		return takesOneObject() && parameter.name().equals(assignment.field())
+				&& parameter.type().field(parameter.name()) != null && !Words.startsLikeJson(assignment.word())
+				&& !assignment.word().equals("null");
+	}
+
+	private void addPositional(String word, boolean anyNamed) {
+		Parameter next = nextParameter();
+		boolean json = next != null && next.type().kind() != Kind.STRING && Words.startsLikeJson(word);
+		if (word.indexOf('=') > 0 && !json) {
+			requireUnambiguous(word, next, anyNamed);
+		}
+		if (next == null) {
+			throw new MisuseException("unexpected argument '%s'; %s".formatted(word, this.method.usage()));
+		}
+		this.assignments.get(next.index()).add(new Assignment(null, word));
+	}
+
+	private @Nullable Parameter nextParameter() {
+		for (Parameter parameter : this.parameters) {
+			if (this.assignments.get(parameter.index()).isEmpty()) {
+				return parameter;
 			}
-			complete.add(value);
 		}
-		// Behind the values of a channel, its items follow
-		boolean alone = complete.size() == 1 && !this.method.isChannel();
-		return complete.isEmpty() ? null : alone ? complete.get(0) : Json.of(complete);
+		boolean takesOneList = this.parameters.size() == 1 && this.parameters.get(0).type().kind() == Kind.LIST;
+		return takesOneList ? this.parameters.get(0) : null;
 	}
 
-	private MisuseException wrongNumber() {
-		List<String> taken = this.parameters.stream().map(Method.Parameter::describe).toList();
-		return new MisuseException("%s takes %s".formatted(this.method.route(),
-				taken.isEmpty() ? "no arguments" : String.join(", ", taken)));
+	/**
+	 * A word with {@code =} that names no parameter is either a value, such as a URL, or
+	 * a mistake.
+	 */
+	private void requireUnambiguous(String word, @Nullable Parameter next, boolean anyNamed) {
+		String name = name(word);
+		boolean likeName = isIdentifier(word.substring(0, word.indexOf('=')).replace(".", "")) && !isPaddedBase64(word);
+		Parameter similar = likeName ? similarParameter(name) : null;
+		if (similar != null || anyNamed) {
+			String problem = (similar != null) ? "did you mean '%s'?".formatted(similar.name())
+					: this.method.usage() + ".";
+			String fix = (next == null || next.name().isEmpty()) ? "use -d"
+					: "write '%s=%s'".formatted(next.name(), word);
+			throw new MisuseException("there is no parameter '%s'; %s To send the whole argument as a value, %s"
+				.formatted(name, problem, fix));
+		}
+		if (likeName && next != null && next.name().isEmpty()) {
+			this.validator.warn(("the node does not report the parameter names of %s, so all of '%s' is sent as "
+					+ "the value; pass values by position, or with -d")
+				.formatted(this.method.route(), word));
+		}
+	}
+
+	private @Nullable Parameter similarParameter(String name) {
+		for (Parameter parameter : this.parameters) {
+			if (!parameter.name().isEmpty() && Spelling.resembles(name, parameter.name())) {
+				return parameter;
+			}
+		}
+		return null;
+	}
+
+	static boolean isIdentifier(String name) {
+		return !name.isEmpty() && Character.isJavaIdentifierStart(name.charAt(0))
+				&& name.chars().allMatch((next) -> Character.isLetterOrDigit(next) || next == '_' || next == '-');
+	}
+
+	private static boolean isPaddedBase64(String word) {
+		String padding = word.substring(word.indexOf('='));
+		return word.length() % BASE64_BLOCK == 0 && (padding.equals("=") || padding.equals("=="));
 	}
 
 }

@@ -1,9 +1,6 @@
 package io.rpcnet.cli;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 
@@ -12,9 +9,12 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Frame;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.cli.schema.InvalidValueException;
+import io.rpcnet.cli.schema.Schema;
+import io.rpcnet.cli.schema.Validator;
 
 /**
- * Turns values into the bytes of payloads, and back.
+ * Converts values to the bytes of payloads, and back.
  */
 final class Payload {
 
@@ -22,52 +22,75 @@ final class Payload {
 	}
 
 	/**
-	 * Return the first payload of a call.
+	 * Return the payload of a call that is not a channel.
 	 * @param words the arguments
-	 * @param session has the option {@code -d}, which replaces the words
+	 * @param session has the {@code -d} option, the alternative to the words
+	 * @throws MisuseException if the service would not receive what was typed
 	 */
 	static byte[] of(Method method, List<String> words, Session session) {
-		String data = session.line().value("-d");
 		List<Method.Parameter> parameters = method.parameters();
 		Schema type = (parameters != null && parameters.size() == 1) ? parameters.get(0).type() : Schema.ANYTHING;
-		Json value = (data != null) ? type.readData(text(data, session.terminal()).strip(), "the data")
-				: MethodArguments.read(method, words);
-		return (value != null) ? encode(value, type) : Frame.NOTHING;
-	}
-
-	/**
-	 * Return data that is given by itself, in a file or on standard input.
-	 */
-	static String text(String data, Terminal terminal) {
 		try {
-			if (data.equals("-") || data.equals("@-")) {
-				return new String(terminal.in().readAllBytes(), StandardCharsets.UTF_8);
+			DataOption data = DataOption.of(session);
+			if (data == null) {
+				return encode(MethodArguments.read(method, words, validator(session)), type);
 			}
-			return data.startsWith("@") ? Files.readString(Path.of(data.substring(1))) : data;
+			data.requireAlone(words);
+			return (type.isBinary() && !data.isInline()) ? data.open().bytes()
+					: encode(new DataArguments(method, validator(session)).read(data.text()), type);
 		}
-		catch (IOException ex) {
-			throw new MisuseException("the data in '%s' cannot be read".formatted(data));
+		catch (InvalidValueException ex) {
+			throw new MisuseException(ex.getMessage());
 		}
 	}
 
-	static byte[] encode(Json value, Schema type) {
-		return type.isBinary() ? Base64.getDecoder().decode(value.text())
-				: value.toString().getBytes(StandardCharsets.UTF_8);
+	static Validator validator(Session session) {
+		return new Validator(session.line().has("--allow-unknown"),
+				(warning) -> session.terminal().say("! Warning: " + warning + "."));
 	}
 
 	/**
-	 * Read an answer.
+	 * Encode a value, or nothing for null.
 	 */
-	static Json decode(byte[] answer, @Nullable Schema type) {
+	static byte[] encode(@Nullable Json value, Schema type) {
+		if (value == null) {
+			return Frame.NOTHING;
+		}
+		if (!type.isBinary()) {
+			return value.toString().getBytes(StandardCharsets.UTF_8);
+		}
+		byte[] bytes = decodeBase64(value);
+		if (bytes == null) {
+			throw new InvalidValueException("bytes in JSON must be a Base64 string; to send a file, use @FILE");
+		}
+		return bytes;
+	}
+
+	/**
+	 * Return the bytes in a Base64 string, or null for any other value.
+	 */
+	static byte @Nullable [] decodeBase64(Json value) {
+		try {
+			return (value instanceof Json.Text) ? Base64.getDecoder().decode(value.text()) : null;
+		}
+		catch (IllegalArgumentException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Decode a response. Bytes become a Base64 string.
+	 */
+	static Json decode(byte[] response, @Nullable Schema type) {
 		if (type == null || !type.isBinary()) {
 			try {
-				return JsonReader.read(new String(answer, StandardCharsets.UTF_8));
+				return JsonReader.read(new String(response, StandardCharsets.UTF_8));
 			}
 			catch (JsonReader.JsonException ex) {
-				// Bytes of a server whose catalogue is unknown
+				// Bytes from a server whose catalog is not available
 			}
 		}
-		return Json.of(Base64.getEncoder().encodeToString(answer));
+		return Json.of(Base64.getEncoder().encodeToString(response));
 	}
 
 }

@@ -1,0 +1,50 @@
+package io.rpcnet.cli.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * Lists what a value must satisfy besides its type.
+ */
+public final class Constraints {
+
+	private static final List<String> KEYWORDS = List.of("minimum", "exclusiveMinimum", "maximum", "exclusiveMaximum",
+			"minLength", "maxLength", "pattern", "minItems", "maxItems", "minProperties", "maxProperties");
+
+	private Constraints() {
+	}
+
+	/**
+	 * Return the constraints of a value and its items, such as {@code minLength 3}.
+	 */
+	public static List<String> of(Schema type) {
+		List<String> constraints = direct(type);
+		direct(type.item()).forEach((constraint) -> constraints.add("each item: " + constraint));
+		direct(type.with(type.keyword("additionalProperties")))
+			.forEach((constraint) -> constraints.add("each value: " + constraint));
+		return constraints;
+	}
+
+	private static List<String> direct(Schema type) {
+		List<String> constraints = new ArrayList<>();
+		for (String keyword : KEYWORDS) {
+			add(constraints, keyword + " ", type.keyword(keyword));
+		}
+		add(constraints, "format ", type.keyword("x-time-pattern"));
+		add(constraints, "precision ", type.keyword("x-precision"));
+		List<Json> named = type.keyword("x-constraints").items();
+		if (!named.isEmpty()) {
+			constraints.add(Messages.list(named, (name) -> Messages.shorten(name.text())));
+		}
+		return constraints;
+	}
+
+	private static void add(List<String> constraints, String label, Json value) {
+		if (!value.isNull()) {
+			constraints.add(label + Messages.shorten(value.text()));
+		}
+	}
+
+}

@@ -1,0 +1,36 @@
+package io.rpcnet.cli.schema;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * Input that cannot be read, or that would not reach the service as it was typed. The
+ * message states the cause and the fix.
+ */
+public final class InvalidValueException extends RuntimeException {
+
+	private static final long serialVersionUID = 1L;
+
+	private final String message;
+
+	public InvalidValueException(String message) {
+		this.message = message;
+	}
+
+	/**
+	 * Report a value of the wrong type.
+	 * @param path the name of the value in messages
+	 */
+	public static InvalidValueException mismatch(Json value, Schema type, String path) {
+		return new InvalidValueException(Messages.mismatch(value, type, path));
+	}
+
+	public static InvalidValueException givenTwice(String path) {
+		return new InvalidValueException(path + " is given more than once");
+	}
+
+	@Override
+	public String getMessage() {
+		return this.message;
+	}
+
+}

@@ -1,0 +1,290 @@
+package io.rpcnet.cli.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * The type of a value. A schema that is empty or not understood accepts anything.
+ */
+public final class Schema {
+
+	public static final Schema ANYTHING = of(Json.EMPTY);
+
+	public static final Schema STRING = of(Json.EMPTY.with("type", "string"));
+
+	private static final String DEFINITIONS = "#/$defs/";
+
+	/** A longer chain of references is a cycle. */
+	private static final int MAX_LAYERS = 20;
+
+	private final Document document;
+
+	/** The schema where the type is used, followed by those that it refers to. */
+	private final List<Json> layers = new ArrayList<>();
+
+	/** The first reference among the layers, or an empty string. */
+	private final String reference;
+
+	private Schema(Document document, Json node) {
+		this.document = document;
+		String first = "";
+		for (Json layer = node; layer != null && this.layers.size() < MAX_LAYERS; layer = referredTo(layer)) {
+			this.layers.add(layer);
+			first = first.isEmpty() ? layer.at("$ref").text() : first;
+		}
+		this.reference = first;
+	}
+
+	public static Schema of(Json document) {
+		return new Schema(new Document(document.at("$defs"), hasExactKeyword(document)), document);
+	}
+
+	private static boolean hasExactKeyword(Json node) {
+		String format = node.at("format").text();
+		boolean found = node.at("title") instanceof Json.Text || node.at("x-optional").isTrue()
+				|| format.startsWith("int") || format.equals("float") || format.equals("double")
+				|| format.equals("decimal");
+		for (Json part : (node instanceof Json.Items) ? node.items() : node.fields().values()) {
+			found = found || hasExactKeyword(part);
+		}
+		return found;
+	}
+
+	private @Nullable Json referredTo(Json layer) {
+		String target = layer.at("$ref").text();
+		if (target.startsWith(DEFINITIONS)) {
+			return this.document.definitions().at(target.substring(DEFINITIONS.length()));
+		}
+		return isNullableChoice(layer) ? layer.at("anyOf").items().get(0) : null;
+	}
+
+	private static boolean isNullableChoice(Json layer) {
+		List<Json> choices = layer.at("anyOf").items();
+		return choices.size() == 2 && choices.get(1).at("type").text().equals("null");
+	}
+
+	/**
+	 * Return the schema of another part of the same document.
+	 */
+	Schema with(Json part) {
+		return new Schema(this.document, part);
+	}
+
+	/**
+	 * Return the value of a keyword where the type is used, or else where it is defined.
+	 */
+	public Json keyword(String name) {
+		for (Json layer : this.layers) {
+			if (!layer.at(name).isNull()) {
+				return layer.at(name);
+			}
+		}
+		return Json.NULL;
+	}
+
+	/**
+	 * Return the schema that defines the type. All uses of the type share the instance.
+	 */
+	Json definition() {
+		return this.layers.get(this.layers.size() - 1);
+	}
+
+	/**
+	 * Return the name of the type, or an empty string.
+	 */
+	public String title() {
+		String title = keyword("title").text();
+		// A reference always has a name, so that descriptions never have to expand it
+		boolean named = this.reference.startsWith(DEFINITIONS) && !this.reference.equals(DEFINITIONS);
+		return !title.isEmpty() ? title : named ? this.reference.substring(DEFINITIONS.length()) : this.reference;
+	}
+
+	/**
+	 * Return whether the schema is known to list all that the service accepts. Nodes of
+	 * earlier versions describe only what they write, without aliases, for example.
+	 */
+	public boolean isExact() {
+		return this.document.exact();
+	}
+
+	public Kind kind() {
+		if (!keyword("oneOf").items().isEmpty()) {
+			return SealedType.discriminator(this).isEmpty() ? Kind.ANY : Kind.SEALED;
+		}
+		Json type = keyword("type");
+		return switch ((isNullableType(type) ? type.items().get(0) : type).text()) {
+			case "string" -> Kind.STRING;
+			case "integer" -> Kind.INTEGER;
+			case "number" -> Kind.NUMBER;
+			case "boolean" -> Kind.BOOLEAN;
+			case "array" -> Kind.LIST;
+			case "object" -> Kind.OBJECT;
+			default -> Kind.ANY;
+		};
+	}
+
+	private static boolean isNullableType(Json type) {
+		return type.items().size() == 2 && type.items().get(1).text().equals("null");
+	}
+
+	public boolean isObject() {
+		return kind() == Kind.OBJECT || kind() == Kind.SEALED;
+	}
+
+	public boolean isNullable() {
+		for (Json layer : this.layers) {
+			if (isNullableType(layer.at("type")) || isNullableChoice(layer)) {
+				return true;
+			}
+		}
+		return kind() == Kind.ANY;
+	}
+
+	/**
+	 * Return whether the contract declares that the value may be omitted.
+	 */
+	public boolean isOptional() {
+		return keyword("x-optional").isTrue();
+	}
+
+	/**
+	 * Return whether this field is computed, so that the service ignores its value.
+	 */
+	public boolean isComputed() {
+		return keyword("readOnly").isTrue();
+	}
+
+	public boolean isBytes() {
+		return !keyword("contentEncoding").isNull();
+	}
+
+	/**
+	 * Return whether the payload is the bytes themselves instead of JSON.
+	 */
+	public boolean isBinary() {
+		return keyword("contentEncoding").text().equals("binary");
+	}
+
+	/**
+	 * Return whether any word is a value of this type.
+	 */
+	public boolean isFreeText() {
+		// Strings with a restricted form have an example
+		boolean restricted = !format().isEmpty() || !keyword("examples").isNull()
+				|| !keyword("x-time-pattern").isNull();
+		return kind() == Kind.STRING && constants().isEmpty()
+				&& (!restricted || format().equals("uri") || title().equals("Locale"));
+	}
+
+	String format() {
+		return keyword("format").text();
+	}
+
+	/**
+	 * Return the constants of an enum. Other types have none.
+	 */
+	public List<Json> constants() {
+		List<Json> constants = keyword("const").isNull() ? keyword("enum").items() : List.of(keyword("const"));
+		// Constants that are written as objects have no name to compare
+		return (!constants.isEmpty() && constants.get(0) instanceof Json.Fields) ? List.of() : constants;
+	}
+
+	/**
+	 * Return the enum constant with a name or alias, or null.
+	 */
+	public @Nullable Json constant(String name) {
+		for (Json constant : constants()) {
+			if (!constant.isNull() && constant.text().equals(name)) {
+				return constant;
+			}
+		}
+		return keyword("x-enum-aliases").fields().get(name);
+	}
+
+	/**
+	 * Return the types of an array's items, if each position has a separate type.
+	 */
+	public List<Schema> positions() {
+		return withEach(keyword("prefixItems"));
+	}
+
+	List<Schema> withEach(Json parts) {
+		List<Schema> schemas = new ArrayList<>();
+		for (Json part : parts.items()) {
+			schemas.add(with(part));
+		}
+		return schemas;
+	}
+
+	public Schema item() {
+		return with(keyword("items"));
+	}
+
+	/**
+	 * Return the types of an object's declared fields.
+	 */
+	public List<Schema> fields() {
+		return properties().values().stream().map(this::with).toList();
+	}
+
+	Map<String, Json> properties() {
+		return keyword("properties").fields();
+	}
+
+	/**
+	 * Return the name of the declared field with a name or alias, or null.
+	 */
+	public @Nullable String fieldName(String name) {
+		if (properties().containsKey(name)) {
+			return name;
+		}
+		for (Map.Entry<String, Json> property : properties().entrySet()) {
+			for (Json alias : property.getValue().at("x-aliases").items()) {
+				if (alias.text().equals(name)) {
+					return property.getKey();
+				}
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Return the type of a field or map entry, or null if the object cannot have it.
+	 */
+	public @Nullable Schema field(String name) {
+		String declared = fieldName(name);
+		return (declared != null) ? with(keyword("properties").at(declared)) : mapValue();
+	}
+
+	/**
+	 * Return the type of undeclared fields, as in a map, or null if there can be none.
+	 */
+	public @Nullable Schema mapValue() {
+		Json values = keyword("additionalProperties");
+		boolean undescribed = keyword("properties").isNull() || (properties().isEmpty() && !isExact());
+		return (values instanceof Json.Fields || values.isTrue() || undescribed) ? with(values) : null;
+	}
+
+	Schema mapKey() {
+		return with(keyword("propertyNames"));
+	}
+
+	/**
+	 * What a value is in JSON, unless it is null.
+	 */
+	public enum Kind {
+
+		ANY, STRING, INTEGER, NUMBER, BOOLEAN, LIST, OBJECT, SEALED
+
+	}
+
+	private record Document(Json definitions, boolean exact) {
+
+	}
+
+}

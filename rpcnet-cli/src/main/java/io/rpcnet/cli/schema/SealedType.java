@@ -1,0 +1,73 @@
+package io.rpcnet.cli.schema;
+
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * A type with subtypes, one of which the discriminator field of a value selects.
+ *
+ * @param type a schema of the kind {@link Schema.Kind#SEALED}
+ */
+public record SealedType(Schema type) {
+
+	/**
+	 * Return the name of a schema's discriminator field, or an empty string.
+	 */
+	static String discriminator(Schema type) {
+		String declared = type.keyword("discriminator").at("propertyName").text();
+		if (!declared.isEmpty()) {
+			return declared;
+		}
+		// Nodes of earlier versions only give the field a constant value in each subtype
+		Schema first = type.with(type.keyword("oneOf").items().get(0));
+		for (Map.Entry<String, Json> property : first.properties().entrySet()) {
+			if (!property.getValue().at("const").isNull()) {
+				return property.getKey();
+			}
+		}
+		return "";
+	}
+
+	public String discriminator() {
+		return discriminator(this.type);
+	}
+
+	public List<Schema> subtypes() {
+		return this.type.withEach(this.type.keyword("oneOf"));
+	}
+
+	/**
+	 * Return the subtype that a value of the discriminator selects, or null.
+	 */
+	public @Nullable Schema subtype(Json name) {
+		Json reference = this.type.keyword("discriminator").at("mapping").at(name.text());
+		if (!reference.isNull()) {
+			return this.type.with(Json.EMPTY.with("$ref", reference));
+		}
+		String discriminator = discriminator();
+		for (Schema subtype : subtypes()) {
+			boolean selected = name.isNull() ? !subtype.keyword("required").items().contains(Json.of(discriminator))
+					: subtype.keyword("properties").at(discriminator).at("const").text().equals(name.text());
+			if (selected) {
+				return subtype;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Explain that a value of the discriminator selects no subtype.
+	 * @param path the name of the object in messages
+	 */
+	public String problem(Json name, String path) {
+		String problem = name.isNull() ? "%s needs the field '%s'".formatted(path, discriminator())
+				: "%s has no subtype %s".formatted(path, Messages.quote(name));
+		return problem + "; subtypes: "
+				+ Messages.list(subtypes(), (subtype) -> TypeNames.of(subtype) + " " + TypeNames.fields(subtype));
+	}
+
+}
