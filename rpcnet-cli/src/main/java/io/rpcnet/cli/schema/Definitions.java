@@ -85,7 +85,7 @@ public final class Definitions {
 	}
 
 	private static List<String> lines(Schema type, String remark, List<Json> requiredFields) {
-		String name = TypeNames.of(type) + remark;
+		String name = TypeNames.required(type) + remark;
 		if (type.kind() == Kind.SEALED) {
 			return List.of("%s = %s  (selected by %s)".formatted(name, TypeNames.structure(type),
 					Messages.shorten(new SealedType(type).discriminator())));

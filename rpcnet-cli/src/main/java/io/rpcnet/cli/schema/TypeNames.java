@@ -32,7 +32,10 @@ public final class TypeNames {
 		return type.isNullable() ? of(type) : required(type);
 	}
 
-	private static String required(Schema type) {
+	/**
+	 * Return the name of a type, regardless of whether it is optional.
+	 */
+	static String required(Schema type) {
 		boolean scalar = (type.kind() == Kind.STRING || type.kind() == Kind.INTEGER) && type.constants().isEmpty();
 		boolean builtIn = scalar && (type.isBytes() || Numbers.bits(type) > 0);
 		return (builtIn || type.title().isEmpty()) ? structure(type) : Messages.shorten(type.title());

@@ -193,6 +193,11 @@ class CallCommandTests {
 	}
 
 	@Test
+	void definesTheResultOfAMonoWithoutAQuestionMark() {
+		assertThat(run("describe", "rpcnet.Catalog").out()).containsOnlyOnce("Services {").doesNotContain("Services?");
+	}
+
+	@Test
 	@DisabledOnOs(OS.WINDOWS)
 	void nodeAcceptsEachExampleAsTheShellSplitsIt() throws IOException {
 		List<String> examples = run("describe", "shop.Desk").out()
