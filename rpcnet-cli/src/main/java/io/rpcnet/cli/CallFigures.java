@@ -24,15 +24,18 @@ record CallFigures(long requests, long failures, Map<Long, Long> within, long me
 	static CallFigures of(List<Json> entries) {
 		long requests = 0;
 		long failures = 0;
+		long measured = 0;
 		Map<Long, Long> within = new HashMap<>();
 		for (Json entry : entries) {
 			requests += entry.at("requests").number();
 			failures += entry.at("failures").number();
+			// Older nodes do not report how many calls have a latency
+			measured += entry.at(entry.at("timed").isNull() ? "requests" : "timed").number();
 			entry.at("within")
 				.fields()
 				.forEach((limit, count) -> within.merge(Json.of(limit).number(), count.number(), Long::sum));
 		}
-		return new CallFigures(requests, failures, within, requests);
+		return new CallFigures(requests, failures, within, measured);
 	}
 
 	/**
@@ -45,7 +48,8 @@ record CallFigures(long requests, long failures, Map<Long, Long> within, long me
 		boolean fallen = newer.values().stream().anyMatch((count) -> count < 0);
 		long requests = Math.max(0, this.requests - earlier.requests);
 		return new CallFigures(requests, Math.max(0, this.failures - earlier.failures), fallen ? this.within : newer,
-				fallen ? this.within.values().stream().max(Comparator.naturalOrder()).orElse(0L) : requests);
+				fallen ? this.within.values().stream().max(Comparator.naturalOrder()).orElse(0L)
+						: Math.max(0, this.measured - earlier.measured));
 	}
 
 	/**

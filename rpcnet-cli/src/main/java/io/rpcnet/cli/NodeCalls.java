@@ -53,15 +53,52 @@ record NodeCalls(Json before, Json now) {
 	}
 
 	/**
-	 * Return how many calls there were each second, or nothing if the node has no
-	 * figures.
+	 * Return the calls of callers that cannot be queried for them.
 	 */
-	String perSecond(CallFigures figures) {
+	List<Caller> callers() {
+		Map<String, Json> earlier = index(this.before.at("callers"), "name");
+		List<Caller> callers = new ArrayList<>();
+		index(this.now.at("callers"), "name").forEach((name, caller) -> {
+			Json before = earlier.getOrDefault(name, Json.NULL);
+			Map<String, Json> earlierNodes = index(before.at("nodes"), "id");
+			Map<String, Long> nodes = new LinkedHashMap<>();
+			index(caller.at("nodes"), "id")
+				.forEach((id, node) -> nodes.put(id, increase(earlierNodes.getOrDefault(id, Json.NULL), node)));
+			callers.add(new Caller(name, increase(before, caller), nodes));
+		});
+		return callers;
+	}
+
+	private static Map<String, Json> index(Json entries, String key) {
+		Map<String, Json> index = new LinkedHashMap<>();
+		entries.items().forEach((entry) -> index.put(entry.at(key).text(), entry));
+		return index;
+	}
+
+	private static long increase(Json before, Json now) {
+		return Math.max(0, now.at("requests").number() - before.at("requests").number());
+	}
+
+	/**
+	 * Return the rate of calls, or an empty string if the node reports no metrics.
+	 */
+	String perSecond(long requests) {
 		if (this.before.at("time").isNull() || this.now.at("time").isNull()) {
 			return "";
 		}
 		long millis = Duration.between(Times.read(this.before.at("time")), Times.read(this.now.at("time"))).toMillis();
-		return String.valueOf(Math.round(1000.0 * figures.requests() / Math.max(1, millis)));
+		return String.valueOf(Math.round(1000.0 * requests / Math.max(1, millis)));
+	}
+
+	/**
+	 * The calls of all callers with one certificate name.
+	 *
+	 * @param name the name, empty without a certificate
+	 * @param requests the number of calls
+	 * @param nodes how many of the calls came from each node id
+	 */
+	record Caller(String name, long requests, Map<String, Long> nodes) {
+
 	}
 
 }

@@ -112,25 +112,15 @@ final class NodesCommand {
 			CallFigures received = calls.received();
 			table.add(node.at("label").text(), isAttached(entry) ? "attached" : node.at("role").text(),
 					isSilent(entry) ? entry.at("status").text() : node.at("state").text(),
-					node.at("applicationVersion").text(), calls.perSecond(received), received.failed(),
+					node.at("applicationVersion").text(), calls.perSecond(received.requests()), received.failed(),
 					received.slowest(), String.join(", ", Catalog.names(node.at("contracts").items())));
 		}
 		this.session.terminal().print(table);
 	}
 
 	private void printCalls(List<Json> entries) {
-		Table table = new Table("FROM", "TO", "CALLS/S", "FAILED", "P99");
-		for (Json entry : entries) {
-			NodeCalls calls = calls(entry);
-			calls.sent().forEach((label, sent) -> {
-				if (sent.requests() > 0) {
-					table.add(entry.at("node").at("label").text(), label, calls.perSecond(sent), sent.failed(),
-							sent.slowest());
-				}
-			});
-		}
 		this.session.terminal().print("");
-		this.session.terminal().print(table);
+		this.session.terminal().print(new CallFlows(entries, this::calls).table());
 	}
 
 	private Json describe(Json entry) {
@@ -140,7 +130,7 @@ final class NodesCommand {
 		}
 		NodeCalls calls = calls(entry);
 		CallFigures received = calls.received();
-		String perSecond = calls.perSecond(received);
+		String perSecond = calls.perSecond(received.requests());
 		node = perSecond.isEmpty() ? node : node.with("callsPerSecond", new Json.Literal(perSecond));
 		return (received.requests() == 0) ? node
 				: node.with("failed", received.failed()).with("p99", received.slowest());

@@ -20,6 +20,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.transport.ServerProperties;
 
 /**
@@ -55,17 +56,16 @@ record ClientPropertiesReader(RpcClientProperties properties) {
 	/**
 	 * Create a connection factory with the configured keepalive and limits.
 	 * @param tls the TLS context, or null for plain text
-	 * @param countsItself whether other members can query this node for the calls it
-	 * makes
+	 * @param introduction returns how this node introduces itself on a new connection
 	 */
 	RpcConnectionFactory connectionFactory(ClientSettings settings, Supplier<EventLoops> loops,
-			@Nullable TlsContext tls, boolean countsItself) {
+			@Nullable TlsContext tls, Supplier<CallerIntroduction> introduction) {
 		return new RpcConnectionFactory(loops, () -> tls, settings.dataMimeType(),
 				ContractSettingsReader.positive(this.properties.keepaliveInterval(),
 						"rpcnet.client.keepalive-interval"),
 				ContractSettingsReader.positive(this.properties.keepaliveMaxLifetime(),
 						"rpcnet.client.keepalive-max-lifetime"),
-				RpcConnectionFactory.clientLimits(maxPayload()), countsItself);
+				RpcConnectionFactory.clientLimits(maxPayload()), introduction);
 	}
 
 	private int maxPayload() {

@@ -28,6 +28,7 @@ import io.rpcnet.internal.forward.RoutingConnector;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.transport.ServerProperties;
 
 /**
@@ -82,7 +83,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		boolean encrypted = reader.isEncrypted(server) && !shared.areInMemory();
 		return (region) -> {
 			RpcConnectionFactory factory = reader.connectionFactory(this.settings, () -> shared,
-					encrypted ? tls(region, reader, tlsContexts) : null, false);
+					encrypted ? tls(region, reader, tlsContexts) : null, () -> CallerIntroduction.EXTERNAL);
 			DirectorNodes directors = new DirectorNodes(
 					ContractSettingsReader.addresses(region.directors(), region.key() + ".directors"), region.name(),
 					LoadBalancingSelector.waitTime(this.settings.waitForWorker()));

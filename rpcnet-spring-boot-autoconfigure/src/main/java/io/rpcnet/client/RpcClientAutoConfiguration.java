@@ -7,6 +7,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -56,7 +57,6 @@ import io.rpcnet.internal.injection.TaggedClients;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.NodeBroadcast;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
-import io.rpcnet.internal.server.RouteTable;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.ServerProperties;
@@ -115,18 +115,12 @@ public final class RpcClientAutoConfiguration {
 	@Lazy
 	RpcConnectionFactory rpcConnectionFactory(RpcClientProperties properties, ClientSettings settings,
 			ServerProperties server, TlsContexts tlsContexts, ObjectProvider<EventLoops> loops,
-			ListableBeanFactory beans) {
+			ConfigurableListableBeanFactory beans) {
 		ClientPropertiesReader reader = new ClientPropertiesReader(properties);
 		boolean encrypted = reader.isEncrypted(server) && !loops.getObject().areInMemory();
 		return reader.connectionFactory(settings, loops::getObject,
-				encrypted ? reader.tls("The RPC client", tlsContexts) : null, isMemberWithListener(properties, beans));
-	}
-
-	// Only nodes of the same cluster can ask this one for the calls that it makes
-	private static boolean isMemberWithListener(RpcClientProperties properties, ListableBeanFactory beans) {
-		return properties.discovery() == RpcClientProperties.Discovery.GOSSIP && properties.directors().isEmpty()
-				&& beans.getBeanNamesForType(ClusterMembership.class, true, false).length > 0
-				&& beans.getBeanNamesForType(RouteTable.class, true, false).length > 0;
+				encrypted ? reader.tls("The RPC client", tlsContexts) : null,
+				new CallerIntroductions(properties, beans));
 	}
 
 	// Not lazy, so that a wrong value fails at startup

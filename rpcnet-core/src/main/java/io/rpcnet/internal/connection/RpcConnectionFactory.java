@@ -24,8 +24,8 @@ import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.internal.wire.FramePayloads;
-import io.rpcnet.internal.wire.MetadataEntry;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
@@ -38,10 +38,11 @@ import io.rpcnet.internal.wire.OwnedPayload;
  * @param keepaliveMaxLifetime how long a server may be silent before its connection is
  * closed
  * @param limits the limits of what servers may send
- * @param countsItself whether other members can query this node for the calls it makes
+ * @param introduction returns how this node introduces itself on a new connection
  */
 public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullable TlsContext> tls, String dataMimeType,
-		Duration keepaliveInterval, Duration keepaliveMaxLifetime, FrameLimits limits, boolean countsItself) {
+		Duration keepaliveInterval, Duration keepaliveMaxLifetime, FrameLimits limits,
+		Supplier<CallerIntroduction> introduction) {
 
 	/** How long a server has sent nothing when {@link #watchSilence} calls it silent. */
 	public static final Duration SILENCE = SilenceWatch.SILENCE;
@@ -56,7 +57,8 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullable TlsContext> tls, String dataMimeType,
 			Duration keepaliveInterval, Duration keepaliveMaxLifetime, int maxPayloadSize) {
-		this(loops, tls, dataMimeType, keepaliveInterval, keepaliveMaxLifetime, clientLimits(maxPayloadSize), false);
+		this(loops, tls, dataMimeType, keepaliveInterval, keepaliveMaxLifetime, clientLimits(maxPayloadSize),
+				() -> CallerIntroduction.EXTERNAL);
 	}
 
 	/**
@@ -141,9 +143,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		if (readsNotices) {
 			DirectorNotices.writeRequest(metadata);
 		}
-		if (this.countsItself) {
-			MetadataEntry.writeHeader(metadata, CallMetadata.MEMBER_MIME_TYPE, 0);
-		}
+		this.introduction.get().writeTo(metadata);
 		if (token != null) {
 			token.writeTo(metadata);
 		}

@@ -16,6 +16,7 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.internal.wire.MetadataEntry;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -46,11 +47,13 @@ public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits)
 	}
 
 	private Callers.@Nullable Connection caller(ConnectionSetupPayload setup, RpcPeer peer) {
-		if (MetadataEntry.find(setup.sliceMetadata(), CallMetadata.MEMBER_MIME_TYPE) != null) {
+		CallerIntroduction introduction = CallerIntroduction.read(setup.sliceMetadata());
+		if (introduction.countsItself()) {
 			return null;
 		}
 		return this.runtime.callers()
-			.connect((peer.certificate() != null) ? CertificateNames.nameOf(peer.certificate()) : "");
+			.connect((peer.certificate() != null) ? CertificateNames.nameOf(peer.certificate()) : "",
+					introduction.nodeId());
 	}
 
 	// Unreadable metadata may have held a token, so the peer counts as one with an

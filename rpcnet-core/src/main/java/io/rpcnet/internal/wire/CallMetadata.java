@@ -60,12 +60,6 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 	 */
 	public static final String CALLER_MIME_TYPE = "message/x.rpcnet.caller.v0";
 
-	/**
-	 * The MIME type of an entry without content in SETUP, by which a member of a cluster
-	 * says that it counts the calls that it makes, and that it can be asked for them.
-	 */
-	public static final String MEMBER_MIME_TYPE = "message/x.rpcnet.member.v0";
-
 	static final int ROUTING = WellKnownMimeType.MESSAGE_RSOCKET_ROUTING.getIdentifier();
 
 	static final int TRACING = WellKnownMimeType.MESSAGE_RSOCKET_TRACING_ZIPKIN.getIdentifier();

@@ -23,8 +23,10 @@ public interface CountedCalls {
 	 * @param time the time
 	 * @param received the calls to services of this node, by contract
 	 * @param sent the calls to other nodes, by label
+	 * @param methods the calls that this node handled itself, for each method that had
+	 * any
 	 */
-	record Calls(Instant time, List<Received> received, List<Sent> sent) {
+	record Calls(Instant time, List<Received> received, List<Sent> sent, List<MethodCalls> methods) {
 
 	}
 
@@ -34,9 +36,27 @@ public interface CountedCalls {
 	 * @param contract the name of the contract
 	 * @param requests the calls that have ended
 	 * @param failures those that failed through no fault of the caller
-	 * @param within how many took at most so many milliseconds
+	 * @param timed those with a latency, which excludes streams and rejected calls
+	 * @param within how many of these took at most so many milliseconds
 	 */
-	record Received(String contract, long requests, long failures, SortedMap<Long, Long> within) {
+	record Received(String contract, long requests, long failures, long timed, SortedMap<Long, Long> within) {
+
+	}
+
+	/**
+	 * The calls to a method, in all versions of its contract.
+	 *
+	 * @param route the contract and the method
+	 * @param requests the calls that have ended
+	 * @param failures those that failed through no fault of the caller
+	 * @param callerErrors those that failed because of the caller, including business
+	 * errors
+	 * @param timed those with a latency, which excludes streams and rejected calls
+	 * @param micros the sum of their latencies, in microseconds
+	 * @param within how many of them took at most so many milliseconds
+	 */
+	record MethodCalls(String route, long requests, long failures, long callerErrors, long timed, long micros,
+			SortedMap<Long, Long> within) {
 
 	}
 

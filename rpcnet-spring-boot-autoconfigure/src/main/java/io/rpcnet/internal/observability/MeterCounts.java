@@ -4,11 +4,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
@@ -29,38 +32,45 @@ public record MeterCounts(MeterRegistry registry) implements CountedCalls {
 
 	@Override
 	public Calls count() {
-		return new Calls(Instant.now().truncatedTo(ChronoUnit.MILLIS), received(), sent());
+		return new Calls(Instant.now().truncatedTo(ChronoUnit.MILLIS), received(), sent(), methods());
 	}
 
+	/** Includes the calls that a director forwards. */
 	private List<Received> received() {
-		Map<String, List<Timer>> latencies = this.registry.find("rpc.latency")
-			.timers()
-			.stream()
-			.filter(MeterCounts::isReceived)
-			.collect(Collectors.groupingBy((timer) -> tag(timer, "service")));
-		return this.registry.find("rpc.requests")
-			.counters()
-			.stream()
-			.filter(MeterCounts::isReceived)
-			.collect(Collectors.groupingBy((counter) -> tag(counter, "service"), TreeMap::new, Collectors.toList()))
-			.entrySet()
-			.stream()
-			// Operators and probes would look at themselves
-			.filter((contract) -> !Contract.isBuiltIn(contract.getKey()))
-			.map((contract) -> new Received(contract.getKey(), sum(contract.getValue(), (counter) -> 1),
-					sum(contract.getValue(), (counter) -> isFault(tag(counter, "status")) ? 1 : 0),
-					within(latencies.getOrDefault(contract.getKey(), List.of()))))
+		return groups(Set.of(Side.SERVER.toString(), Side.FORWARD.toString()), (meter) -> tag(meter, "service"))
+			.map((contract) -> new Received(contract.name(), contract.count((status) -> true),
+					contract.count(MeterCounts::isFault), contract.timed(), within(contract.latencies())))
 			.toList();
 	}
 
-	/** Return whether a meter counts calls of others. Directors forward theirs. */
-	private static boolean isReceived(Meter meter) {
-		String side = tag(meter, "side");
-		return side.equals(Side.SERVER.toString()) || side.equals(Side.FORWARD.toString());
+	private List<MethodCalls> methods() {
+		return groups(Set.of(Side.SERVER.toString()), (meter) -> tag(meter, "service") + "." + tag(meter, "method"))
+			.filter((method) -> method.count((status) -> true) > 0)
+			.map((method) -> new MethodCalls(method.name(), method.count((status) -> true),
+					method.count(MeterCounts::isFault),
+					method.count((status) -> !status.equals("OK") && !isFault(status)), method.timed(), method.micros(),
+					within(method.latencies())))
+			.toList();
 	}
 
-	private static long sum(List<Counter> counters, ToLongFunction<Counter> factor) {
-		return counters.stream().mapToLong((counter) -> factor.applyAsLong(counter) * (long) counter.count()).sum();
+	private Stream<MeterGroup> groups(Set<String> sides, Function<Meter, String> name) {
+		// Operators and probes would see their own calls to built-in services
+		Predicate<Meter> included = (meter) -> sides.contains(tag(meter, "side"))
+				&& !Contract.isBuiltIn(tag(meter, "service"));
+		Map<String, List<Timer>> latencies = this.registry.find("rpc.latency")
+			.timers()
+			.stream()
+			.filter(included)
+			.collect(Collectors.groupingBy(name));
+		return this.registry.find("rpc.requests")
+			.counters()
+			.stream()
+			.filter(included)
+			.collect(Collectors.groupingBy(name, TreeMap::new, Collectors.toList()))
+			.entrySet()
+			.stream()
+			.map((group) -> new MeterGroup(group.getKey(), group.getValue(),
+					latencies.getOrDefault(group.getKey(), List.of())));
 	}
 
 	private static boolean isFault(String status) {
@@ -102,6 +112,25 @@ public record MeterCounts(MeterRegistry registry) implements CountedCalls {
 	private static String tag(Meter meter, String name) {
 		String value = meter.getId().getTag(name);
 		return (value != null) ? value : "";
+	}
+
+	private record MeterGroup(String name, List<Counter> requests, List<Timer> latencies) {
+
+		long count(Predicate<String> status) {
+			return this.requests.stream()
+				.filter((counter) -> status.test(tag(counter, "status")))
+				.mapToLong((counter) -> (long) counter.count())
+				.sum();
+		}
+
+		long timed() {
+			return this.latencies.stream().mapToLong(Timer::count).sum();
+		}
+
+		long micros() {
+			return this.latencies.stream().mapToLong((timer) -> (long) timer.totalTime(TimeUnit.MICROSECONDS)).sum();
+		}
+
 	}
 
 }

@@ -97,7 +97,7 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 			case "workers" -> workers();
 			case "certificates" -> certificates();
 			case "snapshot" -> snapshot();
-			case "calls" -> calls();
+			case "calls" -> CallsView.of(this);
 			case "summary" -> NodeSummary.of(this);
 			default -> null;
 		};
@@ -241,7 +241,7 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 
 	CountedCalls.Calls calls() {
 		return (this.counted != null) ? this.counted.count()
-				: new CountedCalls.Calls(Instant.now().truncatedTo(ChronoUnit.MILLIS), List.of(), List.of());
+				: new CountedCalls.Calls(Instant.now().truncatedTo(ChronoUnit.MILLIS), List.of(), List.of(), List.of());
 	}
 
 	ClusterSnapshot snapshot() {

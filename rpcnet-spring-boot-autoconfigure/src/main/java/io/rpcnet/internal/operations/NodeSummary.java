@@ -25,8 +25,9 @@ import io.rpcnet.tls.RpcCertificates;
  * @param drain whether the node drains
  * @param drainSince since when it does
  * @param received the calls to services of the node
+ * @param methods the calls that the node handled itself, for each method that had any
  * @param sent the calls to each other node
- * @param callers the callers outside of the cluster
+ * @param callers the callers that cannot be queried for the calls they make
  * @param expiring the certificates that expire soon
  * @param refused the SSL bundles whose new files are not used
  * @param regions the other regions that the node is not connected to
@@ -36,14 +37,15 @@ import io.rpcnet.tls.RpcCertificates;
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullable Instant drainSince, Received received,
-		List<Sent> sent, List<Callers.Caller> callers, List<Expiring> expiring, List<Refused> refused,
-		List<OtherRegions.Region> regions, List<NodeViews.Unreachable> unreachable, List<Failed> failed) {
+		List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers, List<Expiring> expiring,
+		List<Refused> refused, List<OtherRegions.Region> regions, List<NodeViews.Unreachable> unreachable,
+		List<Failed> failed) {
 
 	static NodeSummary of(NodeReport report) {
 		CountedCalls.Calls calls = report.calls();
 		return new NodeSummary(calls.time(), report.drainState(),
 				(report.drain() != null) ? report.drain().since() : null, Received.of(calls.received()),
-				calls.sent().stream().filter((node) -> node.requests() > 0).map(Sent::of).toList(),
+				calls.methods(), calls.sent().stream().filter((node) -> node.requests() > 0).map(Sent::of).toList(),
 				report.callers().get(),
 				report.expiring()
 					.get()
@@ -65,9 +67,10 @@ public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullabl
 	 *
 	 * @param requests the calls that have ended
 	 * @param failures those that failed through no fault of the caller
-	 * @param within how many took at most so many milliseconds
+	 * @param timed those with a latency, which excludes streams and rejected calls
+	 * @param within how many of these took at most so many milliseconds
 	 */
-	record Received(long requests, long failures, SortedMap<Long, Long> within) {
+	record Received(long requests, long failures, long timed, SortedMap<Long, Long> within) {
 
 		private static Received of(List<CountedCalls.Received> contracts) {
 			SortedMap<Long, Long> within = new TreeMap<>();
@@ -77,7 +80,8 @@ public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullabl
 				}
 			}
 			return new Received(contracts.stream().mapToLong(CountedCalls.Received::requests).sum(),
-					contracts.stream().mapToLong(CountedCalls.Received::failures).sum(), within);
+					contracts.stream().mapToLong(CountedCalls.Received::failures).sum(),
+					contracts.stream().mapToLong(CountedCalls.Received::timed).sum(), within);
 		}
 
 	}

@@ -16,33 +16,54 @@ class CallersTests {
 
 	@Test
 	void callsOfAllConnectionsOfACallerAreCounted() {
-		Callers.Connection first = this.callers.connect("till");
-		this.callers.connect("till").count("shop.Stock.count");
+		Callers.Connection first = this.callers.connect("till", null);
+		this.callers.connect("till", null).count("shop.Stock.count");
 		first.count("shop.Stock.count");
 		first.count("rpcnet.Health.health");
 		first.close();
 		first.close();
-		this.callers.connect("");
-		assertThat(this.callers.all()).containsExactly(new Callers.Caller("", 1, 0), new Callers.Caller("till", 1, 2));
+		this.callers.connect("", null);
+		assertThat(this.callers.all()).containsExactly(new Callers.Caller("", 1, 0, List.of()),
+				new Callers.Caller("till", 1, 2, List.of()));
 	}
 
 	@Test
 	void namesTakeNoMoreRoomThanTheyShould() {
 		List<Callers.Connection> connections = IntStream.range(0, Callers.MOST)
-			.mapToObj((number) -> this.callers.connect("x".repeat(500) + number))
+			.mapToObj((number) -> this.callers.connect("x".repeat(500) + number, null))
 			.toList();
 		assertThat(this.callers.all()).hasSize(1).allMatch((caller) -> caller.name().length() == 100);
 		connections.forEach(Callers.Connection::close);
-		IntStream.range(0, 2 * Callers.MOST).forEach((number) -> this.callers.connect("till-" + number));
+		IntStream.range(0, 2 * Callers.MOST).forEach((number) -> this.callers.connect("till-" + number, null));
 		assertThat(this.callers.all()).hasSize(Callers.MOST + 1)
-			.contains(new Callers.Caller(Callers.OTHERS, Callers.MOST, 0));
+			.contains(new Callers.Caller(Callers.OTHERS, Callers.MOST, 0, List.of()));
 	}
 
 	@Test
 	void whoIsGoneMakesRoomForOthers() {
-		IntStream.range(0, Callers.MOST).forEach((number) -> this.callers.connect("till-" + number).close());
-		this.callers.connect("new");
-		assertThat(this.callers.all()).containsExactly(new Callers.Caller("new", 1, 0));
+		IntStream.range(0, Callers.MOST).forEach((number) -> this.callers.connect("till-" + number, null).close());
+		this.callers.connect("new", null);
+		assertThat(this.callers.all()).containsExactly(new Callers.Caller("new", 1, 0, List.of()));
+	}
+
+	@Test
+	void callsOfAMemberAreCountedUnderItsIdAndInTheTotal() {
+		this.callers.connect("shop", "web-1").count("shop.Stock.count");
+		this.callers.connect("shop", null).count("shop.Stock.count");
+		assertThat(this.callers.all())
+			.containsExactly(new Callers.Caller("shop", 2, 2, List.of(new Callers.CallingNode("web-1", 1, 1))));
+	}
+
+	@Test
+	void whenIdsExceedTheLimitThenDisconnectedOnesAreEvictedAndTheTotalStays() {
+		Callers.Connection first = this.callers.connect("shop", "first");
+		first.count("shop.Stock.count");
+		first.close();
+		IntStream.range(0, 2 * Callers.MOST).forEach((number) -> this.callers.connect("shop", "web-" + number));
+		Callers.Caller shop = this.callers.all().get(0);
+		assertThat(shop.nodes()).hasSize(Callers.MOST).noneMatch((node) -> node.id().equals("first"));
+		assertThat(shop).extracting(Callers.Caller::connections, Callers.Caller::requests)
+			.containsExactly(2 * Callers.MOST, 1L);
 	}
 
 }
