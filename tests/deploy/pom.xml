@@ -118,6 +118,12 @@
 			<!-- The browser opens the pages of the guide, too, which are built first because of this. -->
 			<id>browser</id>
 			<dependencies>
+				<!-- For the web application that serves the web UI in the JVM of the tests. -->
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webflux</artifactId>
+					<scope>test</scope>
+				</dependency>
 				<dependency>
 					<groupId>io.rpcnet</groupId>
 					<artifactId>rpcnet-docs</artifactId>

@@ -1,19 +1,14 @@
 package io.rpcnet.cli;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Answers;
+import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.connection.RequestMetadata;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.page.ClusterCatalog;
 
 /**
  * What the page shows and calls, over one connection to a node. The cluster is asked
@@ -23,9 +18,9 @@ final class PageContent implements AutoCloseable {
 
 	private static final Duration FRESH = Duration.ofMillis(1900);
 
-	private static final int MOST_ITEMS = 20;
-
 	private final Session session;
+
+	private final ClusterCatalog catalog = new ClusterCatalog(this::describe);
 
 	private @Nullable Node node;
 
@@ -58,7 +53,7 @@ final class PageContent implements AutoCloseable {
 				this.latest = Json.of(connect().views("summary").get(0));
 			}
 			catch (CallFailedException ex) {
-				// The next question goes to another node, if this one is gone
+				// The next request goes to another node, if this one is gone
 				close();
 				throw ex;
 			}
@@ -68,57 +63,61 @@ final class PageContent implements AutoCloseable {
 	}
 
 	/**
-	 * Return what the page can do besides showing the cluster. Methods can be called in
-	 * development: elsewhere, who makes a call should type it.
+	 * Return the descriptions of the contracts of all nodes.
+	 */
+	Json catalog() {
+		return this.catalog.describe(cluster().items().stream().map((entry) -> entry.at("node")).toList());
+	}
+
+	/**
+	 * Ask the connected node first, because the user may not be able to reach the others.
+	 */
+	private Json describe(Json server, String contract) {
+		try {
+			List<Json> contracts = Catalog.of(connect(), contract).contracts();
+			Address address = Address.parse(server.at("rpcAddress").text());
+			// An attached worker must never get the user's token
+			if (!hasAllVersions(contracts, server, contract) && address != null
+					&& !server.at("id").text().startsWith("attached/")) {
+				try (Node other = this.session.target().connect(address)) {
+					contracts = Catalog.of(other, contract).contracts();
+				}
+			}
+			return Json.EMPTY.with("contracts", Json.of(contracts));
+		}
+		catch (CallFailedException ex) {
+			return ex.error();
+		}
+	}
+
+	private static boolean hasAllVersions(List<Json> described, Json server, String contract) {
+		List<Json> versions = described.stream().map((entry) -> entry.at("version")).toList();
+		return server.at("contracts")
+			.items()
+			.stream()
+			.filter((served) -> Catalog.name(served).equals(contract))
+			.allMatch((served) -> versions.contains(served.at("version")));
+	}
+
+	/**
+	 * Return what the page can do besides showing the cluster. Methods can be called only
+	 * in development mode.
 	 */
 	Json abilities() {
-		List<Json> contracts = new ArrayList<>();
-		if (this.session.isDevelopment()) {
-			Set<String> names = new TreeSet<>();
-			for (Json answer : cluster().items()) {
-				names.addAll(Catalog.names(answer.at("node").at("contracts").items()));
-			}
-			names.forEach((name) -> contracts.addAll(Catalog.of(connect(), name).contracts()));
-		}
-		return Json.EMPTY.with("control", Json.of(false)).with("contracts", Json.of(contracts));
+		return Json.EMPTY.with("control", Json.of(false))
+			.with("contracts", this.session.isDevelopment() ? catalog().at("contracts") : Json.of(List.of()));
 	}
 
 	/**
 	 * Call a method.
-	 * @param form what somebody has filled in
-	 * @return how the call ended
+	 * @param form the submitted form
+	 * @return the outcome of the call
 	 */
 	Json call(Json form) {
 		if (!this.session.isDevelopment()) {
 			throw new MisuseException("methods can only be called in development mode: use 'rpcnet call'");
 		}
-		long begun = System.nanoTime();
-		Json result;
-		try (Callee callee = Callee.find(this.session.target(), form.at("route").text(), 0)) {
-			result = Json.EMPTY.with("items", Json.of(items(callee, form)));
-		}
-		catch (CallFailedException ex) {
-			result = Json.EMPTY.with("status", ex.status()).with("message", ex.text());
-		}
-		return result.with("millis", Duration.ofNanos(System.nanoTime() - begun).toMillis());
-	}
-
-	private static List<Json> items(Callee callee, Json form) {
-		Duration timeout = callee.node().timeout();
-		boolean stream = form.at("stream").isTrue();
-		Json arguments = form.at("arguments");
-		byte[] payload = arguments.isNull() ? Frame.NOTHING : arguments.text().getBytes(StandardCharsets.UTF_8);
-		Answers answers = Answers.call(callee.node().connection(),
-				stream ? Frame.REQUEST_STREAM : Frame.REQUEST_RESPONSE,
-				RequestMetadata.ofRequest(form.at("route").text(), (int) form.at("version").number(), timeout, false),
-				payload);
-		List<Json> items = new ArrayList<>();
-		byte[] answer = answers.take(timeout);
-		while (answer != null && items.size() < MOST_ITEMS) {
-			items.add(Payload.decode(answer, callee.method().response()));
-			answer = stream ? answers.take(timeout) : null;
-		}
-		return items;
+		return new PageCall(form).run(this.session.target());
 	}
 
 	@Override

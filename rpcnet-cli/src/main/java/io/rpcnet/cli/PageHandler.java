@@ -14,7 +14,7 @@ import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
 
 /**
- * Answers the requests of browsers for the page and its parts.
+ * Handles the requests of browsers for the page and its parts.
  */
 final class PageHandler implements HttpHandler {
 
@@ -73,10 +73,11 @@ final class PageHandler implements HttpHandler {
 			case "" ->
 				send(exchange, OK, ClusterPage.CONTENT_TYPE, new String(ClusterPage.html(), StandardCharsets.UTF_8));
 			case "cluster" -> answer(exchange, this.content.cluster());
+			case "catalog" -> answer(exchange, this.content.catalog());
 			case "abilities" -> answer(exchange, this.content.abilities());
 			default -> {
 				String runbook = Runbooks.find(part);
-				send(exchange, (runbook != null) ? OK : NOT_FOUND, "text/plain;charset=UTF-8",
+				send(exchange, (runbook != null) ? OK : NOT_FOUND, ClusterPage.CONTENT_TYPE,
 						(runbook != null) ? runbook : "There is no such page.");
 			}
 		}

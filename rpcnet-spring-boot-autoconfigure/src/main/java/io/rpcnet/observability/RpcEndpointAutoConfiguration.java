@@ -23,6 +23,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
@@ -48,11 +49,13 @@ import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.AllNodes;
+import io.rpcnet.internal.operations.CallsView;
 import io.rpcnet.internal.operations.ClusterSnapshot;
 import io.rpcnet.internal.operations.CurrentRequest;
 import io.rpcnet.internal.operations.FailedWorkers;
 import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeReport;
+import io.rpcnet.internal.operations.NodeSummary;
 import io.rpcnet.internal.operations.NodeViews;
 import io.rpcnet.internal.operations.OtherNodes;
 import io.rpcnet.internal.operations.PageGuard;
@@ -61,8 +64,8 @@ import io.rpcnet.internal.operations.RpcEndpoint;
 import io.rpcnet.internal.operations.RpcReactiveWebEndpoint;
 import io.rpcnet.internal.operations.RpcWebEndpoint;
 import io.rpcnet.internal.operations.SnapshotKeeper;
-import io.rpcnet.internal.page.MethodForm;
 import io.rpcnet.internal.page.PageAnswers;
+import io.rpcnet.internal.page.PageRuntimeHints;
 import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
@@ -105,7 +108,7 @@ public final class RpcEndpointAutoConfiguration {
 	@Bean
 	@Lazy
 	@RegisterReflectionForBinding({ NodeViews.Services.class, NodeViews.Cluster.class, NodeViews.Workers.class,
-			NodeViews.Certificates.class, ClusterSnapshot.class, CountedCalls.Calls.class,
+			NodeViews.Certificates.class, ClusterSnapshot.class, CallsView.class, NodeSummary.class,
 			NodeControl.DrainChange.class, NodeControl.Reload.class, NodeControl.Written.class })
 	NodeReport rpcNodeReport(ApplicationContext application, NodeProperties properties, ClusterProperties cluster,
 			ObjectProvider<ClusterMembership> membership, ObjectProvider<Reachability> reachability,
@@ -162,6 +165,7 @@ public final class RpcEndpointAutoConfiguration {
 	@ConditionalOnWebApplication
 	@ConditionalOnAvailableEndpoint(RpcUiEndpoint.class)
 	@EnableConfigurationProperties(CorsEndpointProperties.class)
+	@ImportRuntimeHints(PageRuntimeHints.class)
 	static class PageConfiguration {
 
 		private static final Supplier<ObjectMapper> json = SingletonSupplier.of(PayloadCodecs::jsonMapper);
@@ -172,8 +176,7 @@ public final class RpcEndpointAutoConfiguration {
 				Environment environment) {
 			boolean development = environment.getProperty("rpcnet.dev.enabled", Boolean.class, false);
 			return new PageAnswers(new AllNodes(report::getObject, others::getObject, json),
-					new WebControl(endpoints, control::getObject),
-					development ? new MethodForm(report::getObject, others::getObject, json) : null);
+					new WebControl(endpoints, control::getObject), development);
 		}
 
 		@Bean

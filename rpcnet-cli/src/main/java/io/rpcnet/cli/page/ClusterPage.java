@@ -1,58 +1,34 @@
 package io.rpcnet.cli.page;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
+import java.util.Map;
 
 /**
- * The page in one file. Below its own address, it expects {@code cluster}, the summaries
- * of all nodes as JSON, and the {@link Runbooks} by name.
+ * The web UI as one document, whose styles and scripts are inlined and allowed by their
+ * hashes. Below its own address, it requests {@code cluster} (the summaries of all
+ * nodes), {@code catalog} ({@link ClusterCatalog}), {@code abilities}, {@code call}
+ * ({@link CallResult}) and the {@link Runbooks} by id.
  */
 public final class ClusterPage {
 
-	/** The content type of the page. */
+	/** The content type of the page and of the runbooks. */
 	public static final String CONTENT_TYPE = "text/html;charset=UTF-8";
 
-	private static final byte[] HTML = protect(read("page.html"));
+	private static final byte[] HTML = assemble();
 
 	private ClusterPage() {
 	}
 
-	static String read(String name) {
-		try (InputStream file = ClusterPage.class.getResourceAsStream(name)) {
-			if (file == null) {
-				throw new IllegalStateException("The jar has no '%s'".formatted(name));
-			}
-			return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	/**
-	 * Allow only the script and the styles that are in the file, whatever the data is.
-	 */
-	private static byte[] protect(String html) {
-		return html.replace("{script}", hash(html, "script"))
-			.replace("{style}", hash(html, "style"))
+	private static byte[] assemble() {
+		String style = PageFiles.read("theme.css", "page.css");
+		// The scripts share one scope, and the last one starts the page
+		String script = PageFiles.read("dom.js", "format.js", "cluster.js", "flows.js", "problems.js", "nodes.js",
+				"layout.js", "graph.js", "json.js", "schema.js", "signature.js", "chart.js", "services.js",
+				"example.js", "validation.js", "editor.js", "request.js", "form.js", "main.js");
+		return PageFiles
+			.fill(PageFiles.read("page.html"), Map.of("style", style, "style-hash", PageFiles.hash(style), "script",
+					script, "script-hash", PageFiles.hash(script)))
 			.getBytes(StandardCharsets.UTF_8);
-	}
-
-	private static String hash(String html, String element) {
-		String begin = "<%s>".formatted(element);
-		String content = html.substring(html.indexOf(begin) + begin.length(), html.indexOf("</%s>".formatted(element)));
-		try {
-			byte[] hash = MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8));
-			return "'sha256-%s'".formatted(Base64.getEncoder().encodeToString(hash));
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every JDK has SHA-256", ex);
-		}
 	}
 
 	/**

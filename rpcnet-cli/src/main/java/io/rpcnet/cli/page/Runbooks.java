@@ -1,5 +1,7 @@
 package io.rpcnet.cli.page;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,54 +11,65 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runbooks of the guide as plain text, for operators who cannot reach the guide.
+ * The runbooks of the guide as HTML pages, for operators who cannot reach the guide.
  */
 public final class Runbooks {
 
-	private static final Pattern MARKUP = Pattern
-		.compile("//.*|\\[(?:source|cols|%|options|NOTE|TIP|WARNING).*|-{4}|\\|={3}|--");
+	private static final Pattern HEADING = Pattern.compile("^\\[#([\\w-]+)]\n(==+) (.*)$", Pattern.MULTILINE);
 
-	private static final Pattern ID = Pattern.compile("\\[#([\\w-]+)]");
+	private static final Runbooks INSTANCE = new Runbooks(PageFiles.read("runbooks.adoc"));
 
-	private static final Pattern LINK = Pattern.compile("(?:xref|link):?[^\\s\\[]*\\[([^]]*)]");
+	private final String template = PageFiles.read("runbook.html");
 
-	private static final Pattern LITERAL = Pattern.compile("`\\+(.*?)\\+`");
+	private final String style = PageFiles.read("theme.css", "runbook.css");
 
-	private static final Map<String, String> TEXTS = read(ClusterPage.read("runbooks.adoc").lines().toList());
+	private final Map<String, Runbook> runbooks = new LinkedHashMap<>();
 
-	private Runbooks() {
-	}
+	/** The relative URL of each heading, by id. */
+	private final Map<String, String> links = new HashMap<>();
 
-	private static Map<String, String> read(List<String> lines) {
-		Map<String, StringBuilder> sections = new LinkedHashMap<>();
-		StringBuilder section = new StringBuilder();
-		String id = "";
-		for (String line : lines) {
-			Matcher anchor = ID.matcher(line);
-			if (anchor.matches()) {
-				id = anchor.group(1);
+	private Runbooks(String source) {
+		List<Integer> starts = new ArrayList<>();
+		String runbook = "";
+		Matcher heading = HEADING.matcher(source);
+		while (heading.find()) {
+			String id = heading.group(1);
+			if (heading.group(2).equals("==")) {
+				runbook = id;
+				starts.add(heading.start());
 			}
-			else if (line.startsWith("== ")) {
-				section = new StringBuilder(line.substring(3)).append('\n');
-				sections.put(id, section);
-			}
-			else if (!MARKUP.matcher(line).matches()) {
-				String text = LINK.matcher(line).replaceAll("'$1'");
-				section.append(LITERAL.matcher(text).replaceAll("`$1`")).append('\n');
-			}
+			this.links.put(id, id.equals(runbook) ? id : runbook + "#" + id);
 		}
-		Map<String, String> texts = new LinkedHashMap<>();
-		sections.forEach((name, text) -> texts.put(name, text.toString().replaceAll("\n{3,}", "\n\n")));
-		return texts;
+		starts.add(source.length());
+		for (int i = 1; i < starts.size(); i++) {
+			heading.find(starts.get(i - 1));
+			this.runbooks.put(heading.group(1),
+					new Runbook(heading.group(3), source.substring(heading.start(), starts.get(i))));
+		}
 	}
 
 	/**
 	 * Return a runbook.
 	 * @param id the fixed id of its heading, to which alerts and the web UI link
-	 * @return the text, or null if there is no such runbook
+	 * @return the HTML document, or null if there is no such runbook
 	 */
 	public static @Nullable String find(String id) {
-		return TEXTS.get(id);
+		Runbook runbook = INSTANCE.runbooks.get(id);
+		return (runbook != null) ? INSTANCE.render(runbook) : null;
+	}
+
+	private String render(Runbook runbook) {
+		StringBuilder index = new StringBuilder();
+		this.runbooks.forEach((id, other) -> index.append("* xref:#%s[%s]\n".formatted(id, other.title())));
+		return PageFiles.fill(this.template,
+				Map.of("style", this.style, "style-hash", PageFiles.hash(this.style), "title",
+						AsciiDocHtml.escape(runbook.title()), "content",
+						AsciiDocHtml.convert(runbook.source(), this.links), "index",
+						AsciiDocHtml.convert(index.toString(), this.links)));
+	}
+
+	private record Runbook(String title, String source) {
+
 	}
 
 }

@@ -3,148 +3,109 @@ package io.rpcnet.internal.page;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.node.StringNode;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Signal;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.cli.page.CallResult;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
-import io.rpcnet.internal.operations.NodeReport;
-import io.rpcnet.internal.operations.OtherNodes;
 import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
- * Calls methods for people who try them out, with the certificate of this node. Blocks.
+ * Makes the calls of the web UI's form, with the certificate of this node. Blocks.
+ *
+ * @param nodes finds and calls the nodes
+ * @param catalog describes their methods
  */
-public final class MethodForm {
+record MethodForm(AllNodes nodes, PageCatalog catalog) {
 
-	private static final Duration LONGEST = Duration.ofSeconds(10);
+	private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
-	private static final int MOST_ITEMS = 20;
-
-	private final Supplier<NodeReport> report;
-
-	private final Supplier<OtherNodes> others;
-
-	private final Supplier<ObjectMapper> json;
-
-	/**
-	 * Create a form.
-	 * @param report knows the nodes
-	 * @param others calls them
-	 * @param json reads and writes JSON
-	 */
-	public MethodForm(Supplier<NodeReport> report, Supplier<OtherNodes> others, Supplier<ObjectMapper> json) {
-		this.report = report;
-		this.others = others;
-		this.json = json;
-	}
-
-	/**
-	 * Return the contracts of the cluster, as {@code rpcnet.Catalog} describes them.
-	 * Those of nodes that do not answer are missing.
-	 */
-	List<JsonNode> contracts() {
-		Map<String, Member> nodes = new LinkedHashMap<>();
-		for (Member node : this.report.get().members()) {
-			for (NodeContract contract : contractsOf(node)) {
-				nodes.putIfAbsent(contract.name(), node);
-			}
-		}
-		return Flux.fromIterable(nodes.entrySet())
-			.flatMapSequential((entry) -> this.others.get()
-				.call(entry.getValue(), new RouteMetadata("rpcnet.Catalog.contract", 0, PayloadCodecs.JSON),
-						this.json.get().writeValueAsBytes(entry.getKey()), false)
-				.onErrorComplete())
-			.flatMapIterable((answer) -> this.json.get().readTree(answer).path("contracts"))
-			.collectList()
-			.blockOptional(LONGEST)
-			.orElse(List.of());
-	}
-
-	private static List<NodeContract> contractsOf(Member node) {
-		boolean callable = node.state() == NodeState.UP && node.rpcAddress() != null && !"client".equals(node.role());
-		return (callable && node.contracts() != null) ? node.contracts() : List.of();
-	}
-
-	Result call(MethodCall call) {
-		long begun = System.nanoTime();
-		Member node = null;
+	Json call(MethodCall call) {
+		boolean bytes = this.catalog.returnsBytes(call);
+		CallResult result = new CallResult();
 		try {
-			node = find(call);
-			byte[] arguments = (call.arguments() != null) ? call.arguments().getBytes(StandardCharsets.UTF_8)
-					: new byte[0];
-			List<JsonNode> items = this.others.get()
-				.call(node, new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON), arguments,
-						call.stream())
-				.take(MOST_ITEMS)
-				.map(this::read)
-				.collectList()
-				.blockOptional(LONGEST)
-				.orElse(List.of());
-			return new Result(node.label(), millisSince(begun), items, null, null);
+			Member node = find(call);
+			result.calledNode(node.label());
+			collect(send(node, call), bytes, result);
 		}
 		catch (RpcException ex) {
-			return new Result((node != null) ? node.label() : null, millisSince(begun), null, ex.status(),
-					ex.getMessage());
+			result.fail(ErrorFields.of(ex));
 		}
-	}
-
-	private JsonNode read(byte[] answer) {
-		try {
-			return this.json.get().readTree(answer);
-		}
-		catch (JacksonException ex) {
-			// Bytes, or text in another format
-			return StringNode.valueOf(Base64.getEncoder().encodeToString(answer));
-		}
+		return result.json();
 	}
 
 	private Member find(MethodCall call) {
-		Optional<Member> found = this.report.get()
+		NodeContract contract = new NodeContract(call.contract(), call.version());
+		return this.nodes.report()
+			.get()
 			.members()
 			.stream()
-			.filter((node) -> contractsOf(node).stream()
-				.anyMatch(
-						(contract) -> contract.name().equals(call.contract()) && contract.version() == call.version()))
-			.findFirst();
-		return found.orElseThrow(() -> new RpcException(RpcStatus.UNAVAILABLE,
-				"No node serves '%s' in version %d.".formatted(Printable.text(call.contract()), call.version())));
+			.filter((node) -> node.state() == NodeState.UP && node.rpcAddress() != null && !"client".equals(node.role())
+					&& node.contracts() != null && node.contracts().contains(contract))
+			.findFirst()
+			.orElseThrow(() -> new RpcException(RpcStatus.UNAVAILABLE,
+					"No node serves '%s' in version %d.".formatted(Printable.text(call.contract()), call.version())));
 	}
 
-	private static long millisSince(long begun) {
-		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+	/** Return the signals until the call ends or reaches a limit. */
+	private List<Signal<byte[]>> send(Member node, MethodCall call) {
+		byte[] payload = (call.arguments() != null) ? call.arguments().getBytes(StandardCharsets.UTF_8) : new byte[0];
+		Flux<byte[]> items = this.nodes.others()
+			.get()
+			.call(node, new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON), payload, call.stream());
+		return items.materialize()
+			.take(CallResult.MAX_ITEMS + 1)
+			.takeUntilOther(Mono.delay(TIME_LIMIT))
+			.collectList()
+			.blockOptional()
+			.orElse(List.of());
 	}
 
-	/**
-	 * How a call ended.
-	 *
-	 * @param node the node that answered, or null if none was found
-	 * @param millis how long it took
-	 * @param items the answers, at most twenty, or null if the call failed
-	 * @param status why it failed
-	 * @param message the same in words
-	 */
-	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Result(@Nullable String node, long millis, @Nullable List<JsonNode> items, @Nullable RpcStatus status,
-			@Nullable String message) {
+	private static void collect(List<Signal<byte[]>> signals, boolean bytes, CallResult result) {
+		if (signals.isEmpty()) {
+			throw new RpcException(RpcStatus.DEADLINE_EXCEEDED,
+					"No response within %d s.".formatted(TIME_LIMIT.toSeconds()));
+		}
+		for (Signal<byte[]> signal : signals.subList(0, Math.min(signals.size(), CallResult.MAX_ITEMS))) {
+			byte[] item = signal.get();
+			if (item != null) {
+				result.add(bytes ? base64(item) : read(item));
+			}
+		}
+		Signal<byte[]> last = signals.get(signals.size() - 1);
+		Throwable failure = last.getThrowable();
+		if (failure != null) {
+			result.fail(ErrorFields.of(failure));
+		}
+		else if (last.isOnNext()) {
+			result.truncate();
+		}
+	}
 
+	private static Json read(byte[] item) {
+		try {
+			return JsonReader.read(new String(item, StandardCharsets.UTF_8));
+		}
+		catch (JsonReader.JsonException ex) {
+			// Bytes from a method without a description
+			return base64(item);
+		}
+	}
+
+	private static Json base64(byte[] item) {
+		return Json.of(Base64.getEncoder().encodeToString(item));
 	}
 
 }

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.JsonNode;
 
+import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
 import io.rpcnet.internal.operations.AllNodes;
@@ -43,6 +43,8 @@ public final class PageAnswers {
 
 	private final Supplier<@Nullable NodeControl> control;
 
+	private final PageCatalog catalog;
+
 	private final @Nullable MethodForm form;
 
 	/**
@@ -50,13 +52,14 @@ public final class PageAnswers {
 	 * @param nodes asks the nodes
 	 * @param control returns the actions of this node, or null if nobody may run them by
 	 * HTTP
-	 * @param form calls methods for who is on this machine, or null for nobody
+	 * @param development whether browsers on this machine may call methods
 	 */
-	public PageAnswers(AllNodes nodes, Supplier<@Nullable NodeControl> control, @Nullable MethodForm form) {
+	public PageAnswers(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development) {
 		this.report = nodes.report();
 		this.nodes = nodes.summaries().cache(FRESH);
 		this.control = control;
-		this.form = form;
+		this.catalog = new PageCatalog(nodes);
+		this.form = development ? new MethodForm(nodes, this.catalog) : null;
 	}
 
 	Answer page(Requester who) {
@@ -70,8 +73,9 @@ public final class PageAnswers {
 		}
 		return switch (name) {
 			case "cluster" -> new Answer(OK, JSON, this.nodes.block());
-			// No error for who may not use it, because browsers would log one
-			case "abilities" -> new Answer(OK, null, abilities(who));
+			case "catalog" -> json(this.catalog.describe());
+			// No error for a user without any, because browsers would log it
+			case "abilities" -> json(abilities(who));
 			default -> runbook(name);
 		};
 	}
@@ -80,16 +84,28 @@ public final class PageAnswers {
 		return new Answer(status, "text/plain;charset=UTF-8", text.getBytes(StandardCharsets.UTF_8));
 	}
 
-	private Abilities abilities(Requester who) {
+	// Bypasses the application's mapper, which could round numbers
+	private static Answer json(Json body) {
+		return new Answer(OK, JSON, body.toString().getBytes(StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Return the name of the cluster, the id of this node, whether it can be drained, and
+	 * the contracts that the requester may call.
+	 */
+	private Json abilities(Requester who) {
 		NodeReport node = this.report.get();
 		Member self = node.members().get(0);
-		return new Abilities(node.namespace(), (self.id() != null) ? self.id() : self.label(),
-				this.control.get() != null, (this.form != null && who.isHere()) ? this.form.contracts() : List.of());
+		boolean mayCall = this.form != null && who.isHere();
+		return Json.EMPTY.with("namespace", node.namespace())
+			.with("self", (self.id() != null) ? self.id() : self.label())
+			.with("control", Json.of(this.control.get() != null))
+			.with("contracts", mayCall ? this.catalog.describe().at("contracts") : Json.of(List.of()));
 	}
 
 	private static Answer runbook(String name) {
-		String text = Runbooks.find(name);
-		return (text != null) ? text(OK, text)
+		String html = Runbooks.find(name);
+		return (html != null) ? new Answer(OK, ClusterPage.CONTENT_TYPE, html.getBytes(StandardCharsets.UTF_8))
 				: new Answer(NOT_FOUND, null, Map.of("message", "There is no such page."));
 	}
 
@@ -110,7 +126,7 @@ public final class PageAnswers {
 			return refusal("Methods can be called only in development mode and from the node's own machine, "
 					+ "because the page makes calls with the node's certificate.");
 		}
-		return (call != null) ? new Answer(OK, null, this.form.call(call))
+		return (call != null) ? json(this.form.call(call))
 				: new Answer(BAD_REQUEST, null, Map.of("message", "Send 'route' and 'arguments' as JSON."));
 	}
 
@@ -127,18 +143,6 @@ public final class PageAnswers {
 
 	private static Answer refusal(String reason) {
 		return new Answer(FORBIDDEN, null, Map.of("message", reason));
-	}
-
-	/**
-	 * What the page may do besides showing the cluster.
-	 *
-	 * @param namespace the name of the cluster
-	 * @param self the id of this node, or its label outside of clusters
-	 * @param control whether this node can be drained
-	 * @param contracts the contracts whose methods can be called
-	 */
-	record Abilities(String namespace, String self, boolean control, List<JsonNode> contracts) {
-
 	}
 
 	/**

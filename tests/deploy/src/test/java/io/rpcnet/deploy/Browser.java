@@ -110,6 +110,14 @@ final class Browser implements AutoCloseable {
 		send("POST", element(selector) + "/value", Map.of("text", text));
 	}
 
+	/**
+	 * Replace the text of a field by typing.
+	 */
+	void replace(String selector, String text) throws Exception {
+		send("POST", element(selector) + "/clear", Map.of());
+		type(selector, text);
+	}
+
 	private String element(String selector) throws Exception {
 		JsonNode found = send("POST", this.session + "/element", Map.of("using", "css selector", "value", selector));
 		return this.session + "/element/" + found.valueStream().findFirst().orElseThrow().asString();
@@ -134,6 +142,21 @@ final class Browser implements AutoCloseable {
 		JsonNode picture = command("Page.captureScreenshot", Map.of("captureBeyondViewport", true));
 		Files.createDirectories(file.toAbsolutePath().getParent());
 		Files.write(file, Base64.getDecoder().decode(picture.get("data").asString()));
+	}
+
+	/**
+	 * Write narrow and wide, light and dark pictures to {@code target}.
+	 */
+	void pictures(String name) throws Exception {
+		for (String colours : List.of("light", "dark")) {
+			for (int width : new int[] { 400, 1400 }) {
+				look(width, colours);
+				// The page redraws its graph before the next frame
+				run("return new Promise(requestAnimationFrame)");
+				assertThat(run("return document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(width);
+				picture(Path.of("target/%s-%s-%d.png".formatted(name, colours, width)));
+			}
+		}
 	}
 
 	private JsonNode command(String name, Map<String, Object> parameters) throws Exception {

@@ -113,6 +113,16 @@ class ClusterPageIT {
 	}
 
 	@Test
+	void forwardedCallsAreListedOnceWithTheWorkersThatServeThem() {
+		awaitText(Duration.ofMinutes(1), "text.WordCount on worker-1, worker-2, worker-3, worker-4",
+				": bytes) \u2192 ");
+		Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(browser.run("""
+				const rateOf = (text) => Number(/[\\d.]+(?= calls)|^[\\d.]+$/.exec(text));
+				return rateOf(document.querySelector('.method[data-key$=".count"]').cells[1].textContent)
+					/ rateOf(document.querySelector('#total').textContent) || 0""").asDouble()).isBetween(0.9, 1.1));
+	}
+
+	@Test
 	void killedFrozenSlowAndDrainedWorkersAreSentences() throws Exception {
 		Process killed = startWorker("killed");
 		Process frozen = startWorker("frozen");
@@ -127,12 +137,7 @@ class ClusterPageIT {
 		awaitText(SOON, "frozen does not respond");
 		drain("drained");
 		awaitText(SOON, "drained has been drained for", "and accepts no calls");
-		for (String colours : List.of("light", "dark")) {
-			for (int width : new int[] { 400, 1400 }) {
-				browser.look(width, colours);
-				browser.picture(Path.of("target/page-%s-%d.png".formatted(colours, width)));
-			}
-		}
+		browser.pictures("page");
 		if (System.getProperty("picture") != null) {
 			browser.look(1100, "light");
 			browser.picture(Path.of("../../src-docs/src/docs/asciidoc/images/cluster-page.png"));
@@ -168,9 +173,9 @@ class ClusterPageIT {
 			.atMost(SOON)
 			.until(() -> browser.run("return document.querySelectorAll('#contract option').length").asInt() == 2);
 		browser.type("#contract", "text.WordCount");
-		browser.type("#arguments input", "tea tea");
+		browser.replace("#arguments input", "tea tea");
 		browser.click("#form button");
-		awaitText(SOON, "\"tea\"", "ms from worker-");
+		awaitText(SOON, "\"tea\"", "ms from worker-", "rpcnet call text.WordCount.count ", "='tea tea'");
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.page;
 
+import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -129,13 +130,49 @@ class RpcUiEndpointTests {
 	@Test
 	void methodsOfOtherNodesAreCalled() throws Exception {
 		assertThat(get("abilities").at("/contracts/0/methods")).extracting((method) -> method.get("name").asString())
-			.containsExactlyInAnyOrder("count", "names", "order");
+			.containsExactlyInAnyOrder("count", "names", "order", "echo", "digits");
 		JsonNode counted = call("count", false, "\"tea\"");
 		assertThat(counted.at("/items/0").asInt()).isEqualTo(3);
 		assertThat(counted.get("node").asString()).isEqualTo("worker");
 		assertThat(call("names", true, "\"tea\"").get("items")).hasSize(20);
 		assertThat(call("order", false, "[\"tea\",2]").get("status").asString()).isEqualTo("NOT_FOUND");
 		assertThat(call("count", false, "{").get("status").asString()).isEqualTo("INVALID_ARGUMENT");
+	}
+
+	@Test
+	void responsesKeepEveryDigitAndBytesAreBase64() throws Exception {
+		String number = "1541815603606036481.10";
+		assertThat(send(asked, "/call", Map.of("route", "shop.Stock.echo", "arguments", number)).body())
+			.contains("\"items\":[%s]".formatted(number));
+		assertThat(call("digits", false, "").at("/items/0").asString()).isEqualTo("MTIz");
+	}
+
+	@Test
+	void methodsAreDescribedAndCountedForUsersWhoMayNotCall() throws Exception {
+		assertThat(send(asked, "/catalog", null, "X-Forwarded-For", "192.0.2.1").body()).contains("\"name\":\"count\"");
+		call("order", false, "[\"tea\",2]");
+		Awaitility.await()
+			.atMost(Duration.ofMinutes(1))
+			.untilAsserted(() -> assertThat(get("cluster").at("/1/view/methods").toString()).containsPattern(
+					"\"route\":\"shop.Stock.order\",\"requests\":(\\d+),\"failures\":0,\"callerErrors\":\\1,"));
+	}
+
+	@Test
+	void whenTheCatalogDeniesAccessThenSignaturesAreMissingWithTheReason() throws Exception {
+		try (NodesExtension alone = NodesExtension.withTls().webServer()) {
+			JsonNode catalog = new JsonMapper()
+				.readTree(send(
+						alone.start(Worker.class, alone.certificate("localhost"), "--rpcnet.cluster.enabled=false",
+								"--management.endpoints.web.exposure.include=rpcnetui",
+								"--management.endpoint.rpcnetui.access=read-only",
+								"--rpcnet.security.identities.[localhost]=rpcnet:read",
+								"--rpcnet.security.identities.[admin]=catalog:read",
+								"--rpcnet.security.contracts.[rpcnet.Catalog].permissions=catalog:read"),
+						"/catalog", null)
+					.body());
+			assertThat(catalog.get("contracts")).isEmpty();
+			assertThat(catalog.at("/missing/0/message").asString()).contains("catalog:read");
+		}
 	}
 
 	@Test
@@ -153,11 +190,11 @@ class RpcUiEndpointTests {
 	}
 
 	@Test
-	void runbooksAreText() throws Exception {
+	void runbooksAreHtml() throws Exception {
 		HttpResponse<String> runbook = send(asked, "/a-node-is-down", null);
 		assertThat(runbook.headers().firstValue("Content-Type"))
-			.hasValueSatisfying((type) -> assertThat(type).startsWith("text/plain"));
-		assertThat(runbook.body()).startsWith("A node is down");
+			.hasValueSatisfying((type) -> assertThat(type).startsWith("text/html"));
+		assertThat(runbook.body()).contains("A node is down</h1>");
 		assertThat(send(asked, "/nothing", null).statusCode()).isEqualTo(404);
 	}
 
@@ -181,6 +218,10 @@ class RpcUiEndpointTests {
 
 		void order(String item, int number);
 
+		BigDecimal echo(BigDecimal number);
+
+		byte[] digits();
+
 	}
 
 	@RpcService
@@ -199,6 +240,16 @@ class RpcUiEndpointTests {
 		@Override
 		public void order(String item, int number) {
 			throw new RpcException(RpcStatus.NOT_FOUND, "There is no " + item);
+		}
+
+		@Override
+		public BigDecimal echo(BigDecimal number) {
+			return number;
+		}
+
+		@Override
+		public byte[] digits() {
+			return new byte[] { '1', '2', '3' };
 		}
 
 	}

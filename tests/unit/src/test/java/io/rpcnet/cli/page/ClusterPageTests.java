@@ -54,14 +54,19 @@ class ClusterPageTests {
 			"names-cannot-be-resolved", "back-up-and-restore-the-member-list", "add-or-remove-workers",
 			"update-and-roll-back" })
 	void releasedRunbookIdsStay(String id) {
-		assertThat(Runbooks.find(id)).isNotBlank().doesNotContain("[#", "xref:", "`+");
+		String text = Runbooks.find(id).replaceAll("(?s)<(pre|code|style)>.*?</\\1>", "");
+		assertThat(text).contains("<h1 id=\"%s\">".formatted(id))
+			.doesNotContain("[#", "xref:", "`", "|", "----", "[cols", "[source", "// ", "*", "{{", "(guide: #");
 	}
 
 	@Test
-	void runbooksAreTextWithoutMarkup() {
-		assertThat(Runbooks.find("a-node-is-down")).startsWith("A node is down")
-			.contains("cluster-health\n", "'DNS lookups fail'")
-			.doesNotContain("xref:", "----", "|===", "[cols");
+	void runbooksHaveTablesListsLinksAndEscapedCode() {
+		assertThat(Runbooks.find("a-node-is-down")).contains("<th>Message</th>", "<td><code>curl: (6)</code></td>",
+				"<pre><code>cluster-health\n", "<a href=\"names-cannot-be-resolved\">DNS lookups fail</a>",
+				"<a href=\"before-you-start#kubernetes\">", "default-src 'none'");
+		assertThat(Runbooks.find("a-certificate-expires")).contains("<li><code>TAKEN</code>: ",
+				"certificate rotation <small>(guide: tls)</small>");
+		assertThat(Runbooks.find("before-you-start")).contains("<h2 id=\"kubernetes\">", "&quot;$pod&quot; 9090 &amp;");
 		assertThat(Runbooks.find("nothing")).isNull();
 	}
 

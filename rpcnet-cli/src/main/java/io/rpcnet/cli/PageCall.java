@@ -1,0 +1,59 @@
+package io.rpcnet.cli;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+import io.rpcnet.cli.connection.Answers;
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.Frame;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.page.CallResult;
+
+/**
+ * A call from the form of the web UI.
+ *
+ * @param form the {@code route}, the {@code version}, whether the method returns a
+ * {@code stream}, and the payload as {@code arguments}
+ */
+record PageCall(Json form) {
+
+	Json run(Target target) {
+		CallResult result = new CallResult();
+		try (Callee callee = Callee.find(target, this.form.at("route").text(),
+				(int) this.form.at("version").number())) {
+			call(callee, result);
+		}
+		catch (CallFailedException ex) {
+			result.fail(ex.error());
+		}
+		return result.json();
+	}
+
+	private void call(Callee callee, CallResult result) {
+		Duration timeout = callee.node().timeout();
+		boolean stream = this.form.at("stream").isTrue();
+		Answers answers = Answers.call(callee.node().connection(),
+				stream ? Frame.REQUEST_STREAM : Frame.REQUEST_RESPONSE, callee.metadata(timeout),
+				this.form.at("arguments").text().getBytes(StandardCharsets.UTF_8));
+		long deadline = System.nanoTime() + timeout.toNanos();
+		byte[] item = answers.take(timeout);
+		for (int count = 0; item != null; count++) {
+			if (count == CallResult.MAX_ITEMS) {
+				result.truncate();
+				return;
+			}
+			result.add(Payload.decode(item, callee.method().response()));
+			try {
+				item = stream ? answers.take(Duration.ofNanos(Math.max(0, deadline - System.nanoTime()))) : null;
+			}
+			catch (CallFailedException ex) {
+				if (!ex.status().equals("DEADLINE_EXCEEDED")) {
+					throw ex;
+				}
+				result.truncate();
+				return;
+			}
+		}
+	}
+
+}

@@ -1,0 +1,104 @@
+// Keeps the recent summaries of all nodes. Their counters only grow, so rates come from the difference of two samples.
+
+const WINDOW = 10;         // seconds over which rates are shown
+const MEMORY = 60;         // seconds over which slow nodes are detected, because they get few calls
+const FORGET = 60000;      // milliseconds after which nodes that shut down gracefully disappear
+const COUNTERS = ['requests', 'failures', 'callerErrors', 'timed', 'micros'];
+
+const known = new Map();   // nodes by id: { node, view, status, failure, samples, sampled, seen, gone, failed }
+const served = new Map();  // contracts that were served while the page was open, each with its last node
+
+const last = (entry) => entry.samples[entry.samples.length - 1];
+const liveNodes = () => [...known.values()].filter((entry) => !entry.gone);
+const isAttached = (node) => (node.id || '').startsWith('attached/');
+const indexed = (items, key) => new Map((items || []).map((item) => [item[key], item]));
+
+// Equal for nodes that do the same work
+const work = (node) => node.role + ' ' + ((node.contracts || []).map((contract) => contract.name).sort().join(' ') || node.application);
+
+function learn(responses) {
+	const now = Date.now();
+	for (const response of responses) {
+		const key = response.node.id || response.node.label;
+		const entry = known.get(key) || { samples: [] };
+		Object.assign(entry, { node: response.node, status: response.status, failure: response.failure, seen: now, gone: false });
+		if (response.view) {
+			entry.view = response.view;
+			entry.sampled = now;
+			entry.samples.push(sample(response.view));
+			while (entry.samples.length > 2 && last(entry).at - entry.samples[0].at > MEMORY) {
+				entry.samples.shift();
+			}
+		}
+		known.set(key, entry);
+		if (response.node.state === 'UP') {
+			(response.node.contracts || []).forEach((contract) => served.set(contract.name, response.node.label));
+		}
+	}
+	const failed = new Set(responses.flatMap((response) => response.view?.failed || []).map((one) => one.label));
+	for (const [key, entry] of known) {
+		entry.gone = entry.seen !== now;
+		entry.failed = entry.gone && failed.has(entry.node.label);
+		// A restarted node has a new id
+		const replaced = entry.gone && [...known.values()].some((other) => !other.gone && other.node.label === entry.node.label);
+		if (replaced || (!entry.failed && now - entry.seen > FORGET)) {
+			known.delete(key);
+		}
+	}
+}
+
+function sample(view) {
+	return { at: Date.parse(view.time) / 1000, received: view.received, methods: indexed(view.methods, 'route'),
+		sent: indexed(view.sent, 'node'), callers: indexed(view.callers, 'name') };
+}
+
+// The newest sample and the oldest one within a number of seconds, or null without two recent samples
+function span(entry, seconds) {
+	if (entry.gone || entry.samples.length < 2 || entry.seen - entry.sampled > WINDOW * 1000) {
+		return null;
+	}
+	const to = last(entry);
+	const from = entry.samples.find((one) => to.at - one.at <= seconds);
+	return from && to.at > from.at ? { from, to, seconds: to.at - from.at } : null;
+}
+
+// The statistics of the calls that a function selects from each sample
+function measure(entry, select, seconds = WINDOW) {
+	const interval = span(entry, seconds);
+	if (!interval) {
+		return combine([]);
+	}
+	const [from, to] = [select(interval.from) || {}, select(interval.to) || {}];
+	const increase = (name) => Math.max(0, (to[name] || 0) - (from[name] || 0));
+	const calls = Object.fromEntries(COUNTERS.map((name) => [name, increase(name)]));
+	calls.rate = calls.requests / interval.seconds;
+	// Only newer nodes report how many calls have a latency
+	calls.timed = 'timed' in to ? calls.timed : calls.requests;
+	calls.within = new Map(Object.entries(to.within || {}).map(([limit, count]) => [Number(limit), count - (from.within?.[limit] || 0)]));
+	return calls;
+}
+
+const received = (entry) => measure(entry, (one) => one.received);
+
+function combine(statistics) {
+	const calls = Object.fromEntries(COUNTERS.map((name) => [name, sum(statistics.map((one) => one[name]))]));
+	const rates = statistics.map((one) => one.rate).filter((value) => value !== null);
+	calls.rate = rates.length > 0 ? sum(rates) : null;
+	calls.within = new Map();
+	statistics.forEach((one) => one.within.forEach((count, limit) => calls.within.set(limit, (calls.within.get(limit) || 0) + count)));
+	return calls;
+}
+
+function percentile({ timed, within }) {
+	// The buckets of some registries decay, so their difference means nothing
+	if (!timed || !within.size || [...within.values()].some((count) => count < 0)) {
+		return '';
+	}
+	const limits = [...within.keys()].sort((one, other) => one - other);
+	const found = limits.find((limit) => within.get(limit) >= 0.99 * timed);
+	return found !== undefined ? '≤ ' + found + ' ms' : '> ' + limits[limits.length - 1] + ' ms';
+}
+
+const failedShare = (calls) => calls.requests > 0 ? share(calls.failures, calls.requests) : '';
+const meanMillis = (calls) => calls.timed > 0 ? calls.micros / calls.timed / 1000 : null;
+const meanLatency = (calls) => calls.timed > 0 ? latency(meanMillis(calls)) : '';

@@ -1,0 +1,127 @@
+// The controls for one argument: a field, a list of constants, or a JSON editor with a list for each choice within it.
+
+const MAX_CHOICES = 12;
+const MAX_EDITOR_ROWS = 18;
+
+function select(options, selected) {
+	const list = element('select', {}, ...options.map((option) => element('option', { value: option }, option)));
+	list.value = selected ?? options[0];
+	return list;
+}
+
+class ArgumentEditor {
+
+	constructor(parameter, id) {
+		const { type } = parameter;
+		this.parameter = parameter;
+		// Raw bytes are the payload itself, whereas other bytes are Base64 in JSON
+		this.raw = type.keywords.contentEncoding === 'binary';
+		this.control = this.createControl();
+		this.control.id = id;
+		this.mode = select(['value', ...type.nullable && !this.raw ? ['null'] : [], ...type.optional && !this.raw ? ['omit'] : []]);
+		this.mode.hidden = this.mode.options.length === 1;
+		this.mode.setAttribute('aria-label', 'What to send for ' + parameter.label);
+		this.choices = element('div', { class: 'choices' });
+		this.problem = element('p', { class: 'bad', role: 'status' });
+		const notes = [...type.isBytes ? ['sent as UTF-8'] : [], ...remarks(type)];
+		const caption = `${parameter.label}: ${parameterType(parameter)}` + (notes.length > 0 ? ` (${notes.join(', ')})` : '');
+		this.element = element('div', { class: 'argument' },
+			element('div', { class: 'caption' }, element('label', { for: id }, caption), this.mode), this.control, this.choices, this.problem);
+	}
+
+	get isJson() {
+		return this.control instanceof HTMLTextAreaElement;
+	}
+
+	createControl() {
+		const { type } = this.parameter;
+		if (type.constants.length > 0 || type.type === 'boolean') {
+			return select(type.type === 'boolean' ? ['true', 'false'] : type.constants);
+		}
+		const simple = ['string', 'integer', 'number'].includes(type.type);
+		const control = element(simple ? 'input' : 'textarea', { autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false' });
+		control.value = type.isBytes ? 'text' : type.type === 'string' ? example(type) ?? '' : writeJson(example(type), '  ');
+		return control;
+	}
+
+	// Returns the value, or undefined if it is omitted. Shows and throws an InputError if it cannot be sent as typed
+	read() {
+		const sent = this.mode.value === 'value';
+		this.control.disabled = !sent;
+		this.choices.hidden = !sent;
+		if (this.isJson) {
+			this.control.rows = Math.min(MAX_EDITOR_ROWS, Math.max(2, this.control.value.split('\n').length));
+		}
+		try {
+			const value = sent ? this.parse() : this.mode.value === 'null' ? null : undefined;
+			if (sent) {
+				this.offerChoices(value);
+				validate(value, this.parameter.type, this.parameter.label);
+			}
+			this.report('');
+			return value;
+		}
+		catch (failure) {
+			this.report(failure.message);
+			throw failure;
+		}
+	}
+
+	report(problem) {
+		show(this.problem, problem);
+		this.control.setAttribute('aria-invalid', String(Boolean(problem)));
+	}
+
+	parse() {
+		const { type } = this.parameter;
+		const text = this.control.value;
+		if (this.isJson || type.type === 'boolean') {
+			// The lists would overwrite what the user is typing
+			this.choices.inert = true;
+			const value = readJson(text);
+			this.choices.inert = false;
+			return value;
+		}
+		if (type.type === 'integer' || type.type === 'number') {
+			return NUMBER.test(text.trim()) ? new Exact(text.trim()) : text.trim();
+		}
+		return type.isBytes && !this.raw ? base64(text) : text;
+	}
+
+	offerChoices(value) {
+		const write = (changed) => this.control.value = writeJson(changed, '  ');
+		const choices = this.isJson ? findChoices(value, this.parameter.type, this.parameter.label, write).slice(0, MAX_CHOICES) : [];
+		reconcile(this.choices, choices.map((choice) => ({ ...choice, key: choice.path + '\n' + choice.options.join('\n') })),
+			(choice) => element('label', {}, choice.path, select(choice.options)),
+			({ lastChild: list }, choice) => {
+				list.value = choice.selected;
+				list.oninput = () => choice.choose(list.value);
+				list.onchange = list.oninput;
+			});
+	}
+
+}
+
+// Finds the enums and sealed types within a value. 'replace' is called with the changed value
+function findChoices(value, type, path, replace) {
+	const choices = [];
+	if (type.constants.length > 0) {
+		return [{ path, options: type.constants, selected: value, choose: replace }];
+	}
+	const subtypes = type.subtypes;
+	if (subtypes.size > 0) {
+		const selected = value instanceof Map ? value.get(type.discriminator) : null;
+		choices.push({ path, options: [...subtypes.keys()], selected, choose: (tag) => tag === selected || replace(example(subtypes.get(tag))) });
+	}
+	if (value instanceof Map) {
+		const actual = (subtypes.size > 0 && type.subtypeOf(value)) || type;
+		const properties = actual.properties;
+		value.forEach((field, name) => choices.push(...findChoices(field, properties.get(name) ?? actual.mapValue ?? type.part({}), `${path}.${name}`,
+			(changed) => replace(new Map(value).set(name, changed)))));
+	}
+	else if (Array.isArray(value)) {
+		value.slice(0, MAX_CHOICES).forEach((item, index) => choices.push(...findChoices(item, type.item, `${path}[${index}]`,
+			(changed) => replace(value.map((other, position) => position === index ? changed : other)))));
+	}
+	return choices;
+}

@@ -1,0 +1,110 @@
+// Shows the table of nodes and the totals of the cluster.
+
+const MANY = 30;           // the number of nodes above which equal ones share a box
+
+const opened = new Set();  // the groups whose nodes are shown
+
+function renderTotal() {
+	// A worker also counts each call that a director forwards. Older directors do not report their own methods
+	const live = liveNodes();
+	const onlyDirectors = live.every((entry) => entry.node.role === 'director');
+	const calls = combine(live.flatMap((entry) => entry.node.role !== 'director' || onlyDirectors ? [received(entry)]
+		: [...last(entry)?.methods.keys() || []].map((route) => methodCalls(entry, route))));
+	const p99 = percentile(calls);
+	show(byId('total'), [abilities.namespace, plural(live.length, 'node'), rate(calls.rate) + ' calls/s',
+		calls.requests > 0 && failedShare(calls) + ' failed', p99 && 'p99 ' + p99].filter(Boolean).join(' · '));
+}
+
+// In large clusters, equal nodes without problems share a box, until the user expands it
+function boxesOf(entries, marks) {
+	const many = new Set(entries.map((entry) => entry.node.label)).size > MANY;
+	const key = (entry) => many && !entry.gone && entry.node.state === 'UP' && !marks.has(entry.node.label)
+		? 'all ' + work(entry.node) : 'one ' + entry.node.label;
+	const boxes = [];
+	for (const [name, same] of group(entries, key)) {
+		const grouped = name.startsWith('all ') && same.length > 1;
+		if (grouped) {
+			boxes.push({ key: name, grouped, open: opened.has(name), entries: same, label: same.length + ' × ' + same[0].node.role });
+		}
+		if (!grouped || opened.has(name)) {
+			for (const [label, equals] of group(same, (entry) => entry.node.label)) {
+				boxes.push({ key: 'one ' + label, entries: equals, label: equals.length > 1 ? label + ' ×' + equals.length : label, inside: grouped });
+			}
+		}
+	}
+	const order = { director: 0, worker: 1, peer: 1 };
+	return boxes.sort((one, other) => (order[one.entries[0].node.role] ?? 2) - (order[other.entries[0].node.role] ?? 2)
+		|| Number(Boolean(one.inside)) - Number(Boolean(other.inside))
+		|| naturally(one.label, other.label));
+}
+
+function stateOf(box, marks) {
+	const entry = box.entries[0];
+	const mark = marks.get(entry.node.label);
+	if (entry.gone) {
+		return entry.failed ? ['✕', 'failed', 'bad'] : ['○', 'gone', 'faint'];
+	}
+	if (mark) {
+		return mark.severe ? ['✕', mark.mark, 'bad'] : ['▲', mark.mark, 'warn'];
+	}
+	return entry.node.state === 'UP' ? ['●', 'up', 'good'] : ['◐', entry.node.state.toLowerCase(), 'warn'];
+}
+
+function renderNodes(boxes, marks) {
+	reconcile(byId('nodes'), boxes, nodeRow, (row, box) => updateNodeRow(row, box, marks));
+}
+
+function nodeRow(box) {
+	const row = element('tr', {}, ...cells('', 'wide', 'wide', 'wide', 'number wide', 'number', 'number', 'number', ''));
+	row.firstChild.append(!box.grouped ? element('span') : button('', () => {
+		toggle(opened, box.key);
+		render();
+	}));
+	row.lastChild.append(element('span'));
+	return row;
+}
+
+function updateNodeRow(row, box, marks) {
+	const nodes = box.entries.map((entry) => entry.node);
+	const common = (property) => new Set(nodes.map(property)).size === 1 ? String(property(nodes[0]) ?? '') : 'various';
+	const calls = combine(box.entries.map(received));
+	const unknown = box.entries.every((entry) => !entry.view || entry.gone);
+	const label = row.firstChild.firstChild;
+	row.classList.toggle('gone', box.entries.every((entry) => entry.gone));
+	show(label, (box.grouped ? (box.open ? '▾ ' : '▸ ') : box.inside ? '\u2003' : '') + box.label);
+	if (box.grouped) {
+		label.setAttribute('aria-expanded', String(box.open));
+	}
+	[common((node) => isAttached(node) ? 'attached' : node.role), common((node) => node.zone), common((node) => node.applicationVersion),
+		common((node) => node.weight), unknown ? '' : rate(calls.rate), failedShare(calls), percentile(calls)]
+		.forEach((text, index) => show(row.children[index + 1], text));
+	const [sign, word, colour] = stateOf(box, marks);
+	row.lastChild.firstChild.className = colour;
+	show(row.lastChild.firstChild, sign + ' ' + word);
+	offerControl(row.lastChild, box);
+}
+
+function offerControl(cell, box) {
+	const entry = box.entries[0];
+	const own = abilities.control && !box.grouped && box.entries.length === 1 && !entry.gone && entry.view
+		&& (entry.node.id || entry.node.label) === abilities.self;
+	let control = cell.querySelector('button');
+	if (!own) {
+		control?.remove();
+		return;
+	}
+	if (!control) {
+		control = button('', async () => {
+			control.disabled = true;
+			const result = await send(control.dataset.action, {});
+			control.disabled = false;
+			if (result.message) {
+				show(byId('live'), result.message);
+			}
+			await poll();
+		});
+		cell.append(' ', control);
+	}
+	control.dataset.action = entry.view.drain && entry.view.drain !== 'ACTIVE' ? 'resume' : 'drain';
+	show(control, control.dataset.action === 'resume' ? 'Resume' : 'Drain');
+}

@@ -1,0 +1,155 @@
+// Detects problems, and lists them with links to their runbooks.
+
+const MAX_PROBLEMS = 12;
+
+function findProblems() {
+	const problems = [];
+	const tell = (runbook, text, node, mark, severe) => {
+		if (!problems.some((problem) => problem.text === text)) {
+			problems.push({ runbook, text, node, mark, severe });
+		}
+	};
+	const live = liveNodes();
+	silence(live, tell);
+	failures(live, tell);
+	slowness(live, tell);
+	drains(live, tell);
+	certificates(live, tell);
+	connections(live, tell);
+	contracts(live, tell);
+	versions(live, tell);
+	return problems.sort((one, other) => Number(other.severe || false) - Number(one.severe || false));
+}
+
+const DENIED = ['PERMISSION_DENIED', 'UNAUTHENTICATED'];
+
+function silence(live, tell) {
+	const hidden = live.filter((entry) => DENIED.includes(entry.status));
+	if (hidden.length > 0) {
+		tell(null, plural(hidden.length, 'node') + " denied access to this node. On each of them, grant this node's certificate the 'rpcnet:read' permission in 'rpcnet.security.identities': " + hidden[0].failure);
+	}
+	for (const entry of live) {
+		if (silent(entry)) {
+			tell('a-node-is-down', entry.node.label + ' does not respond: ' + entry.failure, entry.node.label, 'no response', true);
+		}
+	}
+	for (const entry of live) {
+		for (const failed of entry.view && entry.view.failed || []) {
+			const back = live.some((other) => other.node.label === failed.label);
+			if (!back) {
+				tell('a-node-is-down', failed.label + ' has failed and has not rejoined', failed.label, 'failed', true);
+			}
+		}
+	}
+}
+
+const toNode = (calls, label) => combine(calls.filter((flow) => flow.byCaller && flow.to === label));
+
+function failures(live, tell) {
+	const calls = flows(WINDOW);
+	for (const entry of live) {
+		const sent = toNode(calls, entry.node.label);
+		const own = received(entry);
+		const worse = sent.failures >= own.failures ? sent : own;
+		if (worse.failures >= 3 && worse.failures > 0.05 * worse.requests) {
+			tell('a-worker-refuses-calls', entry.node.label + ' fails ' + share(worse.failures, worse.requests) + ' of its calls',
+				entry.node.label, 'failing', true);
+		}
+	}
+}
+
+function slowness(live, tell) {
+	const calls = flows(MEMORY);
+	for (const equals of group(live, (entry) => work(entry.node)).values()) {
+		const each = equals.map((entry) => ({ label: entry.node.label, ...toNode(calls, entry.node.label) }));
+		const all = sum(each.map((one) => one.requests));
+		for (const one of each) {
+			const others = each.filter((other) => other !== one && other.requests > 0);
+			const usual = sum(others.map((other) => other.micros / 1000)) / sum(others.map((other) => other.requests));
+			const own = one.micros / 1000 / one.requests;
+			if (one.requests >= 2 && others.length > 0 && own > 3 * usual && own > usual + 5) {
+				tell('a-worker-is-slow', one.label + ' responds ' + Math.round(own / usual) + ' × slower than comparable nodes and receives '
+					+ share(one.requests, all) + ' of the calls', one.label, 'slow');
+			}
+		}
+	}
+}
+
+function drains(live, tell) {
+	for (const entry of live) {
+		const drain = entry.view && entry.view.drain;
+		if (drain && drain !== 'ACTIVE') {
+			tell('a-node-is-not-ready', entry.node.label + (drain === 'DRAINED' ? ' has been drained' : ' has been draining')
+				+ (entry.view.drainSince ? ' for ' + ago(entry.view.drainSince) : '') + ' and accepts no calls', entry.node.label, 'drained');
+		}
+	}
+}
+
+function certificates(live, tell) {
+	const ends = group(live.flatMap((entry) => (entry.view && entry.view.expiring || []).map((one) => ({ ...one, label: entry.node.label }))),
+		(one) => one.bundle + ' ' + one.notAfter);
+	for (const same of ends.values()) {
+		const labels = [...new Set(same.map((one) => one.label))];
+		const seconds = (Date.parse(same[0].notAfter) - Date.now()) / 1000;
+		tell('a-certificate-expires', 'The certificate of ' + names(labels)
+			+ (seconds > 0 ? ' expires in ' + duration(Math.round(seconds)) : ' has expired') + ' (bundle ' + same[0].bundle + ')', null, null, seconds <= 0);
+	}
+	for (const entry of live) {
+		for (const refused of entry.view && entry.view.refused || []) {
+			tell('a-certificate-expires', entry.node.label + ' rejected the updated files of bundle ' + refused.bundle + ': ' + refused.problem);
+		}
+	}
+}
+
+function connections(live, tell) {
+	for (const entry of live) {
+		for (const region of entry.view && entry.view.regions || []) {
+			tell('calls-leave-the-region', 'Region ' + region.name + ' is not connected to ' + entry.node.label
+				+ (region.obstacle ? ': ' + region.obstacle : ''));
+		}
+	}
+	const cut = group(live.flatMap((entry) => (entry.view && entry.view.unreachable || []).map((one) => ({ ...one, by: entry.node.label }))),
+		(one) => one.label);
+	for (const [label, same] of cut) {
+		tell('calls-are-blocked-but-gossip-works', names(same.map((one) => one.by)) + ' cannot connect to ' + label + ': ' + same[0].reason,
+			label, 'unreachable', true);
+	}
+}
+
+function contracts(live, tell) {
+	const wanted = new Map(served);
+	live.forEach((entry) => (entry.view && entry.view.failed || [])
+		.forEach((failed) => (failed.contracts || []).forEach((name) => wanted.set(name, failed.label))));
+	for (const [name, label] of wanted) {
+		if (!live.some((entry) => entry.node.state === 'UP' && !silent(entry)
+				&& (entry.node.contracts || []).some((contract) => contract.name === name))) {
+			tell('too-few-workers', 'No node serves ' + name + '. It was last served by ' + label, null, null, true);
+		}
+	}
+}
+
+const silent = (entry) => entry.status && entry.status !== 'UNIMPLEMENTED' && !DENIED.includes(entry.status);
+
+function versions(live, tell) {
+	for (const equals of group(live.filter((entry) => entry.node.applicationVersion), (entry) => work(entry.node)).values()) {
+		const found = group(equals, (entry) => entry.node.applicationVersion);
+		if (found.size > 1) {
+			tell('update-and-roll-back', 'Versions differ: ' + [...found].map(([version, same]) => version + ' on '
+				+ names(same.map((entry) => entry.node.label))).join('; '));
+		}
+	}
+}
+
+function renderProblems(problems) {
+	const shown = problems.slice(0, MAX_PROBLEMS);
+	if (problems.length > MAX_PROBLEMS) {
+		shown.push({ text: 'and ' + plural(problems.length - MAX_PROBLEMS, 'more problem') });
+	}
+	const link = (runbook) => runbook ? [' ', element('a', { href: base + runbook, target: '_blank', rel: 'noopener' }, 'Runbook')] : [];
+	reconcile(byId('problems'), shown.map((problem, index) => ({ ...problem, key: index + ' ' + problem.runbook })),
+		(problem) => element('li', {}, element('span'), ...link(problem.runbook)),
+		(item, problem) => {
+			item.classList.toggle('severe', Boolean(problem.severe));
+			show(item.firstChild, (problem.severe ? '✕ ' : '! ') + problem.text);
+		});
+}

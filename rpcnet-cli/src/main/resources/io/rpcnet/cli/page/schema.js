@@ -1,0 +1,98 @@
+// Reads the JSON Schemas of rpcnet.Catalog. They come from the network, so they may be cyclic, huge or wrong.
+
+const MAX_REFERENCES = 20;
+
+const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
+const listOf = (value) => Array.isArray(value) ? value : [];
+const entriesOf = (value) => isObject(value) ? Object.entries(value) : [];
+
+// A type, with the keywords of its use and of its definition merged
+class Schema {
+
+	constructor(keywords, root = keywords) {
+		this.root = root;
+		this.nullable = false;
+		this.keywords = {};
+		let next = keywords;
+		for (let step = 0; isObject(next) && step < MAX_REFERENCES; step++) {
+			next = this.merge(next);
+		}
+		const types = [].concat(this.keywords.type ?? []).filter((type) => type !== 'null');
+		this.type = types.length === 1 ? String(types[0]) : '';
+		this.title = String(this.keywords.title ?? (this.type === 'object' && this.reference || ''));
+		this.optional = this.keywords['x-optional'] === true;
+	}
+
+	// Returns the keywords that also apply
+	merge({ $ref, anyOf, ...keywords }) {
+		const choices = listOf(anyOf).filter((choice) => choice?.type !== 'null');
+		this.nullable ||= listOf(keywords.type).includes('null') || choices.length < listOf(anyOf).length;
+		this.keywords = { ...keywords, ...this.keywords };
+		if (typeof $ref === 'string') {
+			this.reference = $ref.replace('#/$defs/', '');
+			return this.root.$defs?.[this.reference];
+		}
+		return choices.length === 1 ? choices[0] : null;
+	}
+
+	part(keywords) {
+		return new Schema(keywords, this.root);
+	}
+
+	get constants() {
+		return listOf(this.keywords.enum).filter((constant) => typeof constant === 'string');
+	}
+
+	get isBytes() {
+		return Boolean(this.keywords.contentEncoding);
+	}
+
+	get item() {
+		return this.part(this.keywords.items);
+	}
+
+	// The values of a map, or null
+	get mapValue() {
+		return this.keywords.additionalProperties ? this.part(this.keywords.additionalProperties) : null;
+	}
+
+	get properties() {
+		return new Map(entriesOf(this.keywords.properties).map(([name, keywords]) => [name, this.part(keywords)]));
+	}
+
+	get required() {
+		return listOf(this.keywords.required);
+	}
+
+	// The name of the property that selects a subtype. Older nodes do not declare it
+	get discriminator() {
+		const first = this.part(listOf(this.keywords.oneOf)[0]);
+		return this.keywords.discriminator?.propertyName ?? [...first.properties].find(([, type]) => 'const' in type.keywords)?.[0];
+	}
+
+	// The subtypes of a sealed type, by their value of the discriminator
+	get subtypes() {
+		const name = this.discriminator;
+		return new Map(listOf(this.keywords.oneOf).map((keywords) => this.part(keywords))
+			.map((subtype) => [subtype.keywords.properties?.[name]?.const, subtype]).filter(([tag]) => typeof tag === 'string'));
+	}
+
+	subtypeOf(value) {
+		const tag = value.get(this.discriminator);
+		const alias = entriesOf(this.keywords.discriminator?.mapping).find(([name]) => name === tag);
+		return this.subtypes.get(tag) ?? (alias && this.part({ $ref: alias[1] }));
+	}
+
+}
+
+// The values that a method takes, without the items of a channel
+function parametersOf(method) {
+	const request = method.interaction === 'request-channel' ? method.parameters : method.request;
+	if (!request) {
+		return [];
+	}
+	return (Array.isArray(request.prefixItems) ? request.prefixItems : [request]).map((keywords, index) => {
+		const name = typeof method.parameterNames?.[index] === 'string' ? method.parameterNames[index] : null;
+		return { name, label: name ?? 'argument ' + (index + 1), type: new Schema(keywords, request) };
+	});
+}

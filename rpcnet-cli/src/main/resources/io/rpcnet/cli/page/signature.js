@@ -1,0 +1,87 @@
+// Describes methods and their types as text.
+
+const MAX_NAME_DEPTH = 4;
+const MAX_DEFINITIONS = 40;
+const CONSTRAINTS = ['minimum', 'exclusiveMinimum', 'maximum', 'exclusiveMaximum', 'minLength', 'maxLength', 'pattern', 'minItems', 'maxItems',
+	'minProperties', 'maxProperties'];
+
+const contractName = (contract) => contract.name + (contract.version > 1 ? ' (version ' + contract.version + ')' : '');
+
+// Adds the types that need a definition to 'named', by their name
+function typeName(type, named = new Map(), depth = 0) {
+	if (depth > MAX_NAME_DEPTH) {
+		return '…';
+	}
+	const nameOf = (part) => typeName(part, named, depth + 1);
+	const name = type.title || anonymousName(type, nameOf);
+	if (type.title && !named.has(name) && (type.keywords.properties || type.keywords.oneOf || type.keywords.enum)) {
+		named.set(name, type);
+	}
+	return name + (type.optional && type.nullable ? '?' : '');
+}
+
+function anonymousName(type, nameOf) {
+	const { keywords } = type;
+	if (type.constants.length > 0) {
+		return type.constants.join(' | ');
+	}
+	if (keywords.oneOf) {
+		return [...type.subtypes.keys()].join(' | ') || 'anything';
+	}
+	if (type.type === 'array') {
+		return 'list of ' + nameOf(type.item);
+	}
+	if (type.type === 'object' && keywords.properties) {
+		// Only names, because types without a title could expand exponentially
+		return '{ ' + entriesOf(keywords.properties).map(([name]) => name).join(', ') + ' }';
+	}
+	if (type.mapValue) {
+		return 'map of ' + (keywords.propertyNames ? nameOf(type.part(keywords.propertyNames)) + ' to ' : '') + nameOf(type.mapValue);
+	}
+	return type.isBytes ? 'bytes' : String(keywords.format ?? (type.type || 'anything'));
+}
+
+function parameterType({ type }, named) {
+	return typeName(type, named) + (type.optional && !type.nullable ? '?' : '');
+}
+
+function signature(method, named = new Map()) {
+	const taken = parametersOf(method).map((parameter) => (parameter.name ? parameter.name + ': ' : '') + parameterType(parameter, named));
+	const channel = method.interaction === 'request-channel';
+	if (channel) {
+		taken.push('stream of ' + typeName(new Schema(method.request), named));
+	}
+	const result = method.response ? typeName(new Schema(method.response), named) : 'nothing';
+	return `${method.name}(${taken.join(', ')}) → ${channel || method.interaction === 'request-stream' ? 'stream of ' : ''}${result}`;
+}
+
+// What restricts a value besides its type
+function remarks({ keywords }) {
+	return [...CONSTRAINTS.filter((name) => name in keywords).map((name) => name + ' ' + keywords[name]), ...listOf(keywords['x-constraints']),
+		keywords['x-time-pattern'], keywords.readOnly && 'computed'].filter(Boolean);
+}
+
+// The business errors of a method, and the definitions of all types that it uses
+function definitions(method) {
+	const named = new Map();
+	signature(method, named);
+	const lines = listOf(method.errors).map((error) => `throws ${error.type} (${error.status})` + fieldList(new Schema(error.details), named));
+	// Also visits the types that are added meanwhile
+	for (const [name, type] of named) {
+		if (lines.length >= MAX_DEFINITIONS) {
+			return [...lines, '…'].join('\n');
+		}
+		const choices = type.keywords.oneOf ? [...type.subtypes.values()].map((subtype) => typeName(subtype, named)) : type.constants;
+		lines.push(name + (choices.length > 0 ? ' = ' + choices.join(' | ') : fieldList(type, named)));
+	}
+	return lines.join('\n');
+}
+
+function fieldList(type, named) {
+	const fields = [...type.properties].map(([name, field]) => {
+		const notes = 'const' in field.keywords ? [] : [...type.required.includes(name) ? ['required'] : [], ...remarks(field)];
+		return `  ${name}: ${'const' in field.keywords ? JSON.stringify(field.keywords.const) : typeName(field, named)}`
+			+ (notes.length > 0 ? `  (${notes.join(', ')})` : '');
+	});
+	return fields.length > 0 ? ` {\n${fields.join('\n')}\n}` : '';
+}

@@ -1,0 +1,78 @@
+package io.rpcnet.internal.page;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.cli.page.ClusterCatalog;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.operations.AllNodes;
+import io.rpcnet.internal.operations.Member;
+import io.rpcnet.internal.wire.RouteMetadata;
+
+/**
+ * Describes the contracts of the cluster. Every description is requested over RPC with
+ * the certificate of this node, even its own, so that the access rules of
+ * {@code rpcnet.Catalog} apply. Blocks.
+ */
+final class PageCatalog {
+
+	/** A node creates its schemas on the first request. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	private static final RouteMetadata ROUTE = new RouteMetadata("rpcnet.Catalog.contract", 0, PayloadCodecs.JSON);
+
+	private final AllNodes nodes;
+
+	private final ClusterCatalog cache = new ClusterCatalog(this::request);
+
+	PageCatalog(AllNodes nodes) {
+		this.nodes = nodes;
+	}
+
+	/**
+	 * Return the contracts, as in {@link ClusterCatalog#describe}.
+	 */
+	Json describe() {
+		String members = this.nodes.json().get().writeValueAsString(this.nodes.report().get().members());
+		return this.cache.describe(JsonReader.read(members).items());
+	}
+
+	/**
+	 * Return whether the response of a method is raw bytes instead of JSON.
+	 */
+	boolean returnsBytes(MethodCall call) {
+		return describe().at("contracts")
+			.items()
+			.stream()
+			.filter((contract) -> contract.at("name").text().equals(call.contract())
+					&& contract.at("version").number() == call.version())
+			.flatMap((contract) -> contract.at("methods").items().stream())
+			.anyMatch((method) -> call.route().equals(call.contract() + "." + method.at("name").text())
+					&& method.at("response").at("contentEncoding").text().equals("binary"));
+	}
+
+	private Json request(Json node, String contract) {
+		byte[] name = Json.of(contract).toString().getBytes(StandardCharsets.UTF_8);
+		return Flux.defer(() -> this.nodes.others().get().call(member(node), ROUTE, name, false))
+			.next()
+			.map((response) -> JsonReader.read(new String(response, StandardCharsets.UTF_8)))
+			.timeout(TIMEOUT,
+					Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
+							"No response within %d s.".formatted(TIMEOUT.toSeconds()))))
+			.onErrorResume((ex) -> Mono.just(ErrorFields.of(ex)))
+			.blockOptional()
+			.orElse(Json.EMPTY);
+	}
+
+	private Member member(Json node) {
+		return this.nodes.json().get().readValue(node.toString(), Member.class);
+	}
+
+}

@@ -1,0 +1,28 @@
+package io.rpcnet.internal.page;
+
+import org.junit.jupiter.api.Test;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link PageRuntimeHints}.
+ */
+class PageRuntimeHintsTests {
+
+	@Test
+	void everyResourceOfThePageIsRegistered() throws Exception {
+		RuntimeHints hints = new RuntimeHints();
+		new PageRuntimeHints().registerHints(hints, null);
+		assertThat(new PathMatchingResourcePatternResolver().getResources("classpath*:io/rpcnet/cli/page/*.*"))
+			.extracting(Resource::getFilename)
+			.contains("page.html", "runbooks.adoc")
+			.filteredOn((name) -> !name.endsWith(".class"))
+			.allMatch(
+					(name) -> RuntimeHintsPredicates.resource().forResource("io/rpcnet/cli/page/" + name).test(hints));
+	}
+
+}
