@@ -29,9 +29,9 @@ class ContractListenerTests {
 			.withMessage(
 					"""
 							This application has changed in a way that breaks its callers:
-							* shop.Orders v1: 'Order.id' changed from string to integer, so calls to 'place' that send it may fail.
 							* shop.Orders v1: 'Order.quantity' was removed, so callers of 'find' get null or zero for it, and any value that callers of 'place' send for it is ignored.
 							* shop.Orders v1: the method 'latest' was removed, so its callers fail.
+							* shop.Orders v1: 'Order.id' changed from string to integer, so calls to 'place' that send it may fail.
 							Revert these changes, or export the old version of the contract alongside the new version.
 							If no caller is affected, run the tests with RPC_CONTRACTS=write and commit the updated rpcnet-contracts.json.""");
 	}
