@@ -118,7 +118,11 @@ final class ClusterEvents {
 	private static void log(ClusterEvent event) {
 		Node node = event.node();
 		String label = Printable.text(node.label());
-		if (event instanceof NodeJoined) {
+		if (event instanceof NodeJoined && node.gossipAddress().isEmpty()) {
+			// An attached worker does not gossip
+			logger.info("Node {} ({}, {}) joined", label, node.role(), node.state());
+		}
+		else if (event instanceof NodeJoined) {
 			logger.info("Node {} ({}, {}) joined from {}", label, node.role(), node.state(), node.gossipAddress());
 		}
 		else if (event instanceof NodeUpdated) {
