@@ -2,6 +2,8 @@ package io.rpcnet.internal.export;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,13 +21,15 @@ import io.rpcnet.internal.schema.ContractDescription;
 import io.rpcnet.internal.schema.PayloadSchemas;
 
 /**
- * Describes the contracts of this node, once, on the first call.
+ * Describes the contracts of this node, each when it is first requested.
  */
 public final class CatalogService implements Catalog {
 
-	private final Supplier<List<ContractEntry>> contracts;
+	private final Supplier<List<Contract>> contracts;
 
-	private final Supplier<List<ContractEntry>> names;
+	private final BiFunction<ObjectMapper, Contract, ContractDescription> schemas;
+
+	private final Map<Class<?>, ContractEntry> described = new ConcurrentHashMap<>();
 
 	private final Supplier<List<String>> forwarded;
 
@@ -43,39 +47,32 @@ public final class CatalogService implements Catalog {
 	public CatalogService(Supplier<List<Contract>> contracts,
 			BiFunction<ObjectMapper, Contract, ContractDescription> schemas, Supplier<List<String>> forwarded,
 			OtherCatalog other) {
-		this.contracts = SingletonSupplier.of(() -> contracts.get().stream().map((contract) -> {
-			ContractDescription description = schemas.apply(this.json.get(), contract);
-			return describe(contract, (method) -> describe(method, description));
-		}).toList());
-		// Called on event loops, which must not wait for each other
-		this.names = () -> contracts.get()
-			.stream()
-			.map((contract) -> describe(contract,
-					(method) -> new MethodEntry(method.name(), method.interaction().toString(), null, null, null, null,
-							null, null)))
-			.toList();
+		this.contracts = contracts;
+		this.schemas = schemas;
 		this.forwarded = forwarded;
 		this.other = other;
 	}
 
-	private static ContractEntry describe(Contract contract, Function<ContractMethod, MethodEntry> methods) {
-		return new ContractEntry(contract.name(), contract.version(),
-				contract.methods().stream().map(methods).toList());
-	}
-
 	@Override
 	public Services services() {
-		return new Services(this.contracts.get(), this.forwarded.get());
+		return new Services(this.contracts.get().stream().map(this::describe).toList(), this.forwarded.get());
 	}
 
 	@Override
 	public Mono<Services> methods() {
-		return Mono.fromSupplier(() -> new Services(this.names.get(), List.of()));
+		// Runs on event loops, which must not wait for each other
+		return Mono.fromSupplier(() -> new Services(
+				this.contracts.get().stream().map((contract) -> entry(contract, CatalogService::name)).toList(),
+				List.of()));
 	}
 
 	@Override
 	public Services contract(String name, RpcContext context) {
-		List<ContractEntry> own = named(name, this.contracts.get());
+		List<ContractEntry> own = this.contracts.get()
+			.stream()
+			.filter((contract) -> contract.name().equals(name))
+			.map(this::describe)
+			.toList();
 		if (!own.isEmpty() || !this.forwarded.get().contains(name)) {
 			return new Services(own, List.of());
 		}
@@ -86,6 +83,22 @@ public final class CatalogService implements Catalog {
 
 	private static List<ContractEntry> named(String name, List<ContractEntry> contracts) {
 		return contracts.stream().filter((contract) -> contract.name().equals(name)).toList();
+	}
+
+	private ContractEntry describe(Contract contract) {
+		return this.described.computeIfAbsent(contract.type(), (type) -> {
+			ContractDescription description = this.schemas.apply(this.json.get(), contract);
+			return entry(contract, (method) -> describe(method, description));
+		});
+	}
+
+	private static ContractEntry entry(Contract contract, Function<ContractMethod, MethodEntry> methods) {
+		return new ContractEntry(contract.name(), contract.version(),
+				contract.methods().stream().map(methods).toList());
+	}
+
+	private static MethodEntry name(ContractMethod method) {
+		return new MethodEntry(method.name(), method.interaction().toString(), null, null, null, null, null, null);
 	}
 
 	private static MethodEntry describe(ContractMethod method, ContractDescription contract) {
