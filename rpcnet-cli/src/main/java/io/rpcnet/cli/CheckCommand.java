@@ -92,9 +92,12 @@ final class CheckCommand {
 
 	private void ask(Node node) {
 		Instant asked = Instant.now();
-		List<Json> calls = node.views("calls").get(0);
+		List<Json> calls = selected(node.views("calls").get(0));
 		Instant answered = Instant.now();
-		List<List<Json>> views = node.views("node", "cluster", "workers", "certificates");
+		List<List<Json>> views = node.views("node", "cluster", "workers", "certificates")
+			.stream()
+			.map(this::selected)
+			.toList();
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
 		questions(views, calls, asked, answered).forEach(this::print);
@@ -106,6 +109,14 @@ final class CheckCommand {
 						+ "the 'rpcnet:read' permission on each node. If this node is not a director, choose one with --to.")
 					.formatted(String.join(", ", refusing)));
 		}
+	}
+
+	// A client without an RPC listener can never be queried
+	private List<Json> selected(List<Json> entries) {
+		boolean skip = this.session.line().has("--skip-clients");
+		return entries.stream()
+			.filter((entry) -> !(skip && entry.at("node").at("role").text().equals("client")))
+			.toList();
 	}
 
 	private static List<Question> questions(List<List<Json>> views, List<Json> calls, Instant asked, Instant answered) {

@@ -59,6 +59,8 @@ enum Option {
 
 	YES(Value.NONE, "--yes", "bench"),
 
+	SKIP_CLIENTS(Value.NONE, "--skip-clients", "check"),
+
 	WAIT(Value.NONE, "--wait", "drain"),
 
 	PORT(Value.TEXT, "--port", "ui");

@@ -108,11 +108,11 @@ public final class RpcServiceAutoConfiguration {
 				readiness::getObject));
 		NodeService node = new NodeService(report::getObject, control::getObject, others::getObject);
 		routes.addBuiltIn(node, NodeService.RULES);
-		routes.addBuiltIn(new CatalogService(routes::allContracts,
-				(mapper, contract) -> new ContractSchemas(mapper, beans).describe(contract,
-						routes.serviceType(contract)),
-				() -> forwarders.stream().flatMap((forwarder) -> forwarder.contracts().stream()).toList(),
-				node::askForContract));
+		routes.addBuiltIn(
+				new CatalogService(
+						routes::allContracts, (mapper, contract) -> new ContractSchemas(mapper, beans)
+							.describe(contract, routes.serviceType(contract)),
+						forwarders::stream, node::askForContract));
 		return routes;
 	}
 

@@ -36,6 +36,13 @@ public interface RouteForwarder {
 	List<String> contracts();
 
 	/**
+	 * Return whether calls to a contract are forwarded if a node or a region has it.
+	 * @param contract the name of the contract
+	 * @return whether it matches the configured patterns
+	 */
+	boolean isForwarded(String contract);
+
+	/**
 	 * Forwards the calls of one connection.
 	 */
 	@FunctionalInterface

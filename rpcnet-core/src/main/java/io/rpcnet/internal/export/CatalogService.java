@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -14,6 +15,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -31,7 +33,7 @@ public final class CatalogService implements Catalog {
 
 	private final Map<Class<?>, ContractEntry> described = new ConcurrentHashMap<>();
 
-	private final Supplier<List<String>> forwarded;
+	private final Supplier<Stream<RouteForwarder>> forwarders;
 
 	private final OtherCatalog other;
 
@@ -41,21 +43,22 @@ public final class CatalogService implements Catalog {
 	 * Create the service.
 	 * @param contracts returns the contracts in order
 	 * @param schemas describes a contract, called once for each
-	 * @param forwarded returns the names of contracts of other nodes
+	 * @param forwarders returns what forwards calls to the contracts of other nodes
 	 * @param other asks another node about one of these contracts. May block
 	 */
 	public CatalogService(Supplier<List<Contract>> contracts,
-			BiFunction<ObjectMapper, Contract, ContractDescription> schemas, Supplier<List<String>> forwarded,
-			OtherCatalog other) {
+			BiFunction<ObjectMapper, Contract, ContractDescription> schemas,
+			Supplier<Stream<RouteForwarder>> forwarders, OtherCatalog other) {
 		this.contracts = contracts;
 		this.schemas = schemas;
-		this.forwarded = forwarded;
+		this.forwarders = forwarders;
 		this.other = other;
 	}
 
 	@Override
 	public Services services() {
-		return new Services(this.contracts.get().stream().map(this::describe).toList(), this.forwarded.get());
+		return new Services(this.contracts.get().stream().map(this::describe).toList(),
+				this.forwarders.get().flatMap((forwarder) -> forwarder.contracts().stream()).toList());
 	}
 
 	@Override
@@ -73,7 +76,7 @@ public final class CatalogService implements Catalog {
 			.filter((contract) -> contract.name().equals(name))
 			.map(this::describe)
 			.toList();
-		if (!own.isEmpty() || !this.forwarded.get().contains(name)) {
+		if (!own.isEmpty() || this.forwarders.get().noneMatch((forwarder) -> forwarder.isForwarded(name))) {
 			return new Services(own, List.of());
 		}
 		byte[] answer = this.other.ask(name, context);

@@ -67,7 +67,8 @@ public final class Forwarder implements RouteForwarder {
 		this.followed.follow(membership);
 	}
 
-	private boolean isForwarded(String contract) {
+	@Override
+	public boolean isForwarded(String contract) {
 		return !Contract.isBuiltIn(contract) && PatternMatchUtils.simpleMatch(this.patterns, contract);
 	}
 

@@ -69,7 +69,7 @@ class CalleeTests {
 	@BeforeAll
 	static void start() throws IOException {
 		certificates.write(directory, "node");
-		String forward = "--rpcnet.director.forward=cli.Place,cli.Nowhere";
+		String forward = "--rpcnet.director.forward=cli.P*,cli.Nowhere";
 		String overflow = "--rpcnet.director.overflow=cli.*";
 		relay = new Relay();
 		west = start(Director.class, "west", "--rpcnet.node.role=director", forward, overflow,

@@ -206,6 +206,19 @@ class ClusterCommandsTests {
 	}
 
 	@Test
+	void clientWithoutListenerIsUnknownUnlessClientsAreSkipped() {
+		try (StubCluster asked = new StubCluster((route, argument) -> switch (route) {
+			case "rpcnet.Health.health" -> "{}";
+			case "rpcnet.Node.views" -> """
+					[{"node": {"label": "worker-1"}, "view": {}}, {"node": {"label": "web", "role": "client"}}]""";
+			default -> null;
+		})) {
+			assertThat(asked.run("check").out()).contains("Not checked (no RPC listener): web");
+			assertThat(asked.run("check", "--skip-clients").status()).isZero();
+		}
+	}
+
+	@Test
 	void whenPipeIsClosedThenCheckStillFails() throws IOException {
 		OutputStream closed = OutputStream.nullOutputStream();
 		closed.close();

@@ -398,7 +398,8 @@ class SchemaWriterTests {
 			@JsonDeserialize(using = StringDeserializer.class) String custom,
 			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String note) {
 
-		public boolean isAdmin() {
+		@JsonProperty
+		boolean isAdmin() {
 			return this.id == 0;
 		}
 
