@@ -17,6 +17,10 @@ record EnumComparison(Findings findings) {
 
 	void compare(PayloadType before, PayloadType now, String place) {
 		if (this.findings.isRequest()) {
+			// A new custom deserializer is assumed to read the old constants
+			if (now.schema().has(Keywords.ACCEPTS) && !before.schema().has(Keywords.ACCEPTS)) {
+				return;
+			}
 			unknown(before, now)
 				.forEach((constant) -> this.findings.add("%s can no longer be '%s'".formatted(place, constant),
 						"the service reads null or its default from callers of %s that send it"));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,8 @@ class ContractWarningsTests {
 		}
 		record Order(String id, State state) {
 
-			public boolean isValid() {
+			@JsonProperty
+			boolean isValid() {
 				return true;
 			}
 

@@ -9,6 +9,7 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.deser.jdk.EnumDeserializer;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -68,6 +69,13 @@ final class EnumSchemas {
 			for (String alias : Objects.requireNonNullElse(aliases[i], new String[0])) {
 				definition.withObjectProperty(Keywords.ENUM_ALIASES).set(alias, values.get(i));
 			}
+		}
+		// A @JsonCreator or a custom deserializer may accept other spellings
+		if (definition.has("type")
+				&& !(context.findContextualValueDeserializer(type, null) instanceof EnumDeserializer)) {
+			definition.putObject(Keywords.ACCEPTS)
+				.set("type", definition.get("type"))
+				.set("examples", definition.get("enum"));
 		}
 		Enum<?> fallback = annotations.findDefaultEnumValue(context.getConfig(), annotated, constants(type));
 		if (fallback != null) {

@@ -60,7 +60,8 @@ record MethodSchemas(SchemaWriter writer, ContractMethod method, @Nullable Valid
 		if (!alone && value.omissible() && site.nullness() != Nullness.NULLABLE && hasDefault(value)) {
 			schema.put(Keywords.HAS_DEFAULT, true);
 		}
-		return value.required() ? schema.put(Keywords.NON_NULL, true) : schema;
+		// Null becomes an empty Optional, which is not null
+		return (value.required() && !schema.has(Keywords.OPTIONAL)) ? schema.put(Keywords.NON_NULL, true) : schema;
 	}
 
 	private boolean hasDefault(ContractMethod.Parameter value) {

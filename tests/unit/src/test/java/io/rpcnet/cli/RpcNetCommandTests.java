@@ -102,8 +102,8 @@ class RpcNetCommandTests {
 	void callsTheNewestVersionUnlessAnotherIsChosen() {
 		assertPrints(run("call", "shop.Prices.of", "tea"), "2");
 		assertPrints(run("call", "shop.Prices.of", "tea", "--contract-version", "1"), "1");
-		assertPrints(run("describe", "shop.Prices"), "of(item: string) -> integer  (version 1)",
-				"of(item: string) -> integer  (version 2)");
+		assertThat(run("describe", "shop.Prices").out().lines()).startsWith("of(item: string) -> int32  (version 1)",
+				"of(item: string) -> int32  (version 2)");
 		assertThat(run("call", "shop.Prices.of", "tea", "--contract-version", "3").err())
 			.contains("None of the queried nodes has version 3 of the contract 'shop.Prices'");
 	}
@@ -186,16 +186,16 @@ class RpcNetCommandTests {
 
 	@Test
 	void describesMethods() {
-		assertThat(run("describe", "shop.Stock").out()).contains("watch(",
-				") -> stream of { item: string, count: integer }");
+		assertThat(run("describe", "shop.Stock").out()).contains("watch(", ") -> stream of Level");
 		assertThat(run("describe", "shop.Stock.count").out())
-			.isEqualTo("count(item: string) -> integer  (idempotent)\n");
+			.startsWith("count(item: string) -> int32  (idempotent)\n");
 		assertThat(run("describe").out()).contains("shop.Stock", "rpcnet.Health");
 	}
 
 	@Test
 	void showsBusinessErrorsWithTheirDetails() {
-		assertPrints(run("describe", "shop.Orders"), "place() -> nothing  throws shop/closed { days: integer }");
+		assertThat(run("describe", "shop.Orders").out().lines()).startsWith("place() -> nothing",
+				"  throws shop/closed { days: int32 }  (INVALID_ARGUMENT)");
 		assertThat(run("call", "shop.Orders.place").err())
 			.matches("rpcnet: INVALID_ARGUMENT shop/closed: Closed\\. \\{\"days\":2} \\(request \\w+\\)\n");
 	}

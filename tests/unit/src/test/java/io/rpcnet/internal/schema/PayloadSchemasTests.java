@@ -57,6 +57,12 @@ class PayloadSchemasTests {
 	}
 
 	@Test
+	void optionalArgumentMayBeNull() {
+		assertThat(schemas("find").arguments().without("$schema"))
+			.isEqualTo(json("{'type': ['string', 'null'], 'x-optional': true}"));
+	}
+
+	@Test
 	void argumentBeforeAStreamIsAnArray() {
 		assertThat(schemas("sum").arguments().get("prefixItems")).isEqualTo(json("[{'type': 'string'}]"));
 		assertThat(schemas("sum").item().get("type").asString()).isEqualTo("integer");
@@ -100,7 +106,7 @@ class PayloadSchemasTests {
 
 		Point move(Point from, Point to, Speed speed);
 
-		Optional<Point> find();
+		Optional<Point> find(Optional<String> name);
 
 		Mono<Long> sum(String name, Flux<Integer> numbers);
 

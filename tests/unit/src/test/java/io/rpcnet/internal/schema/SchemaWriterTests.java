@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -156,6 +157,13 @@ class SchemaWriterTests {
 			.isEqualTo(json("{'title': 'Colour', 'type': 'string', 'enum': ['red', 'green']}"));
 		assertThat(request(Level.class).get("enum")).isEqualTo(json("[10, 20]"));
 		assertFits(Level.HIGH, Level.class);
+	}
+
+	@Test
+	void enumWithACreatorAcceptsAnyString() {
+		assertThat(request(Lenient.class).get("examples")).isEqualTo(json("['YES']"));
+		assertThat(errors("\"yes\"", Lenient.class)).isEmpty();
+		assertThat(response(Lenient.class).get("enum")).isEqualTo(json("['YES']"));
 	}
 
 	@Test
@@ -401,6 +409,17 @@ class SchemaWriterTests {
 		@JsonProperty
 		boolean isAdmin() {
 			return this.id == 0;
+		}
+
+	}
+
+	enum Lenient {
+
+		YES;
+
+		@JsonCreator
+		static Lenient of(String name) {
+			return valueOf(name.toUpperCase(Locale.ROOT));
 		}
 
 	}
