@@ -1,6 +1,7 @@
 // Reads the JSON Schemas of rpcnet.Catalog. They come from the network, so they may be cyclic, huge or wrong.
 
 const MAX_REFERENCES = 20;
+const INTEGER_BITS = new Map([['int8', 8], ['int16', 16], ['int32', 32], ['int64', 64]]);
 
 const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
 const listOf = (value) => Array.isArray(value) ? value : [];

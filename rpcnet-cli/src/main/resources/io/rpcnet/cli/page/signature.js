@@ -36,7 +36,8 @@ function anonymousName(type, nameOf) {
 		return '{ ' + entriesOf(keywords.properties).map(([name]) => name).join(', ') + ' }';
 	}
 	if (type.mapValue) {
-		return 'map of ' + (keywords.propertyNames ? nameOf(type.part(keywords.propertyNames)) + ' to ' : '') + nameOf(type.mapValue);
+		const key = type.part(keywords.propertyNames ?? { type: 'string' });
+		return `map of ${INTEGER_BITS.has(key.keywords.format) ? key.keywords.format : nameOf(key)} to ${nameOf(type.mapValue)}`;
 	}
 	return type.isBytes ? 'bytes' : String(keywords.format ?? (type.type || 'anything'));
 }

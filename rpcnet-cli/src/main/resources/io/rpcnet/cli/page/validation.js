@@ -1,6 +1,5 @@
 // Rejects input that the service would silently drop or change. The service itself enforces validation constraints.
 
-const INTEGER_BITS = new Map([['int8', 8], ['int16', 16], ['int32', 32], ['int64', 64]]);
 const FRACTION_DIGITS = new Map([['seconds', 0], ['milliseconds', 3]]);
 
 function reject(path, problem) {
