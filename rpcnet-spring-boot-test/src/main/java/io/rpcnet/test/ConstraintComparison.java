@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -24,12 +26,16 @@ record ConstraintComparison(Findings findings) {
 
 	private static final List<String> SIZES = List.of("Length", "Items", "Properties");
 
+	private static final Pattern DIGITS = Pattern.compile("Digits\\(fraction=(\\d+), integer=(\\d+)\\)");
+
 	void compare(PayloadValue before, PayloadValue now, String place) {
 		JsonNode known = before.schema();
 		JsonNode current = now.schema();
 		List<String> added = new ArrayList<>();
 		current.path(Keywords.CONSTRAINTS).forEach((constraint) -> {
-			if (known.path(Keywords.CONSTRAINTS).valueStream().noneMatch(constraint::equals)) {
+			if (known.path(Keywords.CONSTRAINTS)
+				.valueStream()
+				.noneMatch((old) -> implies(old.asString(), constraint.asString()))) {
 				added.add("@" + constraint.asString());
 			}
 		});
@@ -40,10 +46,23 @@ record ConstraintComparison(Findings findings) {
 			addIfStricter(Limit.of(known, "min" + size, "", 1), Limit.of(current, "min" + size, "", 1), added);
 			addIfStricter(Limit.of(known, "max" + size, "", -1), Limit.of(current, "max" + size, "", -1), added);
 		}
+		if (added.contains("@NotBlank")) {
+			added.remove("minLength 1");
+		}
 		addIfStricter(Limit.lower(known), Limit.lower(current), added);
 		addIfStricter(Limit.upper(known), Limit.upper(current), added);
 		added.forEach((constraint) -> this.findings.add("%s has the new constraint %s".formatted(place, constraint),
 				REJECTED));
+	}
+
+	private static boolean implies(String before, String now) {
+		Matcher old = DIGITS.matcher(before);
+		Matcher current = DIGITS.matcher(now);
+		if (old.matches() && current.matches()) {
+			return Stream.of(1, 2)
+				.allMatch((part) -> Integer.parseInt(old.group(part)) <= Integer.parseInt(current.group(part)));
+		}
+		return now.equals(before) || now.equals(before + "OrPresent");
 	}
 
 	private static void addIfStricter(@Nullable Limit before, @Nullable Limit now, List<String> added) {

@@ -1,6 +1,8 @@
 package io.rpcnet.test;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -16,6 +18,7 @@ import io.rpcnet.internal.schema.Keywords;
 record EnumComparison(Findings findings) {
 
 	void compare(PayloadType before, PayloadType now, String place) {
+		compareMeanings(before, now, place);
 		if (this.findings.isRequest()) {
 			// A new custom deserializer is assumed to read the old constants
 			if (now.schema().has(Keywords.ACCEPTS) && !before.schema().has(Keywords.ACCEPTS)) {
@@ -37,8 +40,34 @@ record EnumComparison(Findings findings) {
 					"callers of %s read null or their default");
 		}
 		else if (!added.isEmpty() && !before.schema().has(Keywords.ENUM_DEFAULT)) {
-			this.findings.warn("%s can now be %s".formatted(place, quote(added)), "callers of %s may read null");
+			String change = "%s can now be %s".formatted(place, quote(added));
+			if (before.rejectsNull()) {
+				this.findings.add(change, "callers of %s cannot read it");
+			}
+			else {
+				this.findings.warn(change, "callers of %s may read null");
+			}
 		}
+	}
+
+	/** Find the values that have moved from one constant to another. */
+	private void compareMeanings(PayloadType before, PayloadType now, String place) {
+		Map<String, String> current = namesByValue(now);
+		namesByValue(before).forEach((value, name) -> {
+			String other = current.getOrDefault(value, name);
+			if (!other.equals(name) && current.containsValue(name)) {
+				this.findings.add(
+						"the value '%s' of %s now means %s instead of %s".formatted(value, place, other, name),
+						"calls to %s get the wrong constant");
+			}
+		});
+	}
+
+	private static Map<String, String> namesByValue(PayloadType type) {
+		Map<String, String> names = new LinkedHashMap<>();
+		constants(type).forEach((value) -> names.put(value,
+				type.schema().path(Keywords.ENUM_NAMES).path(names.size()).asString(value)));
+		return names;
 	}
 
 	private static List<String> unknown(PayloadType writer, PayloadType reader) {

@@ -59,7 +59,7 @@ final class FirstFormat {
 		if (title.equals("ByteBuf")) {
 			schema.remove("contentEncoding");
 		}
-		if (schema.has("enum")) {
+		if (schema.has("enum") || title.equals("Month")) {
 			schema.put("type", "string");
 		}
 		if (schema.get("properties") instanceof ObjectNode properties) {

@@ -40,6 +40,8 @@ record KnownContracts(String application, SortedMap<String, JsonNode> contracts)
 	 * @throws IllegalArgumentException if it is not such a file, with the reason
 	 */
 	static KnownContracts parse(String text) {
+		Assert.isTrue(text.lines().noneMatch((line) -> line.startsWith("<<<<<<<")),
+				"it has an unresolved merge conflict");
 		try {
 			// Some editors put a byte-order mark before the text
 			JsonNode root = READER.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
@@ -56,7 +58,9 @@ record KnownContracts(String application, SortedMap<String, JsonNode> contracts)
 			return new KnownContracts(root.get("application").asString(), contracts);
 		}
 		catch (JacksonException ex) {
-			throw new IllegalArgumentException("it is not valid JSON: " + ex.getOriginalMessage(), ex);
+			throw new IllegalArgumentException("it is not valid JSON%s: %s".formatted(
+					(ex.getLocation() != null) ? " in line " + ex.getLocation().getLineNr() : "",
+					ex.getOriginalMessage()), ex);
 		}
 	}
 

@@ -45,6 +45,9 @@ final class PayloadComparison {
 		compareNull(before, now, place);
 		PayloadValue written = this.direction.writer(before, now);
 		PayloadValue read = this.direction.reader(before, now);
+		if (this.findings.isRequest()) {
+			new ConstraintComparison(this.findings).compare(before, now, place);
+		}
 		// Raw bytes are not CBOR or JSON, so not every reader can read them
 		if ((read.isAnything() && !written.has("contentMediaType")) || gainsCustomDeserializer(before, now)) {
 			return;
@@ -53,22 +56,31 @@ final class PayloadComparison {
 		if (written.isAnything() && this.findings.method().isCoarse()) {
 			return;
 		}
+		if (written.has(Keywords.CUSTOM)) {
+			this.findings.warn(changed(place, before, now), "the check cannot tell whether calls to %s still work");
+			return;
+		}
 		List<PayloadType> readable = Stream.of(read, read.at(Keywords.ACCEPTS))
 			.flatMap((value) -> value.types().stream())
 			.toList();
 		if (!compareTypes(written, readable, place) && !compareTypes(written.at(Keywords.ACCEPTS), readable, place)) {
 			this.findings.add(changed(place, before, now), unreadable());
 		}
-		else if (this.findings.isRequest()) {
-			new ConstraintComparison(this.findings).compare(before, now, place);
-		}
-		else if (isNumberAsString(written, read)) {
+		else if (!this.findings.isRequest() && isNumberAsString(written, read)) {
 			this.findings.warn(changed(place, before, now),
 					"callers of %s that do not use Jackson may fail to read it");
 		}
 	}
 
-	private static String changed(String place, Object before, Object now) {
+	private static String changed(String place, PayloadValue before, PayloadValue now) {
+		if (before.toString().equals(now.toString()) && !before.isAnything() && !now.isAnything()) {
+			return changed(place, "%s as %s".formatted(before, before.types().get(0).type()),
+					"%s as %s".formatted(now, now.types().get(0).type()));
+		}
+		return changed(place, before.toString(), now.toString());
+	}
+
+	private static String changed(String place, String before, String now) {
 		return "%s changed from %s to %s".formatted(place, before, now);
 	}
 
@@ -139,6 +151,10 @@ final class PayloadComparison {
 			this.findings.add("%s can no longer be a '%s'".formatted(place, type.tag()),
 					"calls to %s that send one fail");
 		}
+		else if (readable.stream().anyMatch((subtype) -> !subtype.requires(String.valueOf(type.discriminator())))) {
+			this.findings.warn("%s can now be a '%s'".formatted(place, type.tag()),
+					"callers of %s read their default subtype");
+		}
 		else {
 			this.findings.add("%s can now be a '%s'".formatted(place, type.tag()), "callers of %s cannot read it");
 		}
@@ -186,9 +202,8 @@ final class PayloadComparison {
 			compareContent(written.get(0), read.get(0), place);
 		}
 		else {
-			this.findings.add(
-					changed(place, before.isAnything() ? "string" : before, now.isAnything() ? "string" : now),
-					unreadable());
+			this.findings.add(changed(place, before.isAnything() ? "string" : before.toString(),
+					now.isAnything() ? "string" : now.toString()), unreadable());
 		}
 	}
 

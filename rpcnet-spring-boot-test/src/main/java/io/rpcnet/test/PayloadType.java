@@ -17,8 +17,10 @@ import io.rpcnet.internal.schema.Keywords;
  * @param value the schema, which may also allow null
  * @param reference the reference to its definition, or null if it has none
  * @param acceptedTags the discriminator values that select this subtype
+ * @param rejectsNull whether the deserializer fails for null at the place of use
  */
-record PayloadType(String type, PayloadValue value, @Nullable String reference, List<String> acceptedTags) {
+record PayloadType(String type, PayloadValue value, @Nullable String reference, List<String> acceptedTags,
+		boolean rejectsNull) {
 
 	private static final Map<String, String> NAMES = Map.of("array", "list", "object", "map");
 
@@ -34,9 +36,14 @@ record PayloadType(String type, PayloadValue value, @Nullable String reference, 
 	}
 
 	String name() {
+		if (schema().has(Keywords.LAYOUT)) {
+			return get(Keywords.LAYOUT);
+		}
 		if (schema().has("title")) {
 			String pattern = get(Keywords.TIME_PATTERN);
-			return get("title") + (pattern.isEmpty() ? "" : " as '%s'".formatted(pattern));
+			String zone = get(Keywords.TIME_ZONE);
+			return get("title") + (pattern.isEmpty() ? "" : " as '%s'".formatted(pattern))
+					+ (zone.isEmpty() ? "" : " in " + zone);
 		}
 		if (this.reference != null) {
 			return this.reference.substring(this.reference.lastIndexOf('/') + 1);
@@ -65,12 +72,22 @@ record PayloadType(String type, PayloadValue value, @Nullable String reference, 
 	 * their content.
 	 */
 	boolean isReadAs(PayloadType reader) {
+		if (!hasLayoutOf(reader)) {
+			return false;
+		}
 		if (isClass()) {
 			return reader.isClass() ? hasTagOf(reader)
 					: reader.type.equals("object") && !reader.value.has("propertyNames");
 		}
 		return (this.type.equals("object") || this.type.equals("array"))
 				? this.type.equals(reader.type) && !reader.isClass() : ScalarConversions.isLossless(this, reader);
+	}
+
+	// Properties may be appended to an array
+	private boolean hasLayoutOf(PayloadType reader) {
+		String written = get(Keywords.LAYOUT) + ", ";
+		String read = reader.get(Keywords.LAYOUT) + ", ";
+		return written.startsWith(read) || read.startsWith(written);
 	}
 
 	private boolean hasTagOf(PayloadType reader) {

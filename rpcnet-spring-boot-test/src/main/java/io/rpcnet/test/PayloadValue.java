@@ -58,7 +58,8 @@ record PayloadValue(JsonNode schema, JsonNode document) {
 		}
 		String type = Nullability.typeOf(schema);
 		if (!type.equals("null")) {
-			found.add(new PayloadType(type, new PayloadValue(schema, this.document), reference, aliases));
+			found.add(new PayloadType(type, new PayloadValue(schema, this.document), reference, aliases,
+					has(Keywords.NON_NULL)));
 		}
 		return !type.isEmpty() || schema.has("enum");
 	}
@@ -86,7 +87,13 @@ record PayloadValue(JsonNode schema, JsonNode document) {
 
 	@Override
 	public String toString() {
-		return isAnything() ? "anything" : types().stream().map(PayloadType::name).collect(Collectors.joining("|"));
+		List<PayloadType> types = types();
+		if (types.isEmpty()) {
+			return this.schema.path("title").asString(has(Keywords.CUSTOM) ? "a custom form" : "anything");
+		}
+		String discriminator = types.get(0).discriminator();
+		return types.stream().map(PayloadType::name).collect(Collectors.joining("|"))
+				+ ((discriminator != null) ? " with '%s'".formatted(discriminator) : "");
 	}
 
 }

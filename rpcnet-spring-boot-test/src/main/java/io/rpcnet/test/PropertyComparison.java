@@ -18,6 +18,11 @@ import io.rpcnet.internal.schema.Keywords;
 record PropertyComparison(PayloadComparison values, Findings findings, PayloadType before, PayloadType now) {
 
 	void compare() {
+		if (this.before.isClass() && this.before.value().has("additionalProperties")
+				&& !this.now.value().has("additionalProperties")) {
+			this.findings.add("'%s' no longer has properties with any name".formatted(this.before.name()),
+					"calls to %s lose them");
+		}
 		if (this.findings.isRequest()) {
 			compareRequest();
 		}
@@ -49,10 +54,13 @@ record PropertyComparison(PayloadComparison values, Findings findings, PayloadTy
 	}
 
 	private void compareSent(String name, PayloadValue sent, String reader) {
-		if (this.now.requires(reader) && !this.before.requires(name) && sent.has(Keywords.OMITTED)) {
+		PayloadValue read = property(this.now, reader);
+		boolean wasRequired = this.before.requires(name) || ConstraintComparison.rejectsAbsence(sent);
+		if (!wasRequired && ((this.now.requires(reader) && sent.has(Keywords.OMITTED))
+				|| (isOmittedIfEmpty(sent) && ConstraintComparison.rejectsAbsence(read)))) {
 			this.findings.add(place(name) + " is now required", "calls to %s without it fail");
 		}
-		this.values.compare(sent, property(this.now, reader), place(name));
+		this.values.compare(sent, read, place(name));
 	}
 
 	private void compareResponse() {
@@ -88,7 +96,18 @@ record PropertyComparison(PayloadComparison values, Findings findings, PayloadTy
 				&& written.mayBeNull()) {
 			this.findings.add(place(name) + " may now be omitted", "callers of %s may fail to read it");
 		}
+		else if (isOmittedIfEmpty(written) && !isOmittedIfEmpty(read) && !written.has(Keywords.HAS_DEFAULT)
+				&& !this.findings.method().isCoarse()) {
+			this.findings.add(place(name) + " is now omitted if it is empty", "callers of %s get null for it");
+		}
 		this.values.compare(read, written, place(name));
+	}
+
+	private static boolean isOmittedIfEmpty(PayloadValue property) {
+		return property.schema().path(Keywords.OMITTED).asString("").equals("empty") && property.types()
+			.stream()
+			.anyMatch((type) -> ScalarConversions.isPlainString(type) || type.value().has("items")
+					|| (!type.isClass() && type.type().equals("object")));
 	}
 
 	/**

@@ -77,7 +77,8 @@ final class ScalarConversions {
 			return isSame("contentEncoding", writer, reader) && isSame("contentMediaType", writer, reader);
 		}
 		if (!reader.schema().has("format")) {
-			return isSame("title", writer, reader) && isSame(Keywords.TIME_PATTERN, writer, reader);
+			return Stream.of("title", Keywords.TIME_PATTERN, Keywords.TIME_ZONE)
+				.allMatch((keyword) -> isSame(keyword, writer, reader));
 		}
 		return (isSame("format", writer, reader) || reader.get("format").equals(WIDER.get(writer.get("format"))))
 				&& PRECISIONS.indexOf(writer.get(Keywords.PRECISION)) <= PRECISIONS

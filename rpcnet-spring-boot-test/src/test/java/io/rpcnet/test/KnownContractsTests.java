@@ -1,7 +1,10 @@
 package io.rpcnet.test;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
@@ -61,8 +64,10 @@ class KnownContractsTests {
 
 	@Test
 	void whenFileIsNoneThenSaysWhy() {
-		assertThatIllegalArgumentException().isThrownBy(() -> KnownContracts.parse("<<<<<<< HEAD"))
-			.withMessageStartingWith("it is not valid JSON");
+		assertThatIllegalArgumentException().isThrownBy(() -> KnownContracts.parse("{\n<<<<<<< HEAD"))
+			.withMessage("it has an unresolved merge conflict");
+		assertThatIllegalArgumentException().isThrownBy(() -> KnownContracts.parse("{\n,"))
+			.withMessageStartingWith("it is not valid JSON in line 2");
 		assertThatIllegalArgumentException().isThrownBy(() -> KnownContracts.parse("[]"))
 			.withMessageContaining("'application' and 'contracts'");
 		assertThatIllegalArgumentException()
@@ -80,6 +85,10 @@ class KnownContractsTests {
 		Files.createDirectory(project.resolve("src"));
 		Path file = ContractFile.write(project, (before) -> contracts());
 		assertThat(file).hasContent(TEXT).hasParent(project.resolve("src/test/resources"));
+		for (Charset encoding : List.of(StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
+			Files.writeString(file, TEXT, encoding);
+			assertThat(ContractFile.write(project, (before) -> before)).hasContent(TEXT);
+		}
 		Files.writeString(file, "nothing");
 		assertThatIllegalStateException().isThrownBy(() -> ContractFile.write(project, (before) -> contracts()))
 			.withMessageContaining(file.toString())

@@ -27,6 +27,8 @@ import tools.jackson.databind.util.ClassUtil;
  */
 final class AcceptedProperties {
 
+	private final ObjectMapper mapper;
+
 	private final DeserializationContext context;
 
 	private final JavaType type;
@@ -39,6 +41,7 @@ final class AcceptedProperties {
 	private final Set<String> names = new HashSet<>();
 
 	AcceptedProperties(ObjectMapper mapper, JavaType type) {
+		this.mapper = mapper;
 		this.context = mapper._deserializationContext();
 		this.type = type;
 		this.deserializer = find();
@@ -118,22 +121,22 @@ final class AcceptedProperties {
 		return property.findAliases(this.context.getConfig()).stream().map(PropertyName::getSimpleName).toList();
 	}
 
+	boolean isCaseInsensitive() {
+		return this.deserializer instanceof BeanDeserializerBase bean && bean.isCaseInsensitive();
+	}
+
 	/**
-	 * Return whether a new instance has another value than null or zero for a property.
-	 * This runs the no-argument constructor and the getter.
+	 * Return whether a property gets another value than null or zero if it is missing.
+	 * This creates an instance without any property, and runs the getter.
 	 */
 	boolean isInitialized(AnnotatedMember getter) {
-		if (!(this.deserializer instanceof BeanDeserializerBase bean)
-				|| bean.getValueInstantiator().canCreateFromObjectWith()) {
-			return false;
-		}
 		try {
-			Object value = getter.getValue(bean.getValueInstantiator().createUsingDefault(this.context));
+			Object value = getter.getValue(this.mapper.readValue("{}", this.type));
 			return value != null && !(getter.getRawType().isPrimitive()
 					&& value.equals(ClassUtil.defaultValue(getter.getRawType())));
 		}
 		catch (RuntimeException ex) {
-			// For example, the instance is a builder, which does not have the getter
+			// For example, the constructor rejects missing values
 			return false;
 		}
 	}

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,14 @@ record Constraint(String name, boolean standard, SortedMap<String, String> attri
 			this.groups.forEach(keywords.putArray(Keywords.GROUPS)::add);
 		}
 		return keywords;
+	}
+
+	/**
+	 * Return this constraint as one of the enclosing value, for a property that the
+	 * schema does not have.
+	 */
+	Constraint on(String property) {
+		return new Constraint(this + " on " + property, false, new TreeMap<>(), this.groups);
 	}
 
 	/** Return whether the keywords express the whole constraint. */

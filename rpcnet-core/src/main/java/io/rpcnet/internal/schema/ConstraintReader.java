@@ -1,6 +1,8 @@
 package io.rpcnet.internal.schema;
 
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -31,10 +33,12 @@ interface ConstraintReader {
 	}
 
 	/**
-	 * Return the class-level constraints of a type.
+	 * Return the class-level constraints of a type, and those of the properties that are
+	 * not in its schema, such as an {@code @AssertTrue} method or an unwrapped value.
+	 * @param described the Java names of the properties in its schema
 	 */
-	default Constraints ofClass(Class<?> type) {
-		return Constraints.NONE;
+	default List<Constraint> ofClass(Class<?> type, Set<String> described) {
+		return List.of();
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.rpcnet.internal.schema;
 import java.util.Collections;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,6 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record EnforcedConstraints(Set<String> groups) {
 
+	static final EnforcedConstraints NONE = new EnforcedConstraints(Set.of());
+
 	EnforcedConstraints(JsonNode groups) {
 		this(names(groups));
 	}
@@ -21,6 +24,16 @@ record EnforcedConstraints(Set<String> groups) {
 	private static Set<String> names(JsonNode groups) {
 		return groups.isEmpty() ? Set.of(Constraint.DEFAULT_GROUP)
 				: groups.valueStream().map(JsonNode::asString).collect(Collectors.toSet());
+	}
+
+	/**
+	 * Return the constraints that are enforced below a value with {@code @Valid}.
+	 * @param conversions the groups that replace others
+	 */
+	EnforcedConstraints cascade(JsonNode conversions) {
+		return new EnforcedConstraints(this.groups.stream()
+			.flatMap((group) -> conversions.has(group) ? names(conversions.get(group)).stream() : Stream.of(group))
+			.collect(Collectors.toSet()));
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
@@ -24,8 +25,15 @@ final class EnumSchemas {
 	/**
 	 * Make a schema refer to the definition of an enum.
 	 */
-	static void refer(SchemaWriter writer, JavaType type, ObjectNode schema) {
-		writer.refer(schema, type, "", (definition) -> describe(writer.mapper(), type, definition));
+	static void refer(SchemaWriter writer, JavaType type, UseSite site, ObjectNode schema) {
+		boolean anyCase = site.has(JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
+				|| site.has(JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_VALUES);
+		writer.refer(schema, type, anyCase, (definition) -> {
+			describe(writer.mapper(), type, definition);
+			if (anyCase) {
+				definition.put(Keywords.CASE_INSENSITIVE, true);
+			}
+		});
 	}
 
 	/**
@@ -33,7 +41,7 @@ final class EnumSchemas {
 	 */
 	static void referAsKey(SchemaWriter writer, JavaType type, ObjectNode schema) {
 		if (values(writer.mapper(), type).stream().allMatch(JsonNode::isString)) {
-			refer(writer, type, schema);
+			refer(writer, type, UseSite.UNSPECIFIED, schema);
 		}
 	}
 
@@ -46,6 +54,11 @@ final class EnumSchemas {
 			definition.put("type", "integer").put("format", "int32");
 		}
 		values.stream().distinct().forEach(definition.putArray("enum")::add);
+		List<String> names = Arrays.stream(constants(type)).map(Enum::name).toList();
+		if (definition.get("enum").size() == names.size()
+				&& !names.equals(values.stream().map((value) -> value.asString("")).toList())) {
+			names.forEach(definition.putArray(Keywords.ENUM_NAMES)::add);
+		}
 		describeDeserializer(mapper._deserializationContext(), type, values, definition);
 	}
 

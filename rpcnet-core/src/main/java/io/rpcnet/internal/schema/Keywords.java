@@ -15,7 +15,7 @@ public final class Keywords {
 	/** A missing value gets a default value instead of null or zero. */
 	public static final String HAS_DEFAULT = "hasDefault";
 
-	/** The serializer may leave out the property. */
+	/** The serializer leaves out the property if it is {@code null}, or {@code empty}. */
 	public static final String OMITTED = "x-omitted";
 
 	/** Other names under which the deserializer accepts the property. */
@@ -39,13 +39,34 @@ public final class Keywords {
 	/** The {@code @JsonFormat} pattern of a time. */
 	public static final String TIME_PATTERN = "x-time-pattern";
 
+	/** The {@code @JsonFormat} time zone of a time. */
+	public static final String TIME_ZONE = "x-time-zone";
+
+	/** The Java names of the constants of an enum, if they differ from the values. */
+	public static final String ENUM_NAMES = "x-enum-varnames";
+
+	/** A custom serializer writes the value, and does not report how. */
+	public static final String CUSTOM = "x-custom";
+
+	/**
+	 * How a class is written if that is not as a plain object. The last part may grow
+	 * without breaking readers.
+	 */
+	public static final String LAYOUT = "x-layout";
+
+	/** The deserializer accepts one item in place of the list. */
+	static final String SINGLE_VALUE = "x-single-value";
+
+	/** The deserializer ignores the case of property names or constants. */
+	static final String CASE_INSENSITIVE = "x-case-insensitive";
+
 	/** The enforced validation constraints that JSON Schema has no keyword for. */
 	public static final String CONSTRAINTS = "x-constraints";
 
 	/** All declared validation constraints, each with its keywords and groups. */
 	static final String VALIDATION = "x-validation";
 
-	/** Validation cascades to the properties of the value. */
+	/** Validation cascades to the properties of the value. An object converts groups. */
 	static final String VALID = "x-valid";
 
 	/**

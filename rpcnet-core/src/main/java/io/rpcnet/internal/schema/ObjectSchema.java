@@ -1,5 +1,10 @@
 package io.rpcnet.internal.schema;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -11,11 +16,13 @@ import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitable;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 /**
  * Fills in the definition of a class with the properties that the serializer writes and
@@ -35,6 +42,9 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 	private final BeanDescription description;
 
 	private final AcceptedProperties accepted;
+
+	/** The Java names of the described properties. */
+	private final Set<String> described = new HashSet<>();
 
 	ObjectSchema(SchemaWriter writer, JavaType type, ObjectNode definition) {
 		super(writer.context());
@@ -57,6 +67,17 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 		return this;
 	}
 
+	/**
+	 * State that the case of property names is ignored, if the place of use or the class
+	 * says so.
+	 */
+	ObjectSchema inAnyCase(boolean whereUsed) {
+		if (whereUsed || this.accepted.isCaseInsensitive()) {
+			this.definition.put(Keywords.CASE_INSENSITIVE, true);
+		}
+		return this;
+	}
+
 	void describe(JsonFormatVisitable serializer) {
 		serializer.acceptJsonFormatVisitor(new JsonFormatVisitorWrapper.Base(getContext()) {
 
@@ -75,10 +96,15 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 		if (this.accepted.acceptsAnyName()) {
 			this.definition.putObject("additionalProperties");
 		}
-		if (this.accepted.isCustom()) {
+		boolean ids = serializer instanceof BeanSerializerBase bean && bean.usesObjectId();
+		if (ids) {
+			this.definition.put(Keywords.LAYOUT, "an object or its id");
+		}
+		if (ids || this.accepted.isCustom()) {
 			this.definition.putObject(Keywords.ACCEPTS);
 		}
-		this.writer.constraints().ofClass(this.type.getRawClass()).addTo(this.definition);
+		Constraints.NONE.and(this.writer.constraints().ofClass(this.type.getRawClass(), this.described))
+			.addTo(this.definition);
 	}
 
 	private void require(String property) {
@@ -104,9 +130,7 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 		UseSite site = site(property);
 		ObjectNode schema = this.writer.describe(property.getType(), handler, site);
 		this.properties.set(property.getName(), schema);
-		if (mayBeOmitted(property)) {
-			schema.put(Keywords.OMITTED, true);
-		}
+		describeInclusion(property, schema);
 		SettableBeanProperty setter = this.accepted.byName().get(property.getName());
 		if (setter != null) {
 			describeSetter(setter, site, schema);
@@ -126,29 +150,38 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 	@Override
 	public void optionalProperty(String name, JsonFormatVisitable handler, JavaType type) {
 		this.properties.putIfAbsent(name,
-				this.writer.describe(type, handler, UseSite.UNSPECIFIED).put(Keywords.OMITTED, true));
+				this.writer.describe(type, handler, UseSite.UNSPECIFIED).put(Keywords.OMITTED, "null"));
 	}
 
 	private UseSite site(BeanProperty property) {
-		String pattern = property.findPropertyFormat(getContext().getConfig(), property.getType().getRawClass())
-			.getPattern();
-		Constraints constraints = this.description.findProperties()
-			.stream()
-			.filter((candidate) -> candidate.getName().equals(property.getName()))
-			.findFirst()
-			.map((found) -> this.writer.constraints().ofProperty(this.type.getRawClass(), found.getInternalName()))
-			.orElse(Constraints.NONE);
-		return UseSite.ofProperty(property.getMember(), pattern).with(constraints);
+		JsonFormat.Value format = property.findPropertyFormat(getContext().getConfig(),
+				property.getType().getRawClass());
+		Constraints constraints = Constraints.NONE;
+		for (BeanPropertyDefinition candidate : this.description.findProperties()) {
+			if (candidate.getName().equals(property.getName())) {
+				this.described.add(candidate.getInternalName());
+				constraints = this.writer.constraints()
+					.ofProperty(this.type.getRawClass(), candidate.getInternalName());
+			}
+		}
+		return UseSite.ofProperty(property.getMember(), format).with(constraints);
 	}
 
-	private boolean mayBeOmitted(BeanProperty property) {
+	private void describeInclusion(BeanProperty property, ObjectNode schema) {
 		JsonInclude.Value ofClass = this.description.findPropertyInclusion(JsonInclude.Value.empty());
 		JsonInclude.Include inclusion = ofClass
 			.withOverrides(property.findPropertyInclusion(getContext().getConfig(), this.type.getRawClass()))
 			.getValueInclusion();
 		boolean unwrapped = property.getMember() != null
 				&& !property.getMember().getDeclaringClass().isAssignableFrom(this.type.getRawClass());
-		return unwrapped || (inclusion != JsonInclude.Include.ALWAYS && inclusion != JsonInclude.Include.USE_DEFAULTS);
+		String omitted = switch (inclusion) {
+			case ALWAYS, USE_DEFAULTS -> unwrapped ? "null" : null;
+			case NON_NULL, NON_ABSENT -> "null";
+			default -> "empty";
+		};
+		if (omitted != null) {
+			schema.put(Keywords.OMITTED, omitted);
+		}
 	}
 
 	private void addIfOnlyAccepted(SettableBeanProperty setter) {
@@ -174,9 +207,14 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 		if (kotlin || setter.getMetadata().getValueNulls() == Nulls.FAIL) {
 			schema.put(Keywords.NON_NULL, true);
 		}
+		if (setter.getMetadata().getContentNulls() == Nulls.FAIL) {
+			for (String content : List.of("items", "additionalProperties")) {
+				schema.optional(content).ifPresent((value) -> ((ObjectNode) value).put(Keywords.NON_NULL, true));
+			}
+		}
 		AnnotatedMember getter = site.member();
-		if ((kotlin && !required)
-				|| (schema.has(Keywords.VALIDATION) && getter != null && this.accepted.isInitialized(getter))) {
+		boolean matters = schema.has(Keywords.VALIDATION) || schema.path(Keywords.OMITTED).asString("").equals("empty");
+		if ((kotlin && !required) || (matters && getter != null && this.accepted.isInitialized(getter))) {
 			schema.put(Keywords.HAS_DEFAULT, true);
 		}
 	}

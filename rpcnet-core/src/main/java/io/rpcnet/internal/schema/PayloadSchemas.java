@@ -143,7 +143,8 @@ public record PayloadSchemas(ContractDescription contract, JsonNode method) {
 				}
 			});
 		}
-		schema.remove(List.of(Keywords.ACCEPTS, Keywords.ALIASES, Keywords.ENUM_ALIASES, Keywords.ENUM_DEFAULT));
+		schema.remove(List.of(Keywords.ACCEPTS, Keywords.ALIASES, Keywords.ENUM_ALIASES, Keywords.ENUM_DEFAULT,
+				Keywords.SINGLE_VALUE, Keywords.CASE_INSENSITIVE));
 		removeInternals(schema);
 	}
 
@@ -155,6 +156,7 @@ public record PayloadSchemas(ContractDescription contract, JsonNode method) {
 	}
 
 	private static void removeInternals(ObjectNode schema) {
+		schema.remove(Keywords.CUSTOM);
 		// An object needs the markers of its properties, so each schema clears those it
 		// contains
 		for (String keyword : List.of("properties", "prefixItems")) {

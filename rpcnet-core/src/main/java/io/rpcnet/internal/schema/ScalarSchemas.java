@@ -3,6 +3,7 @@ package io.rpcnet.internal.schema;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;
+import java.time.LocalDate;
 import java.time.Year;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -93,8 +94,12 @@ final class ScalarSchemas {
 			return;
 		}
 		Format format = STRINGS.get(ClassUtils.resolvePrimitiveIfNecessary(raw).getName());
-		if (format != null && !site.timePattern().isEmpty()) {
-			describePattern(site.timePattern(), schema);
+		String pattern = site.format().getPattern();
+		if (format != null && !pattern.isEmpty() && !(raw == LocalDate.class && pattern.matches("(yyyy|uuuu)-MM-dd"))) {
+			describePattern(pattern, schema);
+			if (site.format().hasTimeZone()) {
+				schema.put(Keywords.TIME_ZONE, site.format().timeZoneAsString());
+			}
 		}
 		else if (format != null) {
 			format.addTo(schema);

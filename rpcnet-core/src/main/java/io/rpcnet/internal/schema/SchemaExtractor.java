@@ -36,7 +36,7 @@ final class SchemaExtractor {
 	}
 
 	ObjectNode extract(JsonNode schema) {
-		ObjectNode root = copy(schema, true, false);
+		ObjectNode root = copy(schema, this.constraints, EnforcedConstraints.NONE);
 		for (Runnable next = this.pending.poll(); next != null; next = this.pending.poll()) {
 			next.run();
 		}
@@ -48,11 +48,12 @@ final class SchemaExtractor {
 
 	/**
 	 * Copy a schema.
-	 * @param enforced whether the constraints in this schema are enforced
-	 * @param inherited whether those of the definitions that it refers to are enforced
+	 * @param enforced selects the constraints in this schema
+	 * @param inherited selects those of the definitions that it refers to
 	 */
-	private ObjectNode copy(JsonNode schema, boolean enforced, boolean inherited) {
-		boolean cascades = inherited || (enforced && schema.has(Keywords.VALID));
+	private ObjectNode copy(JsonNode schema, EnforcedConstraints enforced, EnforcedConstraints inherited) {
+		EnforcedConstraints cascades = schema.has(Keywords.VALID) ? enforced.cascade(schema.get(Keywords.VALID))
+				: inherited;
 		ObjectNode copy = JsonNodeFactory.instance.objectNode();
 		schema.forEachEntry((keyword, value) -> {
 			switch (keyword) {
@@ -69,18 +70,16 @@ final class SchemaExtractor {
 				default -> copy.set(keyword, value.deepCopy());
 			}
 		});
-		if (enforced) {
-			this.constraints.apply(schema.path(Keywords.VALIDATION), copy);
-		}
+		enforced.apply(schema.path(Keywords.VALIDATION), copy);
 		this.view.accept(copy);
 		return copy;
 	}
 
-	private void copyProperties(JsonNode properties, boolean enforced, ObjectNode copy) {
-		properties.forEachEntry((name, property) -> copy.set(name, copy(property, enforced, false)));
+	private void copyProperties(JsonNode properties, EnforcedConstraints enforced, ObjectNode copy) {
+		properties.forEachEntry((name, property) -> copy.set(name, copy(property, enforced, EnforcedConstraints.NONE)));
 	}
 
-	private JsonNode copyDiscriminator(JsonNode discriminator, boolean validated) {
+	private JsonNode copyDiscriminator(JsonNode discriminator, EnforcedConstraints validated) {
 		JsonNode copy = discriminator.deepCopy();
 		discriminator.path("mapping")
 			.forEachEntry((name, reference) -> copy.withObjectProperty("mapping")
@@ -88,9 +87,9 @@ final class SchemaExtractor {
 		return copy;
 	}
 
-	private String refer(String reference, boolean validated) {
+	private String refer(String reference, EnforcedConstraints validated) {
 		String name = reference.replace(Keywords.DEFINITIONS, "");
-		Use use = new Use(name, validated && isConstrained(this.source.path(name)));
+		Use use = new Use(name, isConstrained(this.source.path(name)) ? validated : EnforcedConstraints.NONE);
 		return Keywords.DEFINITIONS + this.names.computeIfAbsent(use, this::define);
 	}
 
@@ -110,7 +109,7 @@ final class SchemaExtractor {
 		return name;
 	}
 
-	private record Use(String name, boolean validated) {
+	private record Use(String name, EnforcedConstraints validated) {
 
 	}
 

@@ -3,7 +3,9 @@ package io.rpcnet.internal.schema;
 import java.nio.ByteBuffer;
 import java.util.Set;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.jsonFormatVisitors.JsonArrayFormatVisitor;
 import tools.jackson.databind.jsonFormatVisitors.JsonBooleanFormatVisitor;
@@ -71,6 +73,9 @@ final class SchemaVisitor extends JsonFormatVisitorWrapper.Base {
 		if (type.isTypeOrSubTypeOf(Set.class)) {
 			this.schema.put("uniqueItems", true);
 		}
+		if (this.site.has(JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY)) {
+			this.schema.put(Keywords.SINGLE_VALUE, true);
+		}
 		return new JsonArrayFormatVisitor.Base(getContext()) {
 
 			@Override
@@ -127,7 +132,7 @@ final class SchemaVisitor extends JsonFormatVisitorWrapper.Base {
 	@Override
 	public @Nullable JsonStringFormatVisitor expectStringFormat(JavaType type) {
 		if (!this.declared.isEnumType()) {
-			ScalarSchemas.describeString(type.getRawClass(), this.site, this.schema);
+			ScalarSchemas.describeString(scalar(type), this.site, this.schema);
 			return null;
 		}
 		this.schema.put("type", "string");
@@ -136,28 +141,34 @@ final class SchemaVisitor extends JsonFormatVisitorWrapper.Base {
 			// Not called for an enum with a custom serializer
 			@Override
 			public void enumTypes(Set<String> values) {
-				EnumSchemas.refer(SchemaVisitor.this.writer, SchemaVisitor.this.declared,
+				EnumSchemas.refer(SchemaVisitor.this.writer, SchemaVisitor.this.declared, SchemaVisitor.this.site,
 						SchemaVisitor.this.schema.removeAll());
 			}
 
 		};
 	}
 
+	// A class that wraps a primitive with @JsonValue can still be null
+	private Class<?> scalar(JavaType type) {
+		return this.declared.isPrimitive() ? type.getRawClass()
+				: ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
+	}
+
 	@Override
 	public @Nullable JsonNumberFormatVisitor expectNumberFormat(JavaType type) {
-		ScalarSchemas.describe("number", type.getRawClass(), this.schema);
+		ScalarSchemas.describe("number", scalar(type), this.schema);
 		return null;
 	}
 
 	@Override
 	public @Nullable JsonIntegerFormatVisitor expectIntegerFormat(JavaType type) {
-		ScalarSchemas.describe("integer", type.getRawClass(), this.schema);
+		ScalarSchemas.describe("integer", scalar(type), this.schema);
 		return null;
 	}
 
 	@Override
 	public @Nullable JsonBooleanFormatVisitor expectBooleanFormat(JavaType type) {
-		ScalarSchemas.describe("boolean", type.getRawClass(), this.schema);
+		ScalarSchemas.describe("boolean", scalar(type), this.schema);
 		return null;
 	}
 

@@ -1,19 +1,26 @@
 package io.rpcnet.internal.schema;
 
+import java.time.Month;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Nullness;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitable;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.bean.BeanAsArraySerializer;
@@ -76,8 +83,18 @@ final class SchemaWriter {
 					null, site.unwrapped());
 		}
 		ObjectNode schema = JsonNodeFactory.instance.objectNode();
-		if (!type.isJavaLangObject() && !isDeeper(type, MAX_PARAMETER_DEPTH)) {
+		if (type.isTypeOrSubTypeOf(JsonNode.class)) {
+			describeTree(type, schema);
+		}
+		else if (type.hasRawClass(Month.class)) {
+			// Jackson reports a string, but writes a number, and reads both
+			schema.put("title", "Month").putArray("examples").add(1);
+		}
+		else if (!type.isJavaLangObject() && !isDeeper(type, MAX_PARAMETER_DEPTH)) {
 			orAnything(type, schema, () -> describeValues(type, handler, site, schema));
+			if (schema.isEmpty()) {
+				schema.put(Keywords.CUSTOM, true);
+			}
 		}
 		if (!type.isPrimitive() && site.nullness() != Nullness.NON_NULL) {
 			Nullability.allow(schema);
@@ -85,8 +102,24 @@ final class SchemaWriter {
 		if (site.nullness() == Nullness.NULLABLE) {
 			schema.put(Keywords.OPTIONAL, true);
 		}
-		site.constraints().addTo(schema);
+		constraints(type, site, schema).addTo(schema);
 		return schema;
+	}
+
+	// A class that is written as a single value has no definition that could hold its own
+	private Constraints constraints(JavaType type, UseSite site, ObjectNode schema) {
+		boolean inline = site.constraints().cascade() != null && schema.findValue("$ref") == null;
+		return inline ? site.constraints().and(this.constraints.ofClass(type.getRawClass(), Set.of()))
+				: site.constraints();
+	}
+
+	private static void describeTree(JavaType type, ObjectNode schema) {
+		if (type.hasRawClass(ObjectNode.class)) {
+			schema.put("type", "object").putObject("additionalProperties");
+		}
+		else if (type.hasRawClass(ArrayNode.class)) {
+			schema.put("type", "array").putObject("items");
+		}
 	}
 
 	private static boolean isDeeper(JavaType type, int depth) {
@@ -106,15 +139,18 @@ final class SchemaWriter {
 		}
 		JsonFormatVisitable found = (handler != null) ? handler : this.context.findContentValueSerializer(type, null);
 		if (found instanceof BeanAsArraySerializer || found instanceof UnrolledBeanAsArraySerializer) {
-			schema.put("type", "array");
+			StringJoiner layout = new StringJoiner(", ", "an array of ", "");
+			((BeanSerializerBase) found).properties().forEachRemaining((property) -> layout.add(property.getName()));
+			schema.put("type", "array").put(Keywords.LAYOUT, layout.toString());
 			return;
 		}
 		found.acceptJsonFormatVisitor(new SchemaVisitor(this, schema, type, site, () -> {
 			// An annotation on a property may change how its type is written there
 			boolean different = found instanceof BeanSerializerBase
 					&& found != this.context.findContentValueSerializer(type, null);
-			refer(schema, type, (different && member != null) ? member : "",
-					(definition) -> new ObjectSchema(this, type, definition).describe(found));
+			boolean anyCase = site.has(JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_PROPERTIES);
+			refer(schema, type, List.of((different && member != null) ? member : "", anyCase),
+					(definition) -> new ObjectSchema(this, type, definition).inAnyCase(anyCase).describe(found));
 		}), type);
 	}
 

@@ -72,6 +72,7 @@ record SubtypeSchemas(SchemaWriter writer, JavaType type, TypeSerializer typeNam
 		this.writer.refer(schema, specialized, List.of(property, name(subtype)),
 				(definition) -> new ObjectSchema(this.writer, specialized, definition)
 					.discriminatedBy(property, name(subtype), !isDefault(subtype))
+					.inAnyCase(false)
 					.describe(context.findContentValueSerializer(specialized, null)));
 	}
 

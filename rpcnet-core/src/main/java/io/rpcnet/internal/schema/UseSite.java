@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +33,14 @@ import tools.jackson.databind.introspect.AnnotatedParameter;
  * @param annotated the type with the annotations of its type arguments, or null
  * @param nullMarked whether the declaration is in the scope of {@code @NullMarked}
  * @param member the property, whose annotations may change how the value is written
- * @param timePattern the {@code @JsonFormat} pattern, or an empty string
+ * @param format the {@code @JsonFormat} of the property
  * @param constraints the validation constraints
  */
 record UseSite(Nullness nullness, @Nullable AnnotatedType annotated, boolean nullMarked,
-		@Nullable AnnotatedMember member, String timePattern, Constraints constraints) {
+		@Nullable AnnotatedMember member, JsonFormat.Value format, Constraints constraints) {
 
-	static final UseSite UNSPECIFIED = new UseSite(Nullness.UNSPECIFIED, null, false, null, "", Constraints.NONE);
+	static final UseSite UNSPECIFIED = new UseSite(Nullness.UNSPECIFIED, null, false, null, JsonFormat.Value.empty(),
+			Constraints.NONE);
 
 	static UseSite of(Parameter parameter) {
 		return of(parameter.getDeclaringExecutable(), parameter.getAnnotatedType(),
@@ -56,7 +58,7 @@ record UseSite(Nullness nullness, @Nullable AnnotatedType annotated, boolean nul
 				: UNSPECIFIED;
 	}
 
-	static UseSite ofProperty(@Nullable AnnotatedMember member, String timePattern) {
+	static UseSite ofProperty(@Nullable AnnotatedMember member, JsonFormat.Value format) {
 		UseSite site;
 		if (member instanceof AnnotatedParameter parameter
 				&& parameter.getOwner().getMember() instanceof Executable creator) {
@@ -68,7 +70,7 @@ record UseSite(Nullness nullness, @Nullable AnnotatedType annotated, boolean nul
 		else {
 			site = of((member != null) ? member.getMember() : null);
 		}
-		return new UseSite(site.nullness, site.annotated, site.nullMarked, member, timePattern, Constraints.NONE);
+		return new UseSite(site.nullness, site.annotated, site.nullMarked, member, format, Constraints.NONE);
 	}
 
 	private static <M extends Member & AnnotatedElement> UseSite of(M owner, AnnotatedType type,
@@ -77,7 +79,7 @@ record UseSite(Nullness nullness, @Nullable AnnotatedType annotated, boolean nul
 		// Only kotlin-reflect can read the nullability of Kotlin types
 		boolean unreadable = kotlin && !KotlinDetector.isKotlinReflectPresent();
 		return new UseSite(unreadable ? Nullness.UNSPECIFIED : nullness.get(), type, !kotlin && isNullMarked(owner),
-				null, "", Constraints.NONE);
+				null, JsonFormat.Value.empty(), Constraints.NONE);
 	}
 
 	private static <M extends Member & AnnotatedElement> boolean isNullMarked(M member) {
@@ -94,12 +96,16 @@ record UseSite(Nullness nullness, @Nullable AnnotatedType annotated, boolean nul
 			.isPresent();
 	}
 
+	boolean has(JsonFormat.Feature feature) {
+		return Boolean.TRUE.equals(this.format.getFeature(feature));
+	}
+
 	UseSite with(Nullness other) {
-		return new UseSite(other, this.annotated, this.nullMarked, this.member, this.timePattern, this.constraints);
+		return new UseSite(other, this.annotated, this.nullMarked, this.member, this.format, this.constraints);
 	}
 
 	UseSite with(Constraints other) {
-		return new UseSite(this.nullness, this.annotated, this.nullMarked, this.member, this.timePattern, other);
+		return new UseSite(this.nullness, this.annotated, this.nullMarked, this.member, this.format, other);
 	}
 
 	/**
@@ -107,7 +113,7 @@ record UseSite(Nullness nullness, @Nullable AnnotatedType annotated, boolean nul
 	 */
 	UseSite unwrapped() {
 		UseSite content = content();
-		return new UseSite(Nullness.NULLABLE, content.annotated, this.nullMarked, this.member, this.timePattern,
+		return new UseSite(Nullness.NULLABLE, content.annotated, this.nullMarked, this.member, this.format,
 				this.constraints.unwrapped());
 	}
 
@@ -124,7 +130,7 @@ record UseSite(Nullness nullness, @Nullable AnnotatedType annotated, boolean nul
 			content = (arguments.length > 0) ? arguments[arguments.length - 1] : null;
 		}
 		return new UseSite((content != null) ? nullness(content) : Nullness.UNSPECIFIED, content, this.nullMarked, null,
-				this.timePattern, this.constraints.ofContent());
+				this.format, this.constraints.ofContent());
 	}
 
 	// Spring's Nullness does not read type arguments

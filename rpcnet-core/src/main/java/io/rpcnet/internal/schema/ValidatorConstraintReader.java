@@ -2,7 +2,9 @@ package io.rpcnet.internal.schema;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +25,7 @@ import jakarta.validation.metadata.ContainerDescriptor;
 import jakarta.validation.metadata.ContainerElementTypeDescriptor;
 import jakarta.validation.metadata.ElementDescriptor;
 import jakarta.validation.metadata.MethodDescriptor;
+import jakarta.validation.metadata.PropertyDescriptor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,8 +74,29 @@ final class ValidatorConstraintReader implements ConstraintReader {
 	}
 
 	@Override
-	public Constraints ofClass(Class<?> type) {
-		return read(type, (bean) -> bean);
+	public List<Constraint> ofClass(Class<?> type, Set<String> described) {
+		return ofClass(type, described, new HashSet<>()).toList();
+	}
+
+	private Stream<Constraint> ofClass(Class<?> type, Set<String> described, Set<Class<?>> visited) {
+		List<PropertyDescriptor> others = new ArrayList<>();
+		Constraints own = !visited.add(type) ? Constraints.NONE : read(type, (bean) -> {
+			others.addAll(bean.getConstrainedProperties());
+			return bean;
+		});
+		others.removeIf((property) -> described.contains(property.getPropertyName()));
+		return Stream.concat(own.declared().stream(), others.stream()
+			.flatMap((property) -> all(property, visited).map((found) -> found.on(property.getPropertyName()))));
+	}
+
+	private <E extends ElementDescriptor & CascadableDescriptor & ContainerDescriptor> Stream<Constraint> all(E element,
+			Set<Class<?>> visited) {
+		return Stream
+			.of(read(element).declared().stream(),
+					element.isCascaded() ? ofClass(element.getElementClass(), Set.of(), visited)
+							: Stream.<Constraint>empty(),
+					element.getConstrainedContainerElementTypes().stream().flatMap((content) -> all(content, visited)))
+			.flatMap(Function.identity());
 	}
 
 	private Constraints read(Class<?> type, Function<BeanDescriptor, @Nullable ElementDescriptor> selector) {
@@ -101,7 +125,17 @@ final class ValidatorConstraintReader implements ConstraintReader {
 					.map(ValidatorConstraintReader::read)
 					.orElse(null)
 				: null;
-		return new Constraints(declared, element instanceof CascadableDescriptor value && value.isCascaded(), content);
+		return new Constraints(declared,
+				(element instanceof CascadableDescriptor value && value.isCascaded()) ? conversions(value) : null,
+				content);
+	}
+
+	private static Map<String, SortedSet<String>> conversions(CascadableDescriptor value) {
+		Map<String, SortedSet<String>> conversions = new TreeMap<>();
+		value.getGroupConversions()
+			.forEach((conversion) -> expand(conversion.getTo(),
+					conversions.computeIfAbsent(conversion.getFrom().getSimpleName(), (from) -> new TreeSet<>())));
+		return conversions;
 	}
 
 	private static boolean isValue(ContainerElementTypeDescriptor element) {

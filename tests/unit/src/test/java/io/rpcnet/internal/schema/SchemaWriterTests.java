@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.Month;
 import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
@@ -153,8 +154,8 @@ class SchemaWriterTests {
 
 	@Test
 	void enumHasTheValuesThatAreWritten() {
-		assertThat(request(Values.class).at("/$defs/Colour"))
-			.isEqualTo(json("{'title': 'Colour', 'type': 'string', 'enum': ['red', 'green']}"));
+		assertThat(request(Values.class).at("/$defs/Colour")).isEqualTo(json(
+				"{'title': 'Colour', 'type': 'string', 'enum': ['red', 'green'], 'x-enum-varnames': ['RED', 'LIME']}"));
 		assertThat(request(Level.class).get("enum")).isEqualTo(json("[10, 20]"));
 		assertFits(Level.HIGH, Level.class);
 	}
@@ -164,6 +165,17 @@ class SchemaWriterTests {
 		assertThat(request(Lenient.class).get("examples")).isEqualTo(json("['YES']"));
 		assertThat(errors("\"yes\"", Lenient.class)).isEmpty();
 		assertThat(response(Lenient.class).get("enum")).isEqualTo(json("['YES']"));
+	}
+
+	@Test
+	void lenientFormatsAreStated() {
+		@NullMarked
+		@JsonFormat(with = JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
+		record Search(@JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY) List<String> tags) {
+		}
+		assertThat(request(Search.class).path("x-case-insensitive").asBoolean()).isTrue();
+		assertThat(request(Search.class).at("/properties/tags/x-single-value").asBoolean()).isTrue();
+		assertFits(Month.MAY, Month.class);
 	}
 
 	@Test
