@@ -144,6 +144,10 @@ final class BenchCommand {
 		catch (Terminal.ClosedException ex) {
 			// The exit status still reports the outcome
 		}
+		CallFailedException failure = this.measurement.firstFailure();
+		if (failure != null) {
+			this.session.terminal().say("! First error: " + failure.getMessage());
+		}
 		if (interrupted) {
 			this.session.terminal().say("! Interrupted after %d of %d calls.".formatted(this.sent, this.calls));
 			Thread.currentThread().interrupt();
@@ -161,9 +165,11 @@ final class BenchCommand {
 			result.at("failed")
 				.fields()
 				.forEach((status, count) -> terminal.print("%s failed: %s".formatted(count, status)));
-			StringBuilder times = new StringBuilder();
-			result.at("millis").fields().forEach((name, time) -> times.append("  %s %s ms".formatted(name, time)));
-			terminal.print(times.toString().strip());
+			if (result.at("succeeded").number() > 0) {
+				StringBuilder times = new StringBuilder();
+				result.at("millis").fields().forEach((name, time) -> times.append("  %s %s ms".formatted(name, time)));
+				terminal.print(times.toString().strip());
+			}
 		}
 		if (this.maxDelay > LATE) {
 			terminal.say("! This machine sent calls up to %d ms late, which adds to the latencies. Try a lower --rate."

@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.connection.Answers;
+import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Frame;
 import io.rpcnet.cli.schema.Schema;
@@ -27,8 +28,24 @@ final class CallCommand {
 			throw new MisuseException("'call' needs a method in the form contract.method");
 		}
 		try (Callee callee = Callee.find(this.session, words.get(0))) {
-			call(callee, words.subList(1, words.size()));
+			try {
+				call(callee, words.subList(1, words.size()));
+			}
+			catch (CallFailedException ex) {
+				throw explain(ex, callee.method());
+			}
 		}
+	}
+
+	/**
+	 * Replace the advice to run {@code rpcnet describe} where that would also fail.
+	 */
+	private static CallFailedException explain(CallFailedException failure, Method method) {
+		if (method.whyUnknown() == null || !failure.error().at("advice").text().contains("rpcnet describe")) {
+			return failure;
+		}
+		return failure.withAdvice("The CLI cannot describe the method, or call it as a stream or channel, because %s."
+			.formatted(method.whyUnknown()));
 	}
 
 	private void call(Callee callee, List<String> words) {

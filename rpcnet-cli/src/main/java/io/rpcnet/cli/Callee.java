@@ -32,7 +32,8 @@ record Callee(Node node, Method method, CallOptions options) implements AutoClos
 		CalleeFinder finder = new CalleeFinder(route, session.contractVersion());
 		Target target = session.target();
 		String name = session.line().value("--node");
-		Callee found = (name != null) ? finder.on(NamedNode.connect(target, name)) : finder.among(target);
+		Callee found = (name != null) ? finder.on(NamedNode.connect(target, name), target.trace())
+				: finder.among(target);
 		// The calls of a benchmark must not share an id
 		String requestId = (target.trace().isEnabled() && session.line().command().equals("call"))
 				? HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()) : null;

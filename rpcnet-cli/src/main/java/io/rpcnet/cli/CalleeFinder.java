@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.CallOptions;
+import io.rpcnet.cli.connection.Trace;
 
 /**
  * Finds a node that accepts calls to a method.
@@ -71,8 +72,9 @@ final class CalleeFinder {
 			for (Node node : withoutContract) {
 				if (mayFailOver(node)) {
 					unused.remove(node);
-					return new Callee(node, Method.unknown(this.route, this.version), CallOptions.NONE);
+					return new Callee(node, undescribed(), CallOptions.NONE);
 				}
+				reason = (reason != null) ? reason : DrainingWorkers.find(node, this.contract, this.version);
 			}
 		}
 		finally {
@@ -86,12 +88,22 @@ final class CalleeFinder {
 	/**
 	 * Return the method of a node that the user has chosen, even if it is draining.
 	 */
-	Callee on(NamedNode named) {
+	Callee on(NamedNode named, Trace trace) {
 		try {
+			if (named.identity() != null && DrainingWorkers.isDraining(named.member())) {
+				throw DrainingWorkers
+					.failure("The attached worker '%s' is draining, so its director forwards no calls to it."
+						.formatted(named.label()));
+			}
 			// Otherwise, the director of an attached worker would respond in its place
 			Callee callee = (named.identity() == null || named.exports(this.contract)) ? describe(named.node()) : null;
 			if (callee == null) {
-				throw missing("Node '%s' does not have".formatted(named.label()));
+				CallFailedException draining = named.forwards(this.contract)
+						? DrainingWorkers.find(named.node(), this.contract, this.version) : null;
+				throw (draining != null) ? draining : missing("Node '%s' does not have".formatted(named.label()));
+			}
+			if (named.forwards(this.contract)) {
+				trace.log("%s is a director, so it forwards the call to a worker", named.label());
 			}
 			return new Callee(callee.node(), callee.method(), new CallOptions(Map.of(), named.identity(), null));
 		}
@@ -115,7 +127,9 @@ final class CalleeFinder {
 		catch (CallFailedException ex) {
 			if (ex.isUnimplemented() || ex.isRefused()) {
 				// The caller may still be permitted to call the method
-				return Method.unknown(this.route, this.version);
+				return Method.unknown(this.route, this.version,
+						ex.isRefused() ? "permission to call 'rpcnet.Catalog' is denied (%s)".formatted(ex.getMessage())
+								: "'rpcnet.Catalog' is not available on the node");
 			}
 			throw ex;
 		}
@@ -124,8 +138,12 @@ final class CalleeFinder {
 			throw new MisuseException("there is no method '%s'; %s has %s".formatted(this.route, this.contract,
 					String.join(", ", new TreeSet<>(Catalog.names(catalog.methods())))));
 		}
-		return (method == null && catalog.forwarded().contains(this.contract))
-				? Method.unknown(this.route, this.version) : method;
+		return (method == null && catalog.forwarded().contains(this.contract)) ? undescribed() : method;
+	}
+
+	private Method undescribed() {
+		return Method.unknown(this.route, this.version,
+				"the director's 'rpcnet.Catalog' has no description of '%s'".formatted(this.contract));
 	}
 
 	/**
@@ -155,7 +173,8 @@ final class CalleeFinder {
 		return new CallFailedException("UNIMPLEMENTED",
 				"%s %sthe contract '%s'.".formatted(subject,
 						(this.version > 0) ? "version %d of ".formatted(this.version) : "", this.contract),
-				"Run 'rpcnet describe' to list the contracts. A director has only its own, and those in 'rpcnet.director.forward'.");
+				"Run 'rpcnet describe' to list the contracts. A director has only its own, and those in 'rpcnet.director.forward'. "
+						+ DrainingWorkers.HINT);
 	}
 
 }

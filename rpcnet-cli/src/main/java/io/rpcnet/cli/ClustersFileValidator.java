@@ -1,10 +1,11 @@
 package io.rpcnet.cli;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+
+import io.rpcnet.cli.input.Spelling;
 
 /**
  * Finds keys of the clusters file that have no effect. They get a warning, because a
@@ -88,22 +89,7 @@ final class ClustersFileValidator {
 	private static boolean resemblesVerify(String property) {
 		String letters = property.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
 		return letters.contains("verif") || letters.contains("hostname")
-				|| distance(letters, "verifyhostnames") <= MAX_TYPOS;
-	}
-
-	/** Return the Levenshtein distance. */
-	private static int distance(String one, String other) {
-		int[] row = new int[other.length() + 1];
-		Arrays.setAll(row, (column) -> column);
-		for (int i = 0; i < one.length(); i++) {
-			int diagonal = row[0]++;
-			for (int j = 0; j < other.length(); j++) {
-				int replaced = diagonal + ((one.charAt(i) != other.charAt(j)) ? 1 : 0);
-				diagonal = row[j + 1];
-				row[j + 1] = Math.min(replaced, Math.min(row[j], diagonal) + 1);
-			}
-		}
-		return row[other.length()];
+				|| Spelling.isWithin(MAX_TYPOS, letters, "verifyhostnames");
 	}
 
 	// A token that an editor has wrapped onto a separate line is read as a key

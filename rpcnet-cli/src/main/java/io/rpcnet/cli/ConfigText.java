@@ -1,11 +1,16 @@
 package io.rpcnet.cli;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+
+import io.rpcnet.cli.input.UnicodeReader;
 
 /**
  * Reads the clusters file and files with secrets, in the encodings in which editors and
@@ -41,16 +46,15 @@ final class ConfigText {
 	}
 
 	private static String decode(byte[] content) {
-		// These files begin with a byte-order mark or an ASCII character
-		if (content.length > 1 && (content[0] == 0 || content[0] == (byte) 0xFE)) {
-			return new String(content, StandardCharsets.UTF_16BE);
+		try (Reader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
+			StringWriter text = new StringWriter();
+			reader.transferTo(text);
+			return text.toString();
 		}
-		if (content.length > 1 && (content[1] == 0 || content[1] == (byte) 0xFE)) {
-			return new String(content, StandardCharsets.UTF_16LE);
+		catch (IOException ex) {
+			// The fallback of the JDK's PropertyResourceBundle
+			return new String(content, StandardCharsets.ISO_8859_1);
 		}
-		String text = new String(content, StandardCharsets.UTF_8);
-		// The fallback of the JDK's PropertyResourceBundle
-		return (text.indexOf('\uFFFD') < 0) ? text : new String(content, StandardCharsets.ISO_8859_1);
 	}
 
 }

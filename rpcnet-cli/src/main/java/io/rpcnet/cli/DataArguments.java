@@ -71,11 +71,11 @@ record DataArguments(Method method, Validator validator) {
 	}
 
 	/**
-	 * An object is the only argument itself wherever it can be.
+	 * An object is the only argument itself wherever it can be, also as text.
 	 */
 	private static boolean namesTheParameter(Set<String> names, Parameter parameter) {
-		Schema type = parameter.type();
-		if (parameter.name().isEmpty() || type.kind() == Kind.ANY) {
+		Schema type = parameter.type().withoutArray();
+		if (parameter.name().isEmpty() || type.kind() == Kind.ANY || parameter.type().isFreeText()) {
 			return false;
 		}
 		boolean onlyName = names.size() == 1 && names.contains(parameter.name());
@@ -85,7 +85,7 @@ record DataArguments(Method method, Validator validator) {
 		if (type.kind() == Kind.SEALED) {
 			return onlyName && !parameter.name().equals(new SealedType(type).discriminator());
 		}
-		return onlyName || (type.isExact() && !type.isFreeText());
+		return onlyName || type.isExact();
 	}
 
 	private @Nullable Json byName(Json object, List<Parameter> parameters) {
@@ -115,6 +115,16 @@ record DataArguments(Method method, Validator validator) {
 		}
 		for (Parameter parameter : parameters.subList(0, values.size())) {
 			this.validator.validate(values.get(parameter.index()), parameter.type(), parameter.label());
+		}
+		List<String> omitted = new ArrayList<>();
+		for (Parameter parameter : parameters.subList(values.size(), parameters.size())) {
+			if (!parameter.type().isOptional()) {
+				omitted.add(parameter.label());
+			}
+		}
+		if (!omitted.isEmpty()) {
+			this.validator.warn("the data omits %s, so the service uses a default such as null or 0; %s"
+				.formatted(String.join(", ", omitted), this.method.usage()));
 		}
 		return parameters.isEmpty() ? null : array;
 	}

@@ -71,6 +71,7 @@ final class DescribeCommand {
 				if (describe(node, name)) {
 					return;
 				}
+				reason = (reason != null) ? reason : DrainingWorkers.find(node, name, 0);
 			}
 			catch (CallFailedException ex) {
 				reason = (reason != null) ? reason : ex;
@@ -78,7 +79,7 @@ final class DescribeCommand {
 		}
 		throw (reason != null) ? reason
 				: new CallFailedException("UNIMPLEMENTED", "None of the queried nodes describes '%s'.".formatted(name),
-						"Run 'rpcnet describe' to list the contracts.");
+						"Run 'rpcnet describe' to list the contracts. " + DrainingWorkers.HINT);
 	}
 
 	private boolean describe(Node node, String name) {

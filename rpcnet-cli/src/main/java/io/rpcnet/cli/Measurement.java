@@ -22,6 +22,8 @@ final class Measurement {
 
 	private final Map<String, Long> failures = new TreeMap<>();
 
+	private @Nullable CallFailedException firstFailure;
+
 	private long open;
 
 	/**
@@ -39,9 +41,14 @@ final class Measurement {
 		}
 		else {
 			this.failures.merge(failure.status(), 1L, Long::sum);
+			this.firstFailure = (this.firstFailure != null) ? this.firstFailure : failure;
 		}
 		this.open--;
 		notifyAll();
+	}
+
+	synchronized @Nullable CallFailedException firstFailure() {
+		return this.firstFailure;
 	}
 
 	/**

@@ -19,9 +19,10 @@ import io.rpcnet.cli.schema.TypeNames;
  * @param item the type of what a channel takes in any number, or null for other methods
  * @param response the type of a response, or null if there is none
  * @param idempotent whether it may be called again
+ * @param whyUnknown why the node does not describe the method, or null if it does
  */
 record Method(String route, int version, String interaction, @Nullable List<Parameter> parameters,
-		@Nullable Schema item, @Nullable Schema response, boolean idempotent) {
+		@Nullable Schema item, @Nullable Schema response, boolean idempotent, @Nullable String whyUnknown) {
 
 	/**
 	 * Read an entry of {@link Catalog#methods()}.
@@ -34,15 +35,16 @@ record Method(String route, int version, String interaction, @Nullable List<Para
 				parameters(method.at(channel ? "parameters" : "request"), method.at("parameterNames").items()),
 				channel ? Schema.of(method.at("request")) : null,
 				method.at("response").isNull() ? null : Schema.of(method.at("response")),
-				method.at("idempotent").isTrue());
+				method.at("idempotent").isTrue(), null);
 	}
 
 	/**
 	 * Return a method of which only the name is known.
 	 * @param version the version of its contract, or 0 for the newest
+	 * @param cause why there is no description, as a clause
 	 */
-	static Method unknown(String route, int version) {
-		return new Method(route, version, "request-response", null, null, Schema.ANYTHING, false);
+	static Method unknown(String route, int version, String cause) {
+		return new Method(route, version, "request-response", null, null, Schema.ANYTHING, false, cause);
 	}
 
 	private static List<Parameter> parameters(Json request, List<Json> names) {
@@ -87,7 +89,9 @@ record Method(String route, int version, String interaction, @Nullable List<Para
 			taken.add("stream of " + TypeNames.of(this.item));
 		}
 		String result = (this.response == null) ? "nothing" : TypeNames.ofResult(this.response);
-		return "%s(%s) -> %s%s%s".formatted(name(), String.join(", ", taken), isStream() ? "stream of " : "", result,
+		// The single result of a channel, such as a Mono, may be empty
+		boolean many = isStream() && !(isChannel() && (this.response == null || this.response.isOptional()));
+		return "%s(%s) -> %s%s%s".formatted(name(), String.join(", ", taken), many ? "stream of " : "", result,
 				this.idempotent ? "  (idempotent)" : "");
 	}
 

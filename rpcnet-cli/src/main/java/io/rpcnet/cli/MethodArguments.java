@@ -11,6 +11,7 @@ import io.rpcnet.cli.input.Spelling;
 import io.rpcnet.cli.input.ValueAssembler;
 import io.rpcnet.cli.input.Words;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.schema.InvalidValueException;
 import io.rpcnet.cli.schema.Schema;
 import io.rpcnet.cli.schema.Schema.Kind;
 import io.rpcnet.cli.schema.Validator;
@@ -29,6 +30,9 @@ final class MethodArguments {
 	private final Validator validator;
 
 	private final List<List<Assignment>> assignments = new ArrayList<>();
+
+	/** Warnings about positional words that may be meant for an omitted parameter. */
+	private final List<String> doubts = new ArrayList<>();
 
 	private MethodArguments(Method method, List<Parameter> parameters, Validator validator) {
 		this.method = method;
@@ -50,11 +54,24 @@ final class MethodArguments {
 		List<Parameter> parameters = method.parameters();
 		if (parameters == null) {
 			parameters = new ArrayList<>();
-			while (parameters.size() < words.size()) {
+			for (String word : words) {
+				requireNoFile(word);
 				parameters.add(new Parameter("", parameters.size(), Schema.ANYTHING));
 			}
 		}
 		return new MethodArguments(method, parameters, validator).read(words);
+	}
+
+	/**
+	 * Without a type, a file cannot be told from text that starts with {@code @}.
+	 */
+	private static void requireNoFile(String word) {
+		int end = word.indexOf("=@");
+		if (word.startsWith("@") || (end > 0 && isIdentifier(word.substring(0, end)))) {
+			throw new InvalidValueException(
+					"'%s' cannot be read as a file, because its type is unknown".formatted(word))
+				.withQuotingHint(word);
+		}
 	}
 
 	private @Nullable Json read(List<String> words) {
@@ -76,7 +93,11 @@ final class MethodArguments {
 			values.add(given.isEmpty() ? null
 					: new ValueAssembler(this.validator).assemble(given, parameter.type(), parameter.label()));
 		}
-		return new ArgumentList(this.method, this.parameters).payload(values, this.validator);
+		Json payload = new ArgumentList(this.method, this.parameters).payload(values, this.validator);
+		if (values.contains(null)) {
+			this.doubts.forEach(this.validator::warn);
+		}
+		return payload;
 	}
 
 	private boolean isNamed(String word) {
@@ -164,16 +185,25 @@ final class MethodArguments {
 			throw new MisuseException("there is no parameter '%s'; %s To send the whole argument as a value, %s"
 				.formatted(name, problem, fix));
 		}
-		if (likeName && next != null && next.name().isEmpty()) {
+		// For an unknown method, a single warning covers all arguments
+		if (!likeName || next == null || this.method.parameters() == null) {
+			return;
+		}
+		if (next.name().isEmpty()) {
 			this.validator.warn(("the node does not report the parameter names of %s, so all of '%s' is sent as "
 					+ "the value; pass values by position, or with -d")
 				.formatted(this.method.route(), word));
+		}
+		else {
+			this.doubts.add("there is no parameter '%s', so all of '%s' is sent as %s; %s".formatted(name, word,
+					next.name(), this.method.usage()));
 		}
 	}
 
 	private @Nullable Parameter similarParameter(String name) {
 		for (Parameter parameter : this.parameters) {
-			if (!parameter.name().isEmpty() && Spelling.resembles(name, parameter.name())) {
+			if (!parameter.name().isEmpty()
+					&& (Spelling.resembles(name, parameter.name()) || Spelling.abbreviates(name, parameter.name()))) {
 				return parameter;
 			}
 		}

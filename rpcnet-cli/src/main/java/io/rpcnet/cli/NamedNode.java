@@ -46,7 +46,8 @@ record NamedNode(Node node, Json member, @Nullable String identity) {
 					"--node needs the 'rpcnet:read' permission. Without it, specify the node's address with --to.");
 		}
 		throw new MisuseException(
-				"there is no node '%s'; available nodes: %s".formatted(name, String.join(", ", labels)));
+				"there is no node '%s' (an attached worker is visible only on its director); available nodes: %s"
+					.formatted(name, String.join(", ", labels)));
 	}
 
 	private static @Nullable NamedNode find(Target target, Address address, String name, Set<String> labels) {
@@ -143,6 +144,14 @@ record NamedNode(Node node, Json member, @Nullable String identity) {
 
 	String label() {
 		return this.member.at("label").text();
+	}
+
+	/**
+	 * Return whether the node is a director that does not serve a contract itself.
+	 */
+	boolean forwards(String contract) {
+		return this.member.at("role").text().equals("director") && !contract.startsWith("rpcnet.")
+				&& !exports(contract);
 	}
 
 	boolean exports(String contract) {

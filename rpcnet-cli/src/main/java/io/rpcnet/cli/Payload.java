@@ -18,6 +18,10 @@ import io.rpcnet.cli.schema.Validator;
  */
 final class Payload {
 
+	private static final String UNTYPED = "%s. The arguments are therefore sent unchecked and by position, as JSON if "
+			+ "they are valid JSON and otherwise as strings. Names, as in name=value, become part of the value, "
+			+ "and a parameter of bytes receives JSON text, including its quotes";
+
 	private Payload() {
 	}
 
@@ -32,12 +36,16 @@ final class Payload {
 		Schema type = (parameters != null && parameters.size() == 1) ? parameters.get(0).type() : Schema.ANYTHING;
 		try {
 			DataOption data = DataOption.of(session);
+			Validator validator = validator(session);
+			if (method.whyUnknown() != null && (data != null || !words.isEmpty())) {
+				validator.warn(UNTYPED.formatted(method.whyUnknown()));
+			}
 			if (data == null) {
-				return encode(MethodArguments.read(method, words, validator(session)), type);
+				return encode(MethodArguments.read(method, words, validator), type);
 			}
 			data.requireAlone(words);
 			return (type.isBinary() && !data.isInline()) ? data.open().bytes()
-					: encode(new DataArguments(method, validator(session)).read(data.text()), type);
+					: encode(new DataArguments(method, validator).read(data.text()), type);
 		}
 		catch (InvalidValueException ex) {
 			throw new MisuseException(ex.getMessage());

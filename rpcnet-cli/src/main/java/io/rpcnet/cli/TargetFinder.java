@@ -1,5 +1,6 @@
 package io.rpcnet.cli;
 
+import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,7 @@ final class TargetFinder {
 		}
 		List<Address> addresses = addresses();
 		ConnectionSettings settings = new ConnectionSettings(this.line, this.file, this.name);
+		warnAboutFileNames();
 		boolean plain = settings.isEnabled("plain");
 		String token = settings.token();
 		if (plain && token != null) {
@@ -73,6 +75,17 @@ final class TargetFinder {
 		return new Target(addresses, plain ? null : settings.tls(this.development), token,
 				this.line.duration("--timeout", TIMEOUT), !this.line.has("--to") && configuredAddresses().isEmpty(),
 				this.line.has("--verbose") ? new Trace(this.terminal::say) : Trace.OFF);
+	}
+
+	private void warnAboutFileNames() {
+		for (String option : List.of("--token", "--key-password", "--ca-password")) {
+			String value = this.line.value(option);
+			// The value may be the secret after all, so it is never printed
+			if (value != null && !value.startsWith("@") && new File(value).isFile()) {
+				warn("The value of %s is the name of a file. To read that file, write '%s @FILE'.".formatted(option,
+						option));
+			}
+		}
 	}
 
 	private void warn(String message) {

@@ -46,6 +46,13 @@ public final class CallFailedException extends RuntimeException {
 	}
 
 	/**
+	 * Return this error with other advice.
+	 */
+	public CallFailedException withAdvice(String advice) {
+		return new CallFailedException(String.valueOf(getMessage()), withAdvice(this.error, advice));
+	}
+
+	/**
 	 * Return all fields, for programs.
 	 */
 	public Json error() {

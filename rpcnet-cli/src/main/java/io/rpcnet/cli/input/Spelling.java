@@ -24,14 +24,29 @@ public final class Spelling {
 		return isWithin(edits, one, other);
 	}
 
+	/**
+	 * Return whether a name is the start of another name, or omits some of its letters
+	 * after the first.
+	 */
+	public static boolean abbreviates(String typed, String name) {
+		String letters = normalize(typed);
+		String full = normalize(name);
+		int matched = 0;
+		for (int i = 0; i < full.length() && matched < letters.length(); i++) {
+			matched += (full.charAt(i) == letters.charAt(matched)) ? 1 : 0;
+		}
+		return matched > 0 && matched == letters.length() && letters.charAt(0) == full.charAt(0);
+	}
+
 	private static String normalize(String name) {
 		return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
 	}
 
 	/**
-	 * An edit inserts, removes or replaces a character, or swaps two adjacent ones.
+	 * Return whether a few edits make two strings equal. An edit inserts, removes or
+	 * replaces a character, or swaps two adjacent ones.
 	 */
-	private static boolean isWithin(int edits, String one, String other) {
+	public static boolean isWithin(int edits, String one, String other) {
 		int same = 0;
 		while (same < one.length() && same < other.length() && one.charAt(same) == other.charAt(same)) {
 			same++;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @see "RFC 4627, section 3"
  */
-final class UnicodeReader extends Reader {
+public final class UnicodeReader extends Reader {
 
 	private static final int BUFFER_SIZE = 8192;
 
@@ -33,7 +33,7 @@ final class UnicodeReader extends Reader {
 
 	private long line = 1;
 
-	UnicodeReader(InputStream stream) {
+	public UnicodeReader(InputStream stream) {
 		this.stream = stream;
 	}
 

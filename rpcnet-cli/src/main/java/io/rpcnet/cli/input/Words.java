@@ -59,8 +59,10 @@ public final class Words {
 	 * Read data: JSON, or text without quotes where a string is expected.
 	 */
 	public static Json readData(String data, Schema type, String path) {
-		boolean unquoted = type.kind() == Kind.STRING && !data.stripLeading().startsWith("\"");
-		return unquoted ? read(type.isFreeText() ? data : data.strip(), type, path) : parse(data, path);
+		if (type.kind() == Kind.STRING && !data.stripLeading().startsWith("\"")) {
+			return read(type.isFreeText() ? data : data.strip(), type, path);
+		}
+		return (type.isFreeText() && !type.isBytes()) ? parseOrSuggestQuotes(data, path) : parse(data, path);
 	}
 
 	private static Json readSingle(String word, Schema type, String path) {
@@ -87,7 +89,8 @@ public final class Words {
 			case BOOLEAN -> (word.equals("true") || word.equals("false")) ? new Json.Literal(word) : null;
 			case LIST, OBJECT -> startsLikeJson(word) ? parse(word, path) : null;
 			case SEALED -> (startsLikeJson(word) || isJson(word)) ? parse(word, path) : null;
-			case ANY -> isJson(word) ? parse(word, path) : Json.of(word);
+			case ANY -> isJson(word) ? parse(word, path)
+					: startsLikeJson(word) ? parseOrSuggestQuotes(word, path) : Json.of(word);
 		};
 	}
 
@@ -127,6 +130,15 @@ public final class Words {
 		}
 		catch (JsonReader.JsonException ex) {
 			throw new InvalidValueException("%s is not valid JSON: %s".formatted(path, ex.getMessage()));
+		}
+	}
+
+	private static Json parseOrSuggestQuotes(String text, String path) {
+		try {
+			return parse(text, path);
+		}
+		catch (InvalidValueException ex) {
+			throw ex.withQuotingHint(text);
 		}
 	}
 

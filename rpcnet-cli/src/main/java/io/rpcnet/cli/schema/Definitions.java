@@ -62,7 +62,16 @@ public final class Definitions {
 	}
 
 	private static boolean needsDefinition(Schema type) {
-		return type.isObject() || type.kind() == Kind.LIST || type.kind() == Kind.ANY || !type.constants().isEmpty();
+		return type.isObject() || type.kind() == Kind.LIST || type.kind() == Kind.ANY || !type.constants().isEmpty()
+				|| !openConstants(type).isEmpty();
+	}
+
+	/**
+	 * An enum with a custom creator may accept any string, so its constants are examples.
+	 */
+	private static List<Json> openConstants(Schema type) {
+		List<Json> examples = type.keyword("examples").items();
+		return (examples.size() > 1) ? examples : List.of();
 	}
 
 	private void addRequest(Schema type) {
@@ -89,6 +98,10 @@ public final class Definitions {
 		if (type.kind() == Kind.SEALED) {
 			return List.of("%s = %s  (selected by %s)".formatted(name, TypeNames.structure(type),
 					Messages.shorten(new SealedType(type).discriminator())));
+		}
+		if (!openConstants(type).isEmpty()) {
+			return List.of("%s = %s  (such as %s)".formatted(name, TypeNames.structure(type),
+					Messages.list(openConstants(type), (constant) -> Messages.shorten(constant.text()))));
 		}
 		if (type.properties().isEmpty()) {
 			return List.of(name + " = " + TypeNames.structure(type) + notes(enumAliases(type)));

@@ -24,6 +24,14 @@ public final class InvalidValueException extends RuntimeException {
 		return new InvalidValueException(Messages.mismatch(value, type, path));
 	}
 
+	/**
+	 * Add how to send malformed JSON as a string.
+	 */
+	public InvalidValueException withQuotingHint(String text) {
+		return new InvalidValueException("%s; to send it as text, write it as a JSON string: %s".formatted(this.message,
+				Messages.shorten(Json.of(text).toString())));
+	}
+
 	public static InvalidValueException givenTwice(String path) {
 		return new InvalidValueException(path + " is given more than once");
 	}

@@ -55,8 +55,9 @@ final class Numbers {
 		else if (type.format().equals("float") || type.format().equals("double")) {
 			String nearest = nearest(number, type.format().equals("float"));
 			if (nearest != null) {
-				throw new InvalidValueException("%s is a %s, so the service would read %s as %s".formatted(path,
-						type.format(), Messages.quote(value), nearest));
+				String fix = nearest.endsWith("Infinity") ? "a number closer to zero" : nearest + " instead";
+				throw new InvalidValueException("%s is a %s, so the service would read %s as %s; write %s"
+					.formatted(path, type.format(), Messages.quote(value), nearest, fix));
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package io.rpcnet.cli.schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -203,7 +204,21 @@ public final class Schema {
 				return constant;
 			}
 		}
-		return keyword("x-enum-aliases").fields().get(name);
+		Map<String, Json> aliases = keyword("x-enum-aliases").fields();
+		return (aliases.containsKey(name) || !ignoresCase()) ? aliases.get(name) : constantInAnyCase(name, aliases);
+	}
+
+	private @Nullable Json constantInAnyCase(String name, Map<String, Json> aliases) {
+		return Stream
+			.concat(constants().stream()
+				.filter((constant) -> !constant.isNull() && constant.text().equalsIgnoreCase(name)),
+					aliases.keySet().stream().filter(name::equalsIgnoreCase).map(aliases::get))
+			.findFirst()
+			.orElse(null);
+	}
+
+	private boolean ignoresCase() {
+		return keyword("x-case-insensitive").isTrue();
 	}
 
 	/**
@@ -226,6 +241,18 @@ public final class Schema {
 	}
 
 	/**
+	 * Return the type of a value that is not an array: the type of the items if a list
+	 * accepts a single item in place of the array, and otherwise this type.
+	 */
+	public Schema withoutArray() {
+		Schema type = this;
+		for (int i = 0; i < MAX_LAYERS && type.kind() == Kind.LIST && type.keyword("x-single-value").isTrue(); i++) {
+			type = type.item();
+		}
+		return type;
+	}
+
+	/**
 	 * Return the types of an object's declared fields.
 	 */
 	public List<Schema> fields() {
@@ -243,9 +270,13 @@ public final class Schema {
 		if (properties().containsKey(name)) {
 			return name;
 		}
+		boolean anyCase = ignoresCase();
 		for (Map.Entry<String, Json> property : properties().entrySet()) {
+			if (anyCase && property.getKey().equalsIgnoreCase(name)) {
+				return property.getKey();
+			}
 			for (Json alias : property.getValue().at("x-aliases").items()) {
-				if (alias.text().equals(name)) {
+				if (anyCase ? alias.text().equalsIgnoreCase(name) : alias.text().equals(name)) {
 					return property.getKey();
 				}
 			}

@@ -1,8 +1,12 @@
 package io.rpcnet.cli.schema;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.LocalDate;
+import java.time.Period;
 import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.json.Json;
 
@@ -31,8 +35,29 @@ final class Strings {
 			// Jackson also reads times such as [2026, 1, 31]
 			return !type.isFreeText() && !value.items().isEmpty();
 		}
+		if (value instanceof Json.Text && isMalformedAmount(value.text().trim(), type.format())) {
+			return false;
+		}
 		// The service reads a blank time or identifier as null
 		return !(value instanceof Json.Fields) && (type.isFreeText() || !value.text().isBlank());
+	}
+
+	/**
+	 * The CLI's own options take durations such as {@code 5s}, but services do not.
+	 */
+	private static boolean isMalformedAmount(String text, String format) {
+		try {
+			if (format.equals("duration")) {
+				Duration.parse(text);
+			}
+			else if (format.equals("period")) {
+				Period.parse(text);
+			}
+			return false;
+		}
+		catch (DateTimeException | ArithmeticException ex) {
+			return true;
+		}
 	}
 
 	private static boolean isArrayOfBytes(Json value) {
@@ -44,6 +69,11 @@ final class Strings {
 
 	static void check(Json value, Schema type, String path) {
 		String text = value.text().trim();
+		String pattern = type.keyword("x-time-pattern").text();
+		if (!pattern.isEmpty() && TimePattern.isImpossible(text, pattern)) {
+			throw new InvalidValueException("%s must be an existing date or time in the format %s, not %s"
+				.formatted(path, pattern, Messages.quote(value)));
+		}
 		if (!WITH_FRACTION.contains(type.format())) {
 			return;
 		}
@@ -60,6 +90,21 @@ final class Strings {
 		if (!precision.isEmpty() && hasImpossibleDate(text)) {
 			throw InvalidValueException.mismatch(value, type, path);
 		}
+	}
+
+	/**
+	 * Return the unit in which the service reads a number as a point in time, or null for
+	 * other values and types.
+	 */
+	static @Nullable String epochUnit(Json value, Schema type) {
+		boolean instant = type.format().equals("date-time") || type.format().equals("date-time-zoned");
+		if (!instant || Numbers.parse(value.text()) == null) {
+			return null;
+		}
+		// A Timestamp has nanoseconds, but is read like its superclass, Date
+		boolean date = type.keyword("x-precision").text().equals("milliseconds")
+				|| type.title().equals("java.sql.Timestamp");
+		return date ? "milliseconds" : "seconds";
 	}
 
 	/**

@@ -66,7 +66,8 @@ public final class Validator {
 	 * @param path the name of the value in messages
 	 * @throws InvalidValueException if the value must not be sent
 	 */
-	public void validate(Json value, Schema type, String path) {
+	public void validate(Json value, Schema declared, String path) {
+		Schema type = (value.isNull() || value instanceof Json.Items) ? declared : declared.withoutArray();
 		Kind kind = type.kind();
 		if (value.isNull()) {
 			// The service reads null as zero or false for a primitive
@@ -81,7 +82,7 @@ public final class Validator {
 		else if (type.constants().isEmpty()) {
 			switch (kind) {
 				case INTEGER, NUMBER -> Numbers.check(value, type, path);
-				case STRING -> Strings.check(value, type, path);
+				case STRING -> checkString(value, type, path);
 				case LIST -> checkList(value.items(), type, path);
 				case OBJECT -> checkObject(value.fields(), type, path, "");
 				case SEALED -> checkSealed(value, new SealedType(type), path);
@@ -103,6 +104,15 @@ public final class Validator {
 			case LIST -> value instanceof Json.Items;
 			case OBJECT, SEALED -> value instanceof Json.Fields;
 		};
+	}
+
+	private void checkString(Json value, Schema type, String path) {
+		Strings.check(value, type, path);
+		String unit = Strings.epochUnit(value, type);
+		if (unit != null) {
+			warn("%s is a number, which the service reads as %s since 1970; to be explicit, use the form 2026-01-31T09:30:00Z"
+				.formatted(path, unit));
+		}
 	}
 
 	private void checkList(List<Json> items, Schema type, String path) {

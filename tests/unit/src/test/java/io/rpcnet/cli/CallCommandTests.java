@@ -69,11 +69,12 @@ class CallCommandTests {
 			say tex=                                    | <tex=>
 			say text=txt=a                              | <txt=a>
 			say -d {"a":1}                              | <{"a":1}>
-			say -d {"text":"a"}                         | <a>
+			say -d {"text":"a"}                         | <{"text":"a"}>
+			upload -d {"content":1}                     | 7b22636f6e74656e74223a317d
 			label article=tea tags=green tags=cheap     | tea [green, cheap]
 			label tea tags=["a=b"] tags=null            | tea [a=b, null]
 			label article=tea ["a=b"]                   | tea [a=b]
-			label -d ["tea"]                            | tea null
+			search -d ["ada"]                           | ada null Optional.empty
 			search customer=ada                         | ada null Optional.empty
 			search ada null null                        | ada null Optional.empty
 			search ada after=x                          | ada null Optional[x]
@@ -92,6 +93,8 @@ class CallCommandTests {
 			place -d {"x":1} --allow-unknown            | "total":7
 			place lines={"item":"a"} lines={"pieces":2} | [{"article":"a","pieces":0},{"article":null,"pieces":2}]
 			echo real=NaN single=0.1 int32=1e3          | "int32":1000
+			book -d {"GUESTS":"ada"}                    | guests=[ada]
+			book Day=28.02.2026                         | day=2026-02-28
 			upload -d "dGVh"                            | 746561
 			lines -d [{"item":"tea"}]                   | Line[article=tea, pieces=0]
 			prefix width=1 -d ["a"]                     | 1a
@@ -108,6 +111,12 @@ class CallCommandTests {
 					ping -d [1]                                 | too many arguments
 					say a b                                     | unexpected argument 'b'
 					say txt=a                                   | did you mean 'text'? To send the whole argument as a value, write 'text=txt=a'
+					search c=ada                                | did you mean 'customer'?
+					search cstmr=ada                            | did you mean 'customer'?
+					say -d "Hi,"she                             | write it as a JSON string: "\\"Hi,\\"she"
+					book day=31.02.2026                         | must be an existing date
+					echo duration=5s                            | must be Duration such as 'PT5M', not '5s'
+					echo single=52.5200066                      | write 52.520008 instead
 					say a text=b                                | text is given more than once
 					say -d a -d b                               | -d is given more than once
 					say J\uFFFDrgen                             | could not be decoded
@@ -154,6 +163,19 @@ class CallCommandTests {
 		assertThat(desk.calls).hasValue(calls);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			search who=ada             | who=ada null         | all of 'who=ada' is sent as customer
+			label -d ["tea"]           | tea null             | the data omits tags
+			echo instant=1700000000    | 2023-11-14T22:13:20Z | reads as seconds
+			echo date=1700000000000    | 2023-11-14T22:13:20  | reads as milliseconds
+			""")
+	void warnsAboutWhatMayBeAMistake(String words, String response, String warning) {
+		CommandRun run = call(words.split(" "));
+		assertThat(run.err()).contains(warning).hasLineCount(1);
+		assertThat(run.out()).contains(response);
+	}
+
 	@Test
 	void invalidItemOnStandardInputCancelsTheChannel() {
 		CommandRun run = CommandRun.withInput("[\"a\", null, \"b\"]",
@@ -184,6 +206,7 @@ class CallCommandTests {
 	void describesTypesByName() {
 		assertThat(run("describe", "shop.Desk").out().lines())
 			.contains("search(customer: string, status: Status?, after: string?) -> string",
+					"sum(stream of int64) -> int64", "lines(stream of Line) -> stream of string",
 					"Payment = Card | Cash  (selected by @type)", "Status = NEW | PAID  (SETTLED means PAID)",
 					"  counts: map of Status to int32", "  total: int32  (computed)")
 			.containsSequence("pay(payment: Payment) -> string",
@@ -204,7 +227,7 @@ class CallCommandTests {
 			.lines()
 			.filter((line) -> line.startsWith("  rpcnet call "))
 			.toList();
-		assertThat(examples).hasSize(13);
+		assertThat(examples).hasSize(15);
 		for (String example : examples) {
 			Process shell = new ProcessBuilder("sh", "-c", "rpcnet() { printf '%s\\n' \"$@\"; };" + example).start();
 			String words = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

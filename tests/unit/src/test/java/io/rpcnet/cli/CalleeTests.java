@@ -66,6 +66,8 @@ class CalleeTests {
 
 	private static ConfigurableApplicationContext second;
 
+	private static ConfigurableApplicationContext attached;
+
 	@BeforeAll
 	static void start() throws IOException {
 		certificates.write(directory, "node");
@@ -80,7 +82,7 @@ class CalleeTests {
 		relay.leadTo(east.getBean(RpcServer.class).address().getPort());
 		first = start(Worker.class, "worker-1", NodesExtension.seed(west));
 		second = start(Worker.class, "worker-2", NodesExtension.seed(west));
-		nodes.start(Worker.class, nodes.certificate(certificates, certificates.named("shop.example.org")),
+		attached = nodes.start(Worker.class, nodes.certificate(certificates, certificates.named("shop.example.org")),
 				"--rpcnet.node.label=shop", "--rpcnet.node.role=worker", "--rpcnet.node.attach-to=" + address(west));
 		Awaitility.await()
 			.atMost(Timeouts.SOON)
@@ -171,6 +173,30 @@ class CalleeTests {
 		String id = second.getBean(ClusterMembership.class).self().id();
 		assertThat(run("call cli.Place.name --node " + id, west).out()).isEqualTo("worker-2\n");
 		assertThat(run("call cli.Place.name --node worker-9", west).err()).contains("shop, west, worker-1, worker-2");
+	}
+
+	@Test
+	void explainsTheRolesOfDirectorsAndAttachedWorkers() {
+		assertThat(run("call cli.Place.name --node west -v", west).err())
+			.contains("west is a director, so it forwards");
+		assertThat(run("call cli.Place.name --node shop", second).err()).contains("visible only on its director");
+	}
+
+	@Test
+	void whenNamedAttachedWorkerIsDrainingThenThatIsTheCause() {
+		attached.getBean(RpcDrain.class).drain();
+		try {
+			Awaitility.await()
+				.atMost(Timeouts.SOON)
+				.untilAsserted(() -> assertThat(run("call cli.Place.name --node shop", west).err())
+					.contains("The attached worker 'shop' is draining"));
+		}
+		finally {
+			attached.getBean(RpcDrain.class).resume();
+			Awaitility.await()
+				.atMost(Timeouts.SOON)
+				.until(() -> run("call cli.Place.name --node shop", west).status() == 0);
+		}
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.rsocket.exceptions.CustomRSocketException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -223,6 +224,44 @@ class ClusterCommandsTests {
 		OutputStream closed = OutputStream.nullOutputStream();
 		closed.close();
 		assertThat(new RpcNetCommand(CommandRun.terminal(closed)).run(this.cluster.arguments("check"))).isEqualTo(1);
+	}
+
+	@Test
+	void whenAllWorkersAreDrainingThenThatIsTheCause() {
+		try (StubCluster director = new StubCluster((route, argument) -> route
+			.equals("rpcnet.Catalog.contract") ? "{}" : """
+					{"members": [{"label": "w1", "state": "DRAINING", "contracts": [{"name": "shop.Stock"}]}]}""")) {
+			assertThat(director.run("call", "shop.Stock.count").err()).contains("'shop.Stock' are draining: w1");
+			assertThat(director.run("describe", "shop.Stock.count").err()).contains("are draining: w1");
+			assertThat(director.run("call", "shop.Till.add").err()).contains("None of the queried nodes has");
+		}
+	}
+
+	@Test
+	void whenCatalogIsMissingThenWarnsOnceAndRejectsFiles() {
+		try (StubCluster node = new StubCluster((route, argument) -> route.equals("shop.Stock.count") ? "3" : null)) {
+			assertThat(node.run("call", "shop.Stock.count").err()).isEmpty();
+			assertThat(node.run("call", "shop.Stock.count", "item=tea", "2").err())
+				.contains("'rpcnet.Catalog' is not available", "sent unchecked")
+				.hasLineCount(1);
+			assertThat(node.run("call", "shop.Stock.count", "@f.txt").status()).isEqualTo(2);
+		}
+	}
+
+	@Test
+	void whenCatalogIsDeniedThenAdviceNamesThePermission() {
+		try (StubCluster node = new StubCluster((route, argument) -> {
+			throw route.startsWith("rpcnet.") ? error(0x303, "PERMISSION_DENIED", "Needs 'catalog:read'.")
+					: error(0x301, "INVALID_ARGUMENT", "Must be called with request-stream.");
+		})) {
+			assertThat(node.run("call", "shop.Stock.watch", "tea").err().lines()).hasSize(2)
+				.allSatisfy((line) -> assertThat(line).contains("'rpcnet.Catalog' is denied", "catalog:read")
+					.doesNotContain("rpcnet describe"));
+		}
+	}
+
+	private static RuntimeException error(int code, String status, String message) {
+		return new CustomRSocketException(code, "{\"status\":\"%s\",\"message\":\"%s\"}".formatted(status, message));
 	}
 
 	@Test

@@ -15,9 +15,11 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcError;
@@ -74,6 +76,10 @@ public class Desk {
 		return received(values);
 	}
 
+	public String book(Booking booking) {
+		return received(booking.toString());
+	}
+
 	public String upload(byte[] content) {
 		return received(HexFormat.of().formatHex(content));
 	}
@@ -84,6 +90,10 @@ public class Desk {
 
 	public Flux<String> lines(Flux<Line> lines) {
 		return received(lines.map(Line::toString));
+	}
+
+	public Mono<Long> sum(Flux<Long> numbers) {
+		return received(numbers.reduce(0L, Long::sum));
 	}
 
 	// Not counted: a cancelled call may start during the next test
@@ -132,6 +142,11 @@ public class Desk {
 			return 7;
 		}
 
+	}
+
+	@JsonFormat(with = JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
+	public record Booking(@JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY) List<String> guests,
+			@JsonFormat(pattern = "dd.MM.yyyy") LocalDate day) {
 	}
 
 	public record Values(Byte int8, Short int16, Integer int32, Long int64, BigInteger big, Float single, Double real,

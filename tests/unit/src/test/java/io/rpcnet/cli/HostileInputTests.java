@@ -46,7 +46,8 @@ class HostileInputTests {
 			"prefixItems", "items", "properties", "properties", "additionalProperties", "propertyNames", "format",
 			"format", "title", "enum", "const", "required", "discriminator", "x-optional", "x-aliases",
 			"x-enum-aliases", "x-precision", "readOnly", "contentEncoding", "examples", "pattern", "minimum",
-			"exclusiveMaximum", "minLength", "maxLength", "minItems", "minProperties");
+			"exclusiveMaximum", "minLength", "maxLength", "minItems", "minProperties", "x-single-value",
+			"x-case-insensitive", "x-time-pattern");
 
 	private final Random random = new Random();
 

@@ -87,8 +87,51 @@ class MethodArgumentsTests {
 	@Test
 	void whenParametersHaveNoNamesThenNamedArgumentWarns() {
 		assertThat(read(method(SEVERAL, ""), "item=tea", "1")).hasToString("[\"item=tea\",1]");
-		assertThat(read(Method.unknown("shop.Orders.find", 0), "item=tea")).hasToString("\"item=tea\"");
-		assertThat(this.warnings).hasSize(2).allMatch((warning) -> warning.contains("all of 'item=tea' is sent"));
+		assertThat(this.warnings).singleElement().asString().contains("all of 'item=tea' is sent");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			{"tags": 1}             |
+			{"tags": 1.5}           | must be an integer
+			{"TAGS": [1], "Nr": 1}  | is given more than once
+			{"Size": "xl"}          |
+			{"size": "Large"}       |
+			{"size": "s"}           | must be one of XL
+			{"code": "eur"}         |
+			{"day": "29.02.2028"}   |
+			{"day": "29.02.2026"}   | must be an existing date
+			{"day": "01.13.2026"}   | must be an existing date
+			""")
+	void acceptsWhatALenientServiceReadsUnchanged(String data, String problem) {
+		Method method = method(
+				"""
+						{"title": "Order", "type": "object", "x-case-insensitive": true, "properties": {
+						"tags": {"type": "array", "items": {"type": "integer"}, "x-single-value": true, "x-aliases": ["nr"]},
+						"size": {"type": "string", "enum": ["XL"], "x-enum-aliases": {"LARGE": "XL"}, "x-case-insensitive": true},
+						"code": {"title": "Code", "type": "string", "examples": ["EUR", "USD"]},
+						"day": {"type": "string", "x-time-pattern": "dd.MM.yyyy"}}}""",
+				"");
+		if (problem == null) {
+			assertThat(read(method, data)).isEqualTo(JsonReader.read(data));
+		}
+		else {
+			assertThatRuntimeException().isThrownBy(() -> read(method, data)).withMessageContaining(problem);
+		}
+	}
+
+	@Test
+	void describesTheConstantsOfAnEnumWithACustomCreator() {
+		Json entry = JsonReader.read("""
+				{"request": {"title": "Code", "type": "string", "examples": ["EUR", "USD"]}}""");
+		assertThat(ContractDescription.lines(List.of(entry), List.of())).contains("Code = string  (such as EUR, USD)");
+	}
+
+	@Test
+	void whenValueIsUntypedThenMalformedJsonIsRejected() {
+		assertThatRuntimeException().isThrownBy(() -> read(method("{}", ""), "[1,]"))
+			.withMessageEndingWith("write it as a JSON string: \"[1,]\"");
+		assertThat(read(method("{}", ""), "\"[1,]\"")).isEqualTo(Json.of("[1,]"));
 	}
 
 	@Test

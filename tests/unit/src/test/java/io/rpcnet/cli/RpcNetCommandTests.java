@@ -208,6 +208,13 @@ class RpcNetCommandTests {
 	}
 
 	@Test
+	void whenAllCallsFailThenBenchShowsTheErrorInsteadOfLatencies() {
+		CommandRun measured = run("bench", "shop.Stock.count", "coffee", "--duration", "20ms");
+		assertThat(measured.out().lines()).containsExactly("0 of 2 calls succeeded", "2 failed: NOT_FOUND");
+		assertThat(measured.err()).contains("First error: NOT_FOUND: There is no");
+	}
+
+	@Test
 	void saysWhatIsWrongWithACall() {
 		assertThat(run("call", "shop.Stock.cuont", "tea").err())
 			.contains("no method 'shop.Stock.cuont'; shop.Stock has", "count");

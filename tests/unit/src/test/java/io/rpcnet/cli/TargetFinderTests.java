@@ -107,6 +107,12 @@ class TargetFinderTests {
 	}
 
 	@Test
+	void whenTokenIsTheNameOfAFileThenWarnsWithoutPrintingIt() throws IOException {
+		findProd("", "--token", Files.createFile(this.directory.resolve("pay.tok")).toString());
+		assertThat(this.warnings.toString()).contains("'--token @FILE'").doesNotContain("pay.tok");
+	}
+
+	@Test
 	void prefersHomeVariableToUserHome() throws IOException {
 		Path variable = this.directory.resolve("variable");
 		Path property = this.directory.resolve("property");
