@@ -90,7 +90,7 @@ public final class Words {
 			case LIST, OBJECT -> startsLikeJson(word) ? parse(word, path) : null;
 			case SEALED -> (startsLikeJson(word) || isJson(word)) ? parse(word, path) : null;
 			case ANY -> isJson(word) ? parse(word, path)
-					: startsLikeJson(word) ? parseOrSuggestQuotes(word, path) : Json.of(word);
+					: isMeantAsJson(word) ? parseOrSuggestQuotes(word, path) : Json.of(word);
 		};
 	}
 
@@ -112,6 +112,11 @@ public final class Words {
 	public static boolean startsLikeJson(String word) {
 		String start = word.stripLeading();
 		return start.startsWith("{") || start.startsWith("[");
+	}
+
+	// Text such as "[INFO] started" is not a mistake
+	private static boolean isMeantAsJson(String word) {
+		return startsLikeJson(word) && !word.matches("(?s)\\s*\\[\\p{L}.*");
 	}
 
 	public static boolean isJson(String word) {

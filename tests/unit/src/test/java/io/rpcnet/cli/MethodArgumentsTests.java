@@ -132,6 +132,7 @@ class MethodArgumentsTests {
 		assertThatRuntimeException().isThrownBy(() -> read(method("{}", ""), "[1,]"))
 			.withMessageEndingWith("write it as a JSON string: \"[1,]\"");
 		assertThat(read(method("{}", ""), "\"[1,]\"")).isEqualTo(Json.of("[1,]"));
+		assertThat(read(method("{}", ""), "[INFO] started")).isEqualTo(Json.of("[INFO] started"));
 	}
 
 	@Test
