@@ -15,8 +15,9 @@ import io.rpcnet.cli.json.Json;
  * @param failures how many of them failed
  * @param within how many took at most so many milliseconds
  * @param measured how many calls {@code within} is about
+ * @param estimated whether {@code measured} may include calls without a latency
  */
-record CallFigures(long requests, long failures, Map<Long, Long> within, long measured) {
+record CallFigures(long requests, long failures, Map<Long, Long> within, long measured, boolean estimated) {
 
 	/**
 	 * Add up entries of the view {@code calls}.
@@ -35,7 +36,8 @@ record CallFigures(long requests, long failures, Map<Long, Long> within, long me
 				.fields()
 				.forEach((limit, count) -> within.merge(Json.of(limit).number(), count.number(), Long::sum));
 		}
-		return new CallFigures(requests, failures, within, measured);
+		return new CallFigures(requests, failures, within, measured,
+				entries.stream().anyMatch((entry) -> entry.at("timed").isNull()));
 	}
 
 	/**
@@ -49,7 +51,8 @@ record CallFigures(long requests, long failures, Map<Long, Long> within, long me
 		long requests = Math.max(0, this.requests - earlier.requests);
 		return new CallFigures(requests, Math.max(0, this.failures - earlier.failures), fallen ? this.within : newer,
 				fallen ? this.within.values().stream().max(Comparator.naturalOrder()).orElse(0L)
-						: Math.max(0, this.measured - earlier.measured));
+						: Math.max(0, this.measured - earlier.measured),
+				this.estimated);
 	}
 
 	/**
@@ -76,7 +79,8 @@ record CallFigures(long requests, long failures, Map<Long, Long> within, long me
 				return "≤ %d ms".formatted(limit);
 			}
 		}
-		return "> %d ms".formatted(limits.get(limits.size() - 1));
+		// The remaining calls may be streams or rejected calls instead of slow ones
+		return this.estimated ? "" : "> %d ms".formatted(limits.get(limits.size() - 1));
 	}
 
 }

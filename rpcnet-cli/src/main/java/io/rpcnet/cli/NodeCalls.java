@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 import io.rpcnet.cli.json.Json;
@@ -87,7 +88,10 @@ record NodeCalls(Json before, Json now) {
 			return "";
 		}
 		long millis = Duration.between(Times.read(this.before.at("time")), Times.read(this.now.at("time"))).toMillis();
-		return String.valueOf(Math.round(1000.0 * requests / Math.max(1, millis)));
+		double rate = 1000.0 * requests / Math.max(1, millis);
+		// Rare calls must not be rounded to none
+		return (rate > 0 && rate < 0.5) ? String.format(Locale.ROOT, "%.1f", Math.max(0.1, rate))
+				: String.valueOf(Math.round(rate));
 	}
 
 	/**

@@ -51,7 +51,7 @@ final class NodesCommand {
 	 */
 	void watch() {
 		try (Node node = this.session.target().connect()) {
-			this.earlier = byId(node.views("calls").get(0));
+			this.earlier = byId(withCallers(node, node.views("calls").get(0)));
 			while (true) {
 				pause(SECONDS_OF_TOP);
 				show(node, true);
@@ -81,7 +81,7 @@ final class NodesCommand {
 
 	private void show(Node node, boolean top) {
 		List<List<Json>> views = node.views("calls", "node");
-		List<Json> entries = views.get(0);
+		List<Json> entries = top ? withCallers(node, views.get(0)) : views.get(0);
 		if (this.session.json()) {
 			entries.forEach((entry) -> this.session.terminal().print(describe(entry), true));
 		}
@@ -97,6 +97,33 @@ final class NodesCommand {
 			entries.forEach((entry) -> remark(entry, states.getOrDefault(id(entry), Json.NULL)));
 		}
 		this.earlier = byId(entries);
+	}
+
+	/** Older nodes report their callers only in the {@code summary} view. */
+	private static List<Json> withCallers(Node node, List<Json> entries) {
+		if (entries.stream().noneMatch(NodesCommand::lacksCallers)) {
+			return entries;
+		}
+		try {
+			Map<String, Json> summaries = byId(node.views("summary").get(0));
+			return entries.stream()
+				.map((entry) -> lacksCallers(entry)
+						? entry.with("view",
+								entry.at("view")
+									.with("callers", summaries.getOrDefault(id(entry), Json.NULL).at("callers")))
+						: entry)
+				.toList();
+		}
+		catch (CallFailedException ex) {
+			if (!ex.status().equals("NOT_FOUND")) {
+				throw ex;
+			}
+			return entries;
+		}
+	}
+
+	private static boolean lacksCallers(Json entry) {
+		return !entry.at("view").isNull() && entry.at("view").at("callers").isNull();
 	}
 
 	private NodeCalls calls(Json entry) {
@@ -139,7 +166,11 @@ final class NodesCommand {
 	/** Nodes of earlier versions answer, but have no views. */
 	private static boolean isSilent(Json entry) {
 		return !entry.at("status").isNull() && !entry.at("status").text().equals("UNIMPLEMENTED")
-				&& !hidesDetails(entry);
+				&& !deniesAccess(entry);
+	}
+
+	private static boolean deniesAccess(Json entry) {
+		return CallFailedException.isRefusal(entry.at("status").text());
 	}
 
 	private static boolean isAttached(Json entry) {
@@ -164,6 +195,14 @@ final class NodesCommand {
 				.say(("! %s reports no details: it runs an older RpcNet version, "
 						+ "or its 'rpcnet.security.directors' does not list the director.")
 					.formatted(label));
+		}
+		else if (deniesAccess(entry)) {
+			String failure = entry.at("failure").text();
+			this.session.terminal()
+				.say("! %s denies access: %s".formatted(label, failure.contains("'rpcnet.security.directors'")
+						? "it does not trust the connected node to forward your identity. Connect to a director that it trusts, "
+								+ "or list the connected node in its 'rpcnet.security.directors'."
+						: failure));
 		}
 		if (isSilent(entry)) {
 			this.session.terminal().say("! %s does not respond: %s".formatted(label, entry.at("failure").text()));

@@ -20,6 +20,8 @@ final class PageContent implements AutoCloseable {
 
 	private final Session session;
 
+	private final CurrentTarget target;
+
 	private final ClusterCatalog catalog = new ClusterCatalog(this::describe);
 
 	private @Nullable Node node;
@@ -30,6 +32,8 @@ final class PageContent implements AutoCloseable {
 
 	PageContent(Session session) {
 		this.session = session;
+		this.target = new CurrentTarget(session.target(),
+				DevelopmentNodes.ofThisUser(Homes.ofThisUser(), session.line().value("-c")));
 	}
 
 	/**
@@ -38,7 +42,7 @@ final class PageContent implements AutoCloseable {
 	synchronized Node connect() {
 		Node connected = this.node;
 		if (connected == null) {
-			connected = this.session.target().connect();
+			connected = this.target.get().connect();
 			this.node = connected;
 		}
 		return connected;
@@ -79,7 +83,7 @@ final class PageContent implements AutoCloseable {
 			// An attached worker must never get the user's token
 			if (!hasAllVersions(contracts, server, contract) && address != null
 					&& !server.at("id").text().startsWith("attached/")) {
-				try (Node other = this.session.target().connect(address)) {
+				try (Node other = this.target.get().connect(address)) {
 					contracts = Catalog.of(other, contract).contracts();
 				}
 			}
@@ -105,6 +109,7 @@ final class PageContent implements AutoCloseable {
 	 */
 	Json abilities() {
 		return Json.EMPTY.with("control", Json.of(false))
+			.with("self", connect().view("node").at("node").at("id"))
 			.with("contracts", this.session.isDevelopment() ? catalog().at("contracts") : Json.of(List.of()));
 	}
 
@@ -117,7 +122,7 @@ final class PageContent implements AutoCloseable {
 		if (!this.session.isDevelopment()) {
 			throw new MisuseException("methods can only be called in development mode: use 'rpcnet call'");
 		}
-		return new PageCall(form).run(this.session.target());
+		return new PageCall(form).run(this.target.get());
 	}
 
 	@Override

@@ -24,7 +24,7 @@ public final class ClusterPage {
 		// The scripts share one scope, and the last one starts the page
 		String script = PageFiles.read("dom.js", "format.js", "cluster.js", "flows.js", "problems.js", "nodes.js",
 				"layout.js", "graph.js", "json.js", "schema.js", "signature.js", "chart.js", "services.js",
-				"example.js", "validation.js", "editor.js", "request.js", "form.js", "main.js");
+				"example.js", "validation.js", "strings.js", "editor.js", "request.js", "form.js", "main.js");
 		return PageFiles
 			.fill(PageFiles.read("page.html"), Map.of("style", style, "style-hash", PageFiles.hash(style), "script",
 					script, "script-hash", PageFiles.hash(script)))

@@ -3,7 +3,7 @@
 const WINDOW = 10;         // seconds over which rates are shown
 const MEMORY = 60;         // seconds over which slow nodes are detected, because they get few calls
 const FORGET = 60000;      // milliseconds after which nodes that shut down gracefully disappear
-const COUNTERS = ['requests', 'failures', 'callerErrors', 'timed', 'micros'];
+const COUNTERS = ['requests', 'failures', 'refusals', 'callerErrors', 'timed', 'estimated', 'micros'];
 
 const known = new Map();   // nodes by id: { node, view, status, failure, samples, sampled, seen, gone, failed }
 const served = new Map();  // contracts that were served while the page was open, each with its last node
@@ -74,6 +74,7 @@ function measure(entry, select, seconds = WINDOW) {
 	calls.rate = calls.requests / interval.seconds;
 	// Only newer nodes report how many calls have a latency
 	calls.timed = 'timed' in to ? calls.timed : calls.requests;
+	calls.estimated = 'timed' in to ? 0 : calls.requests;
 	calls.within = new Map(Object.entries(to.within || {}).map(([limit, count]) => [Number(limit), count - (from.within?.[limit] || 0)]));
 	return calls;
 }
@@ -89,14 +90,15 @@ function combine(statistics) {
 	return calls;
 }
 
-function percentile({ timed, within }) {
+function percentile({ timed, estimated, within }) {
 	// The buckets of some registries decay, so their difference means nothing
 	if (!timed || !within.size || [...within.values()].some((count) => count < 0)) {
 		return '';
 	}
 	const limits = [...within.keys()].sort((one, other) => one - other);
 	const found = limits.find((limit) => within.get(limit) >= 0.99 * timed);
-	return found !== undefined ? '≤ ' + found + ' ms' : '> ' + limits[limits.length - 1] + ' ms';
+	// On older nodes, the remaining calls may be streams or rejected calls instead of slow ones
+	return found !== undefined ? '≤ ' + found + ' ms' : estimated > 0 ? '' : '> ' + limits[limits.length - 1] + ' ms';
 }
 
 const failedShare = (calls) => calls.requests > 0 ? share(calls.failures, calls.requests) : '';

@@ -54,11 +54,12 @@ class ArgumentEditor {
 		}
 		try {
 			const value = sent ? this.parse() : this.mode.value === 'null' ? null : undefined;
+			const warnings = [];
 			if (sent) {
 				this.offerChoices(value);
-				validate(value, this.parameter.type, this.parameter.label);
+				validate(value, this.parameter.type, this.parameter.label, (warning) => warnings.push(warning));
 			}
-			this.report('');
+			this.report('', warnings[0]);
 			return value;
 		}
 		catch (failure) {
@@ -67,14 +68,19 @@ class ArgumentEditor {
 		}
 	}
 
-	report(problem) {
-		show(this.problem, problem);
+	// Unlike a problem, a warning does not prevent the call
+	report(problem, warning = '') {
+		show(this.problem, problem || warning);
+		this.problem.className = problem ? 'bad' : 'warn';
 		this.control.setAttribute('aria-invalid', String(Boolean(problem)));
 	}
 
 	parse() {
 		const { type } = this.parameter;
 		const text = this.control.value;
+		if (type.constants.length > 0) {
+			return type.constantValue(text);
+		}
 		if (this.isJson || type.type === 'boolean') {
 			// The lists would overwrite what the user is typing
 			this.choices.inert = true;
@@ -103,10 +109,11 @@ class ArgumentEditor {
 }
 
 // Finds the enums and sealed types within a value. 'replace' is called with the changed value
-function findChoices(value, type, path, replace) {
+function findChoices(value, declared, path, replace) {
+	const type = declared.forValue(value);
 	const choices = [];
 	if (type.constants.length > 0) {
-		return [{ path, options: type.constants, selected: value, choose: replace }];
+		return [{ path, options: type.constants, selected: type.findConstant(textOf(value)), choose: (text) => replace(type.constantValue(text)) }];
 	}
 	const subtypes = type.subtypes;
 	if (subtypes.size > 0) {
@@ -116,7 +123,8 @@ function findChoices(value, type, path, replace) {
 	if (value instanceof Map) {
 		const actual = (subtypes.size > 0 && type.subtypeOf(value)) || type;
 		const properties = actual.properties;
-		value.forEach((field, name) => choices.push(...findChoices(field, properties.get(name) ?? actual.mapValue ?? type.part({}), `${path}.${name}`,
+		value.forEach((field, name) => choices.push(...findChoices(field,
+			properties.get(actual.findProperty(name)) ?? actual.mapValue ?? type.part({}), `${path}.${name}`,
 			(changed) => replace(new Map(value).set(name, changed)))));
 	}
 	else if (Array.isArray(value)) {

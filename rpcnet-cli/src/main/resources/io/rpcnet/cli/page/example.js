@@ -19,7 +19,7 @@ function exampleOf(type, enclosing, budget) {
 	}
 	const nested = (part) => exampleOf(part, [...enclosing, identity], budget);
 	if (typeof keywords.const === 'string' || type.constants.length > 0) {
-		return keywords.const ?? type.constants[0];
+		return keywords.const ?? type.constantValue(type.constants[0]);
 	}
 	if (keywords.oneOf) {
 		// A subtype that contains its own supertype is the last resort
@@ -34,7 +34,7 @@ function exampleOf(type, enclosing, budget) {
 		case 'integer':
 		case 'number': return numberExample(type);
 		case 'boolean': return !listOf(keywords['x-constraints']).includes('AssertFalse');
-		default: return 'text';
+		default: return readJson(JSON.stringify(listOf(keywords.examples)[0] ?? 'text'));
 	}
 }
 

@@ -74,6 +74,8 @@ function readJson(text) {
 	return current === '' ? result : fail('expected the end');
 }
 
+const textOf = (value) => typeof value === 'string' ? value : writeJson(value);
+
 // Writes one line, or several if there is an indent
 function writeJson(value, indent = '', margin = '') {
 	const inner = margin + indent;

@@ -12,7 +12,8 @@ function renderTotal() {
 		: [...last(entry)?.methods.keys() || []].map((route) => methodCalls(entry, route))));
 	const p99 = percentile(calls);
 	show(byId('total'), [abilities.namespace, plural(live.length, 'node'), rate(calls.rate) + ' calls/s',
-		calls.requests > 0 && failedShare(calls) + ' failed', p99 && 'p99 ' + p99].filter(Boolean).join(' · '));
+		calls.requests > 0 && failedShare(calls) + ' failed', p99 && 'p99 ' + p99,
+		live.some((entry) => entry.node.contracts?.length && !entry.view) && 'partial metrics'].filter(Boolean).join(' · '));
 }
 
 // In large clusters, equal nodes without problems share a box, until the user expands it

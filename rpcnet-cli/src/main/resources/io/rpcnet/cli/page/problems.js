@@ -24,9 +24,11 @@ function findProblems() {
 const DENIED = ['PERMISSION_DENIED', 'UNAUTHENTICATED'];
 
 function silence(live, tell) {
-	const hidden = live.filter((entry) => DENIED.includes(entry.status));
-	if (hidden.length > 0) {
-		tell(null, plural(hidden.length, 'node') + " denied access to this node. On each of them, grant this node's certificate the 'rpcnet:read' permission in 'rpcnet.security.identities': " + hidden[0].failure);
+	const denying = group(live.filter((entry) => DENIED.includes(entry.status)), (entry) => String(entry.failure).includes("'rpcnet.security.directors'"));
+	for (const [untrusted, same] of denying) {
+		tell(null, listNames(same.map((entry) => entry.node.label)) + ' denied access. ' + (untrusted
+			? "Connect to a trusted director, or list the connected node in 'rpcnet.security.directors' on these nodes."
+			: "On each of these nodes, grant the 'rpcnet:read' permission in 'rpcnet.security.identities': " + same[0].failure));
 	}
 	for (const entry of live) {
 		if (silent(entry)) {
@@ -50,10 +52,18 @@ function failures(live, tell) {
 	for (const entry of live) {
 		const sent = toNode(calls, entry.node.label);
 		const own = received(entry);
-		const worse = sent.failures >= own.failures ? sent : own;
-		if (worse.failures >= 3 && worse.failures > 0.05 * worse.requests) {
-			tell('a-worker-refuses-calls', entry.node.label + ' fails ' + share(worse.failures, worse.requests) + ' of its calls',
-				entry.node.label, 'failing', true);
+		const { label } = entry.node;
+		const frequent = (count, { requests }) => count >= 3 && count > 0.05 * requests;
+		const reported = (count, outcome) => `Callers report that ${share(count, sent.requests)} of their calls to ${label} ${outcome}`;
+		if (frequent(own.failures, own)) {
+			tell('a-worker-refuses-calls', label + ' fails ' + share(own.failures, own.requests) + ' of its calls', label, 'failing', true);
+		}
+		else if (frequent(sent.failures - sent.refusals, sent)) {
+			// Older callers do not count denied calls separately
+			tell('a-worker-refuses-calls', reported(sent.failures - sent.refusals, 'fail or are rejected'), label, 'calls fail', true);
+		}
+		if (frequent(sent.refusals, sent)) {
+			tell('a-worker-refuses-calls', reported(sent.refusals, 'are denied access'), label, 'denies calls', true);
 		}
 	}
 }
@@ -103,6 +113,9 @@ function certificates(live, tell) {
 
 function connections(live, tell) {
 	for (const entry of live) {
+		if (entry.view?.notJoined) {
+			tell('nodes-do-not-find-each-other', `${entry.node.label} has not joined the cluster. ${entry.view.notJoined}`, entry.node.label, 'not joined', true);
+		}
 		for (const region of entry.view && entry.view.regions || []) {
 			tell('calls-leave-the-region', 'Region ' + region.name + ' is not connected to ' + entry.node.label
 				+ (region.obstacle ? ': ' + region.obstacle : ''));
@@ -123,7 +136,7 @@ function contracts(live, tell) {
 	for (const [name, label] of wanted) {
 		if (!live.some((entry) => entry.node.state === 'UP' && !silent(entry)
 				&& (entry.node.contracts || []).some((contract) => contract.name === name))) {
-			tell('too-few-workers', 'No node serves ' + name + '. It was last served by ' + label, null, null, true);
+			tell('a-contract-has-no-workers', 'No node serves ' + name + '. It was last served by ' + label, null, null, true);
 		}
 	}
 }

@@ -22,8 +22,14 @@ function payloadOf(method, editors, values) {
 // For POSIX shells
 const quoted = (word) => /^[\w@%+:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
-function commandLine({ contract, method, newest }, editors, values, payload) {
-	const command = ['rpcnet call', quoted(contract.name + '.' + method.name), ...newest ? [] : ['--contract-version', quoted(String(contract.version))]];
+// Returns null if the command cannot send the payload
+function commandLine({ contract, method, onlyVersion }, editors, values, payload) {
+	const only = method.request?.prefixItems ? null : editors[0]?.parameter.type;
+	if (values[0] === null && only?.type === 'string' && !only.optional) {
+		return null;
+	}
+	// Without a version, the command uses the first node that has any
+	const command = ['rpcnet call', quoted(contract.name + '.' + method.name), ...onlyVersion ? [] : ['--contract-version', quoted(String(contract.version))]];
 	const words = editors.map((editor, index) => namedArgument(editor, values[index]));
 	if (!words.includes(null)) {
 		return [...command, ...words].filter(Boolean).join(' ');

@@ -40,8 +40,52 @@ class Schema {
 		return new Schema(keywords, this.root);
 	}
 
+	// The constants of an enum, as text
 	get constants() {
-		return listOf(this.keywords.enum).filter((constant) => typeof constant === 'string');
+		return listOf(this.keywords.enum).filter((constant) => ['string', 'number', 'boolean'].includes(typeof constant)).map(String);
+	}
+
+	// The JSON value of one of the constants
+	constantValue(text) {
+		return this.keywords.enum.includes(text) ? text : readJson(text);
+	}
+
+	// The constant that a name or an alias selects, or undefined
+	findConstant(name) {
+		const aliases = entriesOf(this.keywords['x-enum-aliases']).map(([alias, constant]) => [alias, String(constant)]);
+		return this.lookUp(name, [...this.constants.map((constant) => [constant, constant]), ...aliases]);
+	}
+
+	// The property that a name or an alias selects, or undefined
+	findProperty(name) {
+		const properties = entriesOf(this.keywords.properties);
+		const aliases = properties.flatMap(([declared, field]) => listOf(field?.['x-aliases']).map((alias) => [String(alias), declared]));
+		return this.lookUp(name, [...properties.map(([declared]) => [declared, declared]), ...aliases]);
+	}
+
+	lookUp(name, accepted) {
+		const inAnyCase = ([other]) => this.keywords['x-case-insensitive'] === true && other.toLowerCase() === name.toLowerCase();
+		return (accepted.find(([other]) => other === name) ?? accepted.find(inAnyCase))?.[1];
+	}
+
+	// The type of the items if the value is a single item in place of a list, and otherwise this type
+	forValue(value) {
+		let type = this;
+		for (let step = 0; step < MAX_REFERENCES && value !== null && !Array.isArray(value) && type.keywords['x-single-value'] === true; step++) {
+			type = type.item;
+		}
+		return type;
+	}
+
+	// Equal for equal types, whatever else their documents define
+	get fingerprint() {
+		const { $defs, $schema, ...own } = this.keywords;
+		const parts = new Set([JSON.stringify([this.nullable, Object.entries(own).sort(([one], [other]) => naturally(one, other))])]);
+		// Also visits the definitions that are added meanwhile
+		for (const part of parts) {
+			[...part.matchAll(/"#\/\$defs\/([^"]*)"/g)].forEach(([, name]) => parts.add(name + JSON.stringify(this.root.$defs?.[name])));
+		}
+		return [...parts].join();
 	}
 
 	get isBytes() {

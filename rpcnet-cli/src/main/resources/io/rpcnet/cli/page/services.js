@@ -16,14 +16,22 @@ function services() {
 		entries.flatMap((entry) => [...last(entry)?.methods.keys() || []])
 			.filter((route) => route.slice(0, route.lastIndexOf('.')) === name && !methods.has(route))
 			.forEach((route) => methods.set(route, {}));
-		return { name, serving, methods: [...methods].sort(([one], [other]) => naturally(one, other))
+		return { name, serving, entries, methods: [...methods].sort(([one], [other]) => naturally(one, other))
 			.map(([route, description]) => ({ ...description, route, entries, calls: routeCalls(entries, route) })) };
 	});
 }
 
-// Null without metrics: the nodes deny access, or run an older version that counts calls but not by method
+// False if the node denies access, or runs an older version that counts calls but not by method
+const reportsMethods = ({ view, node }) => view && (view.methods || !view.received?.requests || node.role === 'director');
+
+function missingMetrics(entries) {
+	const labels = entries.filter((entry) => !reportsMethods(entry)).map((entry) => entry.node.label).sort(naturally);
+	return labels.length === 0 ? '' : `Metrics are ${labels.length < entries.length ? 'partial' : 'unavailable'}: none are reported by ${listNames(labels)}.`;
+}
+
+// Null without metrics
 function routeCalls(entries, route) {
-	const reporting = entries.filter((entry) => entry.view && (entry.view.methods || !entry.view.received?.requests || entry.node.role === 'director'));
+	const reporting = entries.filter(reportsMethods);
 	return reporting.length > 0 ? combine(reporting.map((entry) => methodCalls(entry, route))) : null;
 }
 
@@ -38,6 +46,8 @@ function renderServices() {
 			...expanded.has(method.route) ? [{ key: 'detail ' + method.route, kind: DETAIL_ROW, ...method }] : []])]);
 	reconcile(byId('methods'), rows.length > 0 ? rows : [{ key: '', kind: EMPTY_ROW }],
 		(item) => item.kind.create(item), (row, item) => item.kind.update(row, item, axis));
+	const self = known.get(abilities.self);
+	byId('attached-note').hidden = !self || self.node.role === 'director' || !liveNodes().some(({ node }) => node.role === 'director');
 }
 
 const fullRow = (name, ...children) => element('tr', { class: name }, element('td', { colspan: 7 }, ...children));
@@ -49,14 +59,13 @@ const EMPTY_ROW = {
 
 const CONTRACT_ROW = {
 	create: ({ name }) => fullRow('contract', element('strong', {}, name), ' ', element('span'), element('div', { class: 'warn' })),
-	update(row, { name, serving }) {
+	update(row, { name, serving, entries }) {
 		const versions = [...group(serving, (one) => one.version)].sort(([one], [other]) => one - other);
 		const label = ({ entry: { node } }) => node.label + (node.state === 'UP' ? '' : ` (${String(node.state).toLowerCase()})`);
-		const list = (labels) => labels.length > 10 ? names(labels) : labels.join(', ');
 		show(row.querySelector('span'), versions.map(([version, same]) => (versions.length > 1 || version > 1 ? `version ${version} ` : '')
-			+ 'on ' + list(same.map(label).sort(naturally))).join('; '));
+			+ 'on ' + listNames(same.map(label).sort(naturally))).join('; '));
 		const missing = catalog.missing.find((contract) => contract.name === name);
-		show(row.querySelector('div'), missing ? 'Signatures are unavailable. ' + missing.message : '');
+		show(row.querySelector('div'), [missingMetrics(entries), missing && 'Signatures are unavailable. ' + missing.message].filter(Boolean).join(' '));
 	}
 };
 

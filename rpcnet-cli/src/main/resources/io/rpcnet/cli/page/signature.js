@@ -52,8 +52,11 @@ function signature(method, named = new Map()) {
 	if (channel) {
 		taken.push('stream of ' + typeName(new Schema(method.request), named));
 	}
-	const result = method.response ? typeName(new Schema(method.response), named) : 'nothing';
-	return `${method.name}(${taken.join(', ')}) → ${channel || method.interaction === 'request-stream' ? 'stream of ' : ''}${result}`;
+	const response = new Schema(method.response);
+	const result = method.response ? typeName(response, named) : 'nothing';
+	// A channel with an optional response returns a single value
+	const stream = (channel && !response.optional) || method.interaction === 'request-stream';
+	return `${method.name}(${taken.join(', ')}) → ${stream ? 'stream of ' : ''}${result}`;
 }
 
 // What restricts a value besides its type

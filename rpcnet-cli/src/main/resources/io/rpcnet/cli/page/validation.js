@@ -1,18 +1,19 @@
 // Rejects input that the service would silently drop or change. The service itself enforces validation constraints.
 
-const FRACTION_DIGITS = new Map([['seconds', 0], ['milliseconds', 3]]);
-
 function reject(path, problem) {
 	throw new InputError(`${path} ${problem}.`);
 }
 
-function validate(value, type, path, depth = 0) {
+// 'warn' receives a message for each value that the service may read differently
+function validate(value, declared, path, warn, depth = 0) {
+	const type = declared.forValue(value);
 	const { keywords } = type;
-	const nested = (part, partType, partPath) => validate(part, partType, partPath, depth + 1);
+	const nested = (part, partType, partPath) => validate(part, partType, partPath, warn, depth + 1);
 	const expect = (fits, kind) => fits || reject(path, 'must be ' + kind);
 	if (value === null) {
 		// Older nodes send neither keyword, and do not mark every value that may be null
-		const exact = keywords.title || INTEGER_BITS.has(keywords.format) || ['float', 'double', 'decimal'].includes(keywords.format);
+		const described = type.type || keywords.enum || keywords.oneOf;
+		const exact = (keywords.title && described) || INTEGER_BITS.has(keywords.format) || ['float', 'double', 'decimal'].includes(keywords.format);
 		expect(type.nullable || !exact, typeName(type) + ', not null');
 	}
 	else if (depth > MAX_NESTING) {
@@ -24,8 +25,7 @@ function validate(value, type, path, depth = 0) {
 		nested(value, subtype, path);
 	}
 	else if (type.constants.length > 0) {
-		expect(type.constants.includes(value) || entriesOf(keywords['x-enum-aliases']).some(([alias]) => alias === value),
-			`one of ${type.constants.join(', ')}, not ${writeJson(value)}`);
+		expect(type.findConstant(textOf(value)) !== undefined, `one of ${type.constants.join(', ')}, not ${writeJson(value)}`);
 	}
 	else if (type.type === 'object') {
 		expect(value instanceof Map, 'an object');
@@ -36,22 +36,30 @@ function validate(value, type, path, depth = 0) {
 		value.forEach((item, index) => nested(item, type.item, `${path}[${index}]`));
 	}
 	else if (type.type === 'integer' || type.type === 'number') {
-		validateNumber(value instanceof Exact ? value.text : typeof value === 'string' ? value : writeJson(value), type, path);
+		validateNumber(textOf(value), type, path);
 	}
 	else if (type.type === 'string') {
 		expect(!(value instanceof Map) && !Array.isArray(value), 'a string');
-		validateString(value, keywords, path);
+		validateString(textOf(value), keywords, path, warn);
 	}
 	else if (type.type === 'boolean') {
 		expect(typeof value === 'boolean', 'true or false');
+	}
+	else if (value instanceof Map || Array.isArray(value)) {
+		value.forEach((part, key) => nested(part, type.part({}), value instanceof Map ? `${path}.${key}` : `${path}[${key}]`));
+	}
+	else if (value instanceof Exact && /[.e]/i.test(value.text) && isRounded(value.text, 'double')) {
+		// A custom deserializer has the same schema as Object, and may keep all digits
+		warn(`${path} has no declared type, so the service may round ${value.text} to a double.`);
 	}
 }
 
 function validateFields(fields, type, path, nested) {
 	const properties = type.properties;
 	const present = new Set();
+	const keys = new Set();
 	for (const [name, value] of fields) {
-		const declared = properties.has(name) ? name : [...properties].find(([, field]) => listOf(field.keywords['x-aliases']).includes(name))?.[0];
+		const declared = type.findProperty(name);
 		if (declared !== undefined) {
 			present.has(declared) && reject(path, `has the field '${declared}' under two names`);
 			properties.get(declared).keywords.readOnly && reject(`${path}.${name}`, 'is computed, and the service would ignore it');
@@ -59,7 +67,9 @@ function validateFields(fields, type, path, nested) {
 			nested(value, properties.get(declared), `${path}.${name}`);
 		}
 		else if (type.mapValue) {
-			validateKey(name, type.part(type.keywords.propertyNames), `The key '${name}' of ${path}`);
+			const key = validateKey(name, type.part(type.keywords.propertyNames), `The key '${name}' of ${path}`, nested);
+			keys.has(key) && reject(path, `has the key '${key}' in two spellings`);
+			keys.add(key);
 			nested(value, type.mapValue, `${path}.${name}`);
 		}
 		else if (type.keywords.properties) {
@@ -69,8 +79,15 @@ function validateFields(fields, type, path, nested) {
 	type.required.filter((name) => !present.has(name)).forEach((name) => reject(`${path}.${name}`, 'is required'));
 }
 
-function validateKey(key, type, path) {
-	validate(key, INTEGER_BITS.has(type.keywords.format) ? type.part({ type: 'integer', format: type.keywords.format }) : type, path);
+// Returns the spelling that all equal keys share
+function validateKey(key, type, path, nested) {
+	const { format } = type.keywords;
+	if (INTEGER_BITS.has(format)) {
+		nested(key, type.part({ type: 'integer', format }), path);
+		return String(BigInt(key));
+	}
+	nested(key, type, path);
+	return type.findConstant(key) ?? (format === 'uuid' ? key.toLowerCase() : key);
 }
 
 function validateNumber(text, { type, keywords: { format } }, path) {
@@ -85,21 +102,15 @@ function validateNumber(text, { type, keywords: { format } }, path) {
 	else if (!NUMBER.test(text)) {
 		(format !== 'decimal' && /^(NaN|-?Infinity)$/.test(text)) || reject(path, `must be a number, not '${text}'`);
 	}
-	else if (format === 'float' || format === 'double') {
-		const stored = format === 'float' ? Math.fround(Number(text)) : Number(text);
-		const typed = significantDigits(text);
-		if (!Number.isFinite(stored) || significantDigits(stored.toPrecision(Math.min(100, typed.length || 1))) !== typed) {
-			reject(path, `is a ${format}, which cannot hold ${text} without losing precision`);
-		}
+	else if ((format === 'float' || format === 'double') && isRounded(text, format)) {
+		reject(path, `is a ${format}, which cannot hold ${text} without losing precision`);
 	}
+}
+
+function isRounded(text, format) {
+	const stored = format === 'float' ? Math.fround(Number(text)) : Number(text);
+	const typed = significantDigits(text);
+	return !Number.isFinite(stored) || significantDigits(stored.toPrecision(Math.min(100, typed.length || 1))) !== typed;
 }
 
 const significantDigits = (number) => number.replace(/e.*|[-.]/gi, '').replace(/^0+|0+$/g, '');
-
-function validateString(value, keywords, path) {
-	const digits = FRACTION_DIGITS.get(keywords['x-precision']);
-	const fraction = /\d[.,](\d+)/.exec(String(value))?.[1] ?? '';
-	if (digits !== undefined && !keywords['x-time-pattern'] && /[1-9]/.test(fraction.slice(digits))) {
-		reject(path, `has a precision of ${keywords['x-precision']}, so finer digits would be lost`);
-	}
-}

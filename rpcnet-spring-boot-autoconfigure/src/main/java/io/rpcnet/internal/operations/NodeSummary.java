@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.server.Callers;
@@ -34,12 +35,13 @@ import io.rpcnet.tls.RpcCertificates;
  * @param unreachable the nodes that this one needs but has no connection to
  * @param failed the workers that failed in the last ten minutes and have neither come
  * back nor been replaced
+ * @param notJoined why the node has not joined the cluster, or null
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullable Instant drainSince, Received received,
 		List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers, List<Expiring> expiring,
 		List<Refused> refused, List<OtherRegions.Region> regions, List<NodeViews.Unreachable> unreachable,
-		List<Failed> failed) {
+		List<Failed> failed, @Nullable String notJoined) {
 
 	static NodeSummary of(NodeReport report) {
 		CountedCalls.Calls calls = report.calls();
@@ -59,7 +61,8 @@ public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullabl
 					.map((update) -> new Refused(update.bundle(), String.valueOf(update.problem())))
 					.toList(),
 				report.reachability().regions().all().stream().filter((region) -> !region.connected()).toList(),
-				report.unreachable(), report.failedWorkers().all().stream().map(Failed::of).toList());
+				report.unreachable(), report.failedWorkers().all().stream().map(Failed::of).toList(),
+				(report.membership() instanceof Joining joining) ? joining.obstacle() : null);
 	}
 
 	/**
@@ -92,12 +95,14 @@ public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullabl
 	 * @param node the label of the node
 	 * @param requests the calls that it has answered
 	 * @param failures those that failed, or that it refused because of who made them
+	 * @param refusals the failures that were denied access
 	 * @param micros how long callers waited in all, in microseconds
 	 */
-	record Sent(String node, long requests, long failures, long micros) {
+	record Sent(String node, long requests, long failures, long refusals, long micros) {
 
 		private static Sent of(CountedCalls.Sent calls) {
-			return new Sent(calls.node(), calls.requests(), calls.failures() + calls.refusals(), calls.micros());
+			return new Sent(calls.node(), calls.requests(), calls.failures() + calls.refusals(), calls.refusals(),
+					calls.micros());
 		}
 
 	}

@@ -153,6 +153,65 @@ class ServicesPageIT {
 		assertThat(texts(".argument p")).singleElement().asString().contains(problem);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`',
+			textBlock = """
+					{}                                               | [0.12345678901234567890] | may round
+					{"type":"string","format":"date-time"}           | 5                        | seconds since 1970
+					{"type":"string","x-precision":"milliseconds"}   | "2026-02-30"             | existing date
+					{"type":"string","x-time-pattern":"dd.MM.yyyy"}  | "29.02.2026"             | existing date
+					{"type":"integer","enum":[10,20]}                | 15                       | one of 10, 20
+					{"type":"integer","enum":[10,20]}                | 20                       | valid
+					{"title":"Month"}                                | null                     | valid
+					{"type":"array","x-single-value":true}           | 1                        | valid
+					{"enum":["XL"],"x-case-insensitive":true}        | "xl"                     | valid
+					{"type":"object","properties":{"id":{}},"x-case-insensitive":true} | {"ID":1} | valid
+					{"type":"object","additionalProperties":{},"propertyNames":{"format":"int32"}} | {"1":1,"01":2} | two spellings
+					""")
+	void valuesAreCheckedAsByTheCommand(String schema, String value, String outcome) throws Exception {
+		assertThat(browser
+			.run("""
+					let outcome = 'valid';
+					try { validate(readJson(arguments[1]), new Schema(JSON.parse(arguments[0])), 'x', (warning) => outcome = warning); }
+					catch (failure) { outcome = failure.message; }
+					return outcome;""",
+					schema, value)
+			.asString()).contains(outcome);
+	}
+
+	@Test
+	void whenTheContractChangesThenTypedValuesAreKeptAndTheCommandHasTheVersion() throws Exception {
+		choose("shop.Orders", "search");
+		browser.replace("#arguments input", "ada");
+		assertThat(browser.run("""
+				const changed = { ...structuredClone(chosen.contract), version: 2 };
+				changed.methods.find((method) => method.name === 'search').request.prefixItems[1] = { type: 'boolean' };
+				offerMethods([]);
+				offerMethods([changed]);
+				return byId('notice').textContent + byId('command').textContent;""").asString())
+			.contains("The contract has changed", "example values: status.", "--contract-version 2", "=ada");
+	}
+
+	@Test
+	void deniedCallsPartialMetricsAndNodesThatHaveNotJoinedAreNamed() throws Exception {
+		assertThat(browser
+			.run("""
+					const node = (label, rpcAddress) => ({ id: label, label, rpcAddress, state: 'UP', contracts: rpcAddress && [{ name: 't.S' }] });
+					known.clear();
+					[0, 10].forEach((requests) => {
+						const time = new Date(requests * 1000).toISOString();
+						learn([{ node: node('web'), view: { time, notJoined: 'No seed.', sent: [{ node: 'old', requests, failures: requests, refusals: requests }] } },
+							{ node: node('old', 'a'), view: { time, received: { requests }, callers: [{ name: 'localhost', requests }] } },
+							{ node: node('new', 'b'), view: { time } }, { node: node('closed', 'c'), status: 'PERMISSION_DENIED' }]);
+					});
+					render();
+					return document.body.textContent;""")
+			.asString())
+			.contains("calls to old are denied access", "web has not joined", "closed denied access",
+					"partial: none are reported by closed, old")
+			.doesNotContain("old fails", "localhostold");
+	}
+
 	@Test
 	void businessErrorHasItsTypeAndDetails() throws Exception {
 		choose("shop.Stock", "reserve");

@@ -43,6 +43,19 @@ class CallFlowsTests {
 	}
 
 	@Test
+	void rareCallsHaveARate() {
+		Json start = Json.EMPTY.with("time", "2026-01-31T09:30:00Z");
+		assertThat(new NodeCalls(start, start.with("time", "2026-01-31T09:30:02.100Z")).perSecond(1)).isEqualTo("0.5");
+	}
+
+	@Test
+	void callsWithoutALatencyAreNotReportedAsSlow() {
+		Json older = JsonReader.read("{\"requests\": 10, \"within\": {\"5\": 9, \"1000\": 9}}");
+		assertThat(CallFigures.of(List.of(older)).slowest()).isEmpty();
+		assertThat(CallFigures.of(List.of(older.with("timed", older.at("requests")))).slowest()).isEqualTo("> 1000 ms");
+	}
+
+	@Test
 	void whenBothSidesReportACallThenItAppearsOnce() {
 		assertThat(flows(ORDERS, node("web", "\"sent\": [{\"node\": \"orders\", \"requests\": 5}]")))
 			.containsExactly("shop orders 5 - -", "web orders 5 0 % -");

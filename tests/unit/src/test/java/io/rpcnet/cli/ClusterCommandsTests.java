@@ -97,6 +97,16 @@ class ClusterCommandsTests {
 	}
 
 	@Test
+	void nodeThatDoesNotTrustTheConnectedNodeIsNotReportedAsUnresponsive() {
+		try (StubCluster worker = new StubCluster((route, argument) -> """
+				[{"node": {"id": "a", "label": "worker-1", "state": "UP"}, "status": "UNAUTHENTICATED",
+				"failure": "'rpcnet.security.directors' does not list the director"}]""")) {
+			assertThat(worker.run().err()).contains("worker-1 denies access", "Connect to a director")
+				.doesNotContain("does not respond");
+		}
+	}
+
+	@Test
 	void printsAnObjectForEachNode() {
 		assertThat(this.cluster.run("--json").out().lines()).hasSize(4)
 			.first()

@@ -82,6 +82,30 @@ class TargetFinderTests {
 	}
 
 	@Test
+	@SuppressWarnings("try")
+	void currentTargetFollowsTheRunningNodesOfItsNamespace() throws IOException {
+		try (FileChannel first = lockedNode("shop", 1)) {
+			CurrentTarget target = new CurrentTarget(find("--plain"), new DevelopmentNodes(this.directory));
+			try (FileChannel second = lockedNode("shop", 2); FileChannel other = lockedNode("bank", 3)) {
+				assertThat(target.get().addresses()).hasSize(2);
+				first.close();
+				assertThat(target.get().addresses()).containsExactly(Address.parse("127.0.0.1:2"));
+				second.close();
+				assertThatExceptionOfType(CallFailedException.class).isThrownBy(target::get)
+					.withMessageContaining("'shop'");
+			}
+		}
+	}
+
+	private FileChannel lockedNode(String namespace, int port) throws IOException {
+		Path file = Files.createDirectories(this.directory.resolve("nodes")).resolve(port + ".node");
+		Files.write(file, List.of(namespace, "", "127.0.0.1:" + port));
+		FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+		channel.lock();
+		return channel;
+	}
+
+	@Test
 	void whenSettingsCannotApplyThenWarns() throws IOException {
 		findProd("prod.verify-host-names=true", "--plain");
 		find("-c", "prd", "--to", "a", "--plain");

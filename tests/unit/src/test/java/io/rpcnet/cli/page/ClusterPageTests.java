@@ -47,8 +47,8 @@ class ClusterPageTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "a-node-is-down", "too-few-workers", "the-balancer-has-no-directors", "a-worker-is-slow",
-			"a-cpu-limit-pauses-a-node", "a-worker-refuses-calls", "nodes-do-not-find-each-other",
+	@ValueSource(strings = { "a-node-is-down", "a-contract-has-no-workers", "the-balancer-has-no-directors",
+			"a-worker-is-slow", "a-cpu-limit-pauses-a-node", "a-worker-refuses-calls", "nodes-do-not-find-each-other",
 			"the-cluster-is-cut-in-two", "calls-are-blocked-but-gossip-works", "calls-leave-the-region",
 			"a-node-is-not-ready", "a-log-disk-is-full", "a-certificate-expires", "a-key-was-stolen", "clocks-differ",
 			"names-cannot-be-resolved", "back-up-and-restore-the-member-list", "add-or-remove-workers",
