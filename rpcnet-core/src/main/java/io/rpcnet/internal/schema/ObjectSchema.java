@@ -1,21 +1,16 @@
 package io.rpcnet.internal.schema;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.annotation.Nulls;
 import org.springframework.core.KotlinDetector;
-import org.springframework.core.Nullness;
-import org.springframework.util.ClassUtils;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.deser.SettableBeanProperty;
-import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitable;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
@@ -133,8 +128,8 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 		describeInclusion(property, schema);
 		SettableBeanProperty setter = this.accepted.byName().get(property.getName());
 		if (setter != null) {
-			describeSetter(setter, site, schema);
-			describeOtherType(setter, property.getType(), schema);
+			describeSetter(setter, site, schema).describeType(property.getType(),
+					() -> this.writer.describe(setter.getType(), null, site(setter)));
 		}
 		else if (this.accepted.ignores(property.getName())) {
 			schema.put("readOnly", true);
@@ -195,47 +190,13 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 		}
 	}
 
-	private void describeSetter(SettableBeanProperty setter, UseSite site, ObjectNode schema) {
-		this.accepted.aliases(setter).forEach((alias) -> schema.withArrayProperty(Keywords.ALIASES).add(alias));
-		boolean required = setter.isCreatorProperty() && setter.isRequired();
-		if (required) {
+	private SetterSchema describeSetter(SettableBeanProperty setter, UseSite site, ObjectNode schema) {
+		SetterSchema accepted = new SetterSchema(this.accepted, setter, schema);
+		if (accepted.isRequired()) {
 			require(setter.getName());
 		}
-		// The Kotlin module rejects null, and requires a property without a default value
-		boolean kotlin = KotlinDetector.isKotlinType(this.type.getRawClass()) && setter.isCreatorProperty()
-				&& site.nullness() == Nullness.NON_NULL && !setter.getType().isPrimitive();
-		if (kotlin || setter.getMetadata().getValueNulls() == Nulls.FAIL) {
-			schema.put(Keywords.NON_NULL, true);
-		}
-		if (setter.getMetadata().getContentNulls() == Nulls.FAIL) {
-			for (String content : List.of("items", "additionalProperties")) {
-				schema.optional(content).ifPresent((value) -> ((ObjectNode) value).put(Keywords.NON_NULL, true));
-			}
-		}
-		AnnotatedMember getter = site.member();
-		boolean matters = schema.has(Keywords.VALIDATION) || schema.path(Keywords.OMITTED).asString("").equals("empty");
-		if ((kotlin && !required) || (matters && getter != null && this.accepted.isInitialized(getter))) {
-			schema.put(Keywords.HAS_DEFAULT, true);
-		}
-	}
-
-	/**
-	 * Describe what the deserializer accepts, if the serializer writes something else.
-	 */
-	private void describeOtherType(SettableBeanProperty setter, JavaType written, ObjectNode schema) {
-		if (this.accepted.isCustom(setter)) {
-			schema.putObject(Keywords.ACCEPTS);
-			return;
-		}
-		Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(content(setter.getType()));
-		boolean quoted = Number.class.isAssignableFrom(raw) && Nullability.typeOf(schema).equals("string");
-		if (quoted || !ClassUtils.isAssignable(content(written), raw)) {
-			schema.set(Keywords.ACCEPTS, this.writer.describe(setter.getType(), null, site(setter)));
-		}
-	}
-
-	private static Class<?> content(JavaType type) {
-		return (type.isReferenceType() ? type.getReferencedType() : type).getRawClass();
+		accepted.describe(site, KotlinDetector.isKotlinType(this.type.getRawClass()));
+		return accepted;
 	}
 
 }
