@@ -50,7 +50,7 @@ final class Terminal {
 
 	/**
 	 * Write bytes of the result unchanged.
-	 * @throws ClosedException if nobody reads them any more
+	 * @throws ClosedException if the reader has closed the pipe
 	 */
 	void write(byte[] bytes) {
 		this.out.write(bytes, 0, bytes.length);
