@@ -158,7 +158,8 @@ final class NodesCommand {
 		NodeCalls calls = calls(entry);
 		CallFigures received = calls.received();
 		String perSecond = calls.perSecond(received.requests());
-		node = perSecond.isEmpty() ? node : node.with("callsPerSecond", new Json.Literal(perSecond));
+		// Scripts expect an integer
+		node = perSecond.isEmpty() ? node : node.with("callsPerSecond", Math.round(Double.parseDouble(perSecond)));
 		return (received.requests() == 0) ? node
 				: node.with("failed", received.failed()).with("p99", received.slowest());
 	}
