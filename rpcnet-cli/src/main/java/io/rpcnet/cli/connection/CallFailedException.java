@@ -11,9 +11,13 @@ public final class CallFailedException extends RuntimeException {
 
 	private final Json error;
 
-	private CallFailedException(String message, Json error) {
+	/** Whether a node has sent the error. */
+	private final boolean remote;
+
+	private CallFailedException(String message, Json error, boolean remote) {
 		super(message);
 		this.error = error;
+		this.remote = remote;
 	}
 
 	/**
@@ -23,7 +27,7 @@ public final class CallFailedException extends RuntimeException {
 	 * @param advice the way out, as a sentence, or an empty text
 	 */
 	public CallFailedException(String status, String message, String advice) {
-		this(message, withAdvice(Json.EMPTY.with("status", status).with("message", message), advice));
+		this(message, withAdvice(Json.EMPTY.with("status", status).with("message", message), advice), false);
 	}
 
 	/**
@@ -38,7 +42,7 @@ public final class CallFailedException extends RuntimeException {
 		return new CallFailedException(
 				"%s%s: %s%s".formatted(status, business ? " " + error.at("type").text() : "",
 						error.at("message").text(), shown ? " " + error.at("details") : ""),
-				withAdvice(error, business ? "" : Advice.after(status)));
+				withAdvice(error, business ? "" : Advice.after(status)), true);
 	}
 
 	private static Json withAdvice(Json error, String advice) {
@@ -49,7 +53,7 @@ public final class CallFailedException extends RuntimeException {
 	 * Return this error with other advice.
 	 */
 	public CallFailedException withAdvice(String advice) {
-		return new CallFailedException(String.valueOf(getMessage()), withAdvice(this.error, advice));
+		return new CallFailedException(String.valueOf(getMessage()), withAdvice(this.error, advice), this.remote);
 	}
 
 	/**
@@ -70,8 +74,12 @@ public final class CallFailedException extends RuntimeException {
 		return status().equals("UNIMPLEMENTED");
 	}
 
+	/**
+	 * Return whether a node has denied access to a method. A failed TLS handshake has the
+	 * same status, but no other call would succeed after it.
+	 */
 	public boolean isRefused() {
-		return isRefusal(status());
+		return this.remote && isRefusal(status());
 	}
 
 	/**

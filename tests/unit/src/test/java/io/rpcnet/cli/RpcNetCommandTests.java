@@ -237,7 +237,7 @@ class RpcNetCommandTests {
 	@Test
 	void namesTheCauseOfARejectedCertificate() {
 		X509Bundle valid = certificates.node("ada");
-		assertThat(callAs(certificates.expired("ada"))).contains("'CN=ada'", "has expired");
+		assertThat(callAs(certificates.expired("ada"))).contains("'CN=ada'", "has expired").doesNotContain("Warning");
 		assertThat(callAs(certificates.notYetValid("ada"))).contains("is not valid until");
 		assertThat(callAs(valid.getCertificatePathPEM() + certificates.node("bob").getPrivateKeyPEM()))
 			.contains("does not belong to the certificate");
