@@ -93,7 +93,7 @@ final class CallFlows {
 	private record Peer(String id, String label, NodeCalls calls) {
 
 		boolean isAttached() {
-			return this.id.startsWith("attached/");
+			return NodeIds.isAttached(this.id);
 		}
 
 	}

@@ -122,7 +122,7 @@ final class CheckCommand {
 	private static List<Question> questions(List<List<Json>> views, List<Json> calls, Instant asked, Instant answered) {
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
-		List<String> members = MissingViews.of(clusters, (node) -> !node.at("id").text().startsWith("attached/"));
+		List<String> members = MissingViews.of(clusters, (node) -> !NodeIds.isAttached(node.at("id").text()));
 		// Gossip carries the versions, and a node that denies access has responded
 		return List.of(ClusterQuestions.answers(nodes), ClusterQuestions.failed(clusters).withUnchecked(members),
 				ClusterQuestions.members(clusters).withUnchecked(members),

@@ -87,7 +87,7 @@ final class ClusterQuestions {
 				.at("members")
 				.items()
 				.stream()
-				.filter((member) -> !member.at("id").text().startsWith("attached/"))
+				.filter((member) -> !NodeIds.isAttached(member.at("id").text()))
 				.count();
 			if (members > 0) {
 				seen.computeIfAbsent(members, (key) -> new ArrayList<>()).add(label(node));

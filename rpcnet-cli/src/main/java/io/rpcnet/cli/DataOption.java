@@ -21,8 +21,8 @@ record DataOption(String value, Terminal terminal) {
 	 * Return the option, or null if it is absent.
 	 */
 	static @Nullable DataOption of(Session session) {
-		List<String> values = session.line().options().get("-d");
-		if (values == null) {
+		List<String> values = session.line().values("-d");
+		if (values.isEmpty()) {
 			return null;
 		}
 		if (values.size() > 1) {

@@ -105,7 +105,7 @@ final class DescribeCommand {
 	private List<String> clusterOptions() {
 		List<String> words = new ArrayList<>();
 		for (String option : CLUSTER_OPTIONS) {
-			for (String value : this.session.line().options().getOrDefault(option, List.of())) {
+			for (String value : this.session.line().values(option)) {
 				words.addAll(value.isEmpty() ? List.of(option) : List.of(option, value));
 			}
 		}

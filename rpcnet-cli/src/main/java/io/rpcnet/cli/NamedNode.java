@@ -65,7 +65,7 @@ record NamedNode(Node node, Json member, @Nullable String identity) {
 				found = new NamedNode(entry, member, null);
 				return found;
 			}
-			if (id(member).startsWith("attached/")) {
+			if (NodeIds.isAttached(id(member))) {
 				found = new NamedNode(entry, member, identity(member, members));
 				return found;
 			}

@@ -175,7 +175,7 @@ final class NodesCommand {
 	}
 
 	private static boolean isAttached(Json entry) {
-		return id(entry).startsWith("attached/");
+		return NodeIds.isAttached(id(entry));
 	}
 
 	/** Attached workers get no token, so many of them see an anonymous caller. */

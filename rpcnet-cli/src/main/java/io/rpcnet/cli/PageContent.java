@@ -82,7 +82,7 @@ final class PageContent implements AutoCloseable {
 			Address address = Address.parse(server.at("rpcAddress").text());
 			// An attached worker must never get the user's token
 			if (!hasAllVersions(contracts, server, contract) && address != null
-					&& !server.at("id").text().startsWith("attached/")) {
+					&& !NodeIds.isAttached(server.at("id").text())) {
 				try (Node other = this.target.get().connect(address)) {
 					contracts = Catalog.of(other, contract).contracts();
 				}
