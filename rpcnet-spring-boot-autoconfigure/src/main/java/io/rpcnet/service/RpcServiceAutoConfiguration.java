@@ -170,11 +170,15 @@ public final class RpcServiceAutoConfiguration {
 	}
 
 	@Bean
-	ConnectionAcceptor rpcConnectionAcceptor(ServerRuntime runtime, ServerProperties properties, OpenCalls open) {
+	RequestLimits rpcRequestLimits(ServerProperties properties, OpenCalls open) {
+		return new RequestLimits(properties.maxRequestsPerConnection(), properties.maxConcurrentRequests(), open);
+	}
+
+	@Bean
+	ConnectionAcceptor rpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits) {
 		MdcAccessor.register(ContextRegistry.getInstance());
 		Schedulers.onScheduleHook("rpcnet", InternalRpcContext::propagateMdc);
-		return new RpcConnectionAcceptor(runtime,
-				new RequestLimits(properties.maxRequestsPerConnection(), properties.maxConcurrentRequests(), open));
+		return new RpcConnectionAcceptor(runtime, limits);
 	}
 
 	@Bean

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.CallGate;
@@ -26,6 +27,25 @@ final class TestGate implements CallGate, CallGate.Connection {
 	@Override
 	public Connection open(RpcPeer peer, @Nullable BearerToken token) {
 		return this;
+	}
+
+	@Override
+	public Connection openFor(Caller authenticated, RpcPeer peer) {
+		TestGate gate = new TestGate();
+		gate.use(authenticated);
+		return gate;
+	}
+
+	@Override
+	public boolean verifiesTokens() {
+		return true;
+	}
+
+	@Override
+	public Mono<Caller> authenticate(BearerToken token) {
+		Caller caller = this.caller;
+		return (caller != Caller.NOBODY) ? Mono.just(caller) : Mono.error(new RpcException(RpcStatus.UNAUTHENTICATED,
+				"Tokens are not verified in this test: specify a caller with @WithRpcCaller."));
 	}
 
 	@Override

@@ -135,7 +135,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	/** Return how often the nodes have changed, or what is known of them. */
-	int changes() {
+	public int changes() {
 		return this.connections.changes();
 	}
 
@@ -233,6 +233,11 @@ public final class LoadBalancingSelector implements NodeSelector {
 			.stream()
 			.filter((node) -> node.state() == NodeState.DRAINING && node.role() != NodeRole.CLIENT && wants(node))
 			.toList();
+	}
+
+	/** Return the open connections to the nodes that may be called. */
+	public List<NodeConnection> connected() {
+		return this.candidates.all().stream().filter(NodeConnection::isUsable).toList();
 	}
 
 	/** Return whether a node is connected that is not silent. */

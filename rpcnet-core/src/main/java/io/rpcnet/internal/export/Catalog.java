@@ -15,7 +15,7 @@ import io.rpcnet.RpcMethod;
  * Describes the contracts of a node. Every node with an RPC listener has this service.
  */
 @RpcContract(name = "rpcnet.Catalog")
-interface Catalog {
+public interface Catalog {
 
 	/**
 	 * Return the contracts of the node, built-in ones included. Runs off the event loop:

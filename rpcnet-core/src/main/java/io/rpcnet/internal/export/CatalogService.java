@@ -89,10 +89,15 @@ public final class CatalogService implements Catalog {
 	}
 
 	private ContractEntry describe(Contract contract) {
-		return this.described.computeIfAbsent(contract.type(), (type) -> {
-			ContractDescription description = this.schemas.apply(this.json.get(), contract);
-			return entry(contract, (method) -> describe(method, description));
-		});
+		return this.described.computeIfAbsent(contract.type(),
+				(type) -> entry(contract, this.schemas.apply(this.json.get(), contract)));
+	}
+
+	/**
+	 * Return a contract as the catalog describes it.
+	 */
+	public static ContractEntry entry(Contract contract, ContractDescription description) {
+		return entry(contract, (method) -> describe(method, description));
 	}
 
 	private static ContractEntry entry(Contract contract, Function<ContractMethod, MethodEntry> methods) {

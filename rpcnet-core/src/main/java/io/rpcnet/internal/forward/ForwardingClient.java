@@ -140,6 +140,16 @@ public final class ForwardingClient {
 	}
 
 	/**
+	 * Return the workers of a contract in this region, whatever its version.
+	 * @param contract the name of the contract
+	 * @return their selector, or null if the contract is not followed
+	 */
+	public @Nullable LoadBalancingSelector workers(String contract) {
+		ForwardedContract followed = this.contracts.get(new NodeContract(contract, LoadBalancingSelector.ANY_VERSION));
+		return (followed != null) ? followed.workers() : null;
+	}
+
+	/**
 	 * Return whether calls to a contract may go to another region. Then they can be
 	 * passed on even if no member exports it.
 	 * @param contract the name of the contract

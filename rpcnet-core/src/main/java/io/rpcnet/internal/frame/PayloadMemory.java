@@ -63,6 +63,29 @@ public final class PayloadMemory {
 	}
 
 	/**
+	 * Reserve memory for an unfinished payload whose sender cannot be paced, such as the
+	 * body of an HTTP request.
+	 * @param bytes the additional size
+	 * @return false if there is not enough memory, in which case nothing is reserved
+	 */
+	public boolean tryReserve(long bytes) {
+		addPartial(bytes);
+		if (used() <= 5 * this.eighth) {
+			return true;
+		}
+		release(bytes);
+		return false;
+	}
+
+	/**
+	 * Release what {@link #tryReserve} has reserved.
+	 * @param bytes the size
+	 */
+	public void release(long bytes) {
+		addPartial(-bytes);
+	}
+
+	/**
 	 * Record that whole payloads are in use, or no longer if negative.
 	 */
 	void addWhole(long bytes) {

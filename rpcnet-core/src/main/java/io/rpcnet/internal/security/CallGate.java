@@ -12,7 +12,6 @@ import io.rpcnet.internal.wire.CallMetadata;
  * Identifies the caller of each incoming call, and refuses calls that break a rule. A
  * call is refused before its payload is read.
  */
-@FunctionalInterface
 public interface CallGate {
 
 	/**
@@ -22,6 +21,29 @@ public interface CallGate {
 	 * @return the gate for its calls
 	 */
 	Connection open(RpcPeer peer, @Nullable BearerToken token);
+
+	/**
+	 * Create the gate for a call whose caller is already authenticated. It applies the
+	 * rules, and ignores the token of the request.
+	 * @param caller the caller
+	 * @param peer the peer that has sent the call
+	 * @return the gate for the call
+	 */
+	Connection openFor(Caller caller, RpcPeer peer);
+
+	/**
+	 * Return whether this node can verify tokens.
+	 * @return false if no issuer is configured
+	 */
+	boolean verifiesTokens();
+
+	/**
+	 * Verify a token, whether or not rules are enforced.
+	 * @param token the token, which must not be bound to a certificate
+	 * @return the caller, on any thread; an {@link RpcException} if the token is not
+	 * valid
+	 */
+	Mono<Caller> authenticate(BearerToken token);
 
 	/**
 	 * Return the source of vouchers for the tokens that this gate accepts.

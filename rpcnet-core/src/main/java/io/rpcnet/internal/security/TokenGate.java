@@ -76,7 +76,31 @@ public final class TokenGate implements CallGate {
 
 	@Override
 	public Connection open(RpcPeer peer, @Nullable BearerToken token) {
-		return new TokenConnection(peer, token);
+		return new TokenConnection(peer, token, null);
+	}
+
+	@Override
+	public Connection openFor(Caller caller, RpcPeer peer) {
+		return new TokenConnection(peer, null, caller);
+	}
+
+	@Override
+	public boolean verifiesTokens() {
+		return this.tokens != null;
+	}
+
+	@Override
+	public Mono<Caller> authenticate(BearerToken token) {
+		if (this.tokens == null) {
+			return Mono.error(withoutIssuer());
+		}
+		KnownCaller known = this.tokens.known(token, null);
+		return (known != null) ? Mono.just(known.caller()) : this.tokens.verify(token, null).map(KnownCaller::caller);
+	}
+
+	private static RpcException withoutIssuer() {
+		return new RpcException(RpcStatus.UNAUTHENTICATED,
+				"This node cannot verify tokens, because no issuer is configured.");
 	}
 
 	@Override
@@ -89,6 +113,8 @@ public final class TokenGate implements CallGate {
 		private final RpcPeer peer;
 
 		private final @Nullable BearerToken connectionToken;
+
+		private final @Nullable Caller authenticated;
 
 		private @Nullable Settings appliedSettings;
 
@@ -111,9 +137,10 @@ public final class TokenGate implements CallGate {
 
 		private @Nullable Scheduler loop;
 
-		private TokenConnection(RpcPeer peer, @Nullable BearerToken connectionToken) {
+		private TokenConnection(RpcPeer peer, @Nullable BearerToken connectionToken, @Nullable Caller authenticated) {
 			this.peer = peer;
 			this.connectionToken = connectionToken;
+			this.authenticated = authenticated;
 		}
 
 		/** Return the caller whose certificate a director has verified. */
@@ -161,6 +188,9 @@ public final class TokenGate implements CallGate {
 		@Override
 		public @Nullable Caller admit(CallMetadata request, AccessRule rule) {
 			String route = request.route();
+			if (this.authenticated != null) {
+				return decide(route, rule, this.authenticated);
+			}
 			BearerToken token = request.token();
 			BearerToken sent = (token != null) ? token : this.connectionToken;
 			if (sent == null) {
@@ -174,9 +204,7 @@ public final class TokenGate implements CallGate {
 			}
 			TokenCallers verifier = TokenGate.this.tokens;
 			if (verifier == null) {
-				return rule.isOpen() ? new UnverifiedCaller(sent)
-						: decide(route, rule, sent, new RpcException(RpcStatus.UNAUTHENTICATED,
-								"This node cannot verify tokens, because no issuer is configured."));
+				return rule.isOpen() ? new UnverifiedCaller(sent) : decide(route, rule, sent, withoutIssuer());
 			}
 			KnownCaller known = known(verifier, sent);
 			return (known != null) ? decide(route, rule, known.caller()) : null;

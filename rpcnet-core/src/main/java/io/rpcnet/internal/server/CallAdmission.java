@@ -36,20 +36,36 @@ final class CallAdmission {
 
 	private final @Nullable CallIdentity connected;
 
+	/** The caller of methods that the gate does not check. */
+	private final Caller unchecked;
+
+	private final @Nullable Runnable confirmation;
+
 	/**
 	 * Create the admission of a connection's calls.
 	 * @param runtime the routes and the gate
 	 * @param peer the other side of the connection
 	 * @param mimeType the format of payloads whose request names none
 	 * @param token the token in SETUP, or null
+	 * @param origin the HTTP request, or null for an RSocket connection
 	 */
-	CallAdmission(ServerRuntime runtime, RpcPeer peer, String mimeType, @Nullable BearerToken token) {
+	CallAdmission(ServerRuntime runtime, RpcPeer peer, String mimeType, @Nullable BearerToken token,
+			@Nullable HttpOrigin origin) {
+		Caller authenticated = (origin != null) ? origin.caller() : null;
+		CallGate callers = runtime.gate();
 		this.routes = runtime.routes();
 		this.label = runtime.label();
 		this.mimeType = mimeType;
-		this.gate = (runtime.gate() != null) ? runtime.gate().open(peer, token) : null;
+		this.gate = (callers != null) ? open(callers, peer, token, authenticated) : null;
+		this.unchecked = (authenticated != null) ? authenticated : Caller.NOBODY;
+		this.confirmation = (origin != null) ? origin.confirmation() : null;
 		this.connected = (token != null) ? new UnverifiedCaller(token)
 				: (peer.certificate() != null) ? new CertifiedPeer(peer.certificate()) : null;
+	}
+
+	private static CallGate.Connection open(CallGate gate, RpcPeer peer, @Nullable BearerToken token,
+			@Nullable Caller authenticated) {
+		return (authenticated != null) ? gate.openFor(authenticated, peer) : gate.open(peer, token);
 	}
 
 	/**
@@ -58,6 +74,18 @@ final class CallAdmission {
 	 */
 	boolean isOfDirector() {
 		return this.gate != null && this.gate.isOfDirector();
+	}
+
+	/** Return whether the caller of a one-way call waits until the call is accepted. */
+	boolean confirmsOneWayCalls() {
+		return this.confirmation != null;
+	}
+
+	/** Notify such a caller that nothing stands between its call and the handler. */
+	void confirm() {
+		if (this.confirmation != null) {
+			this.confirmation.run();
+		}
 	}
 
 	/**
@@ -122,7 +150,7 @@ final class CallAdmission {
 	 */
 	@Nullable Caller admit(ServiceMethod method, CallMetadata request) {
 		AccessRule rule = method.rule();
-		return (this.gate != null && rule != null) ? this.gate.admit(request, rule) : Caller.NOBODY;
+		return (this.gate != null && rule != null) ? this.gate.admit(request, rule) : this.unchecked;
 	}
 
 	/**
@@ -145,7 +173,8 @@ final class CallAdmission {
 	 * @return the identity, or null when the peer has sent neither token nor certificate
 	 */
 	@Nullable CallIdentity identity(Caller caller, @Nullable BearerToken token) {
-		return (this.gate != null) ? caller : (token != null) ? new UnverifiedCaller(token) : this.connected;
+		return (this.gate != null || caller != Caller.NOBODY) ? caller
+				: (token != null) ? new UnverifiedCaller(token) : this.connected;
 	}
 
 }

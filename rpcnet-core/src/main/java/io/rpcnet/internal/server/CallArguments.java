@@ -43,7 +43,7 @@ final class CallArguments {
 		catch (RpcException ex) {
 			throw call.log(ex);
 		}
-		call.recordArgumentsRead();
+		call.acceptArguments();
 		int context = method.contextPosition();
 		if (context >= 0) {
 			arguments[context] = call.context();

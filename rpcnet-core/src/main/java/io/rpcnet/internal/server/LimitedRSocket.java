@@ -55,6 +55,10 @@ final class LimitedRSocket extends RSocketProxy {
 			@Override
 			public void subscribe(CoreSubscriber<? super Void> actual) {
 				Slots needed = shared(payload);
+				if (LimitedRSocket.this.refusal.reportsOneWayFailures()) {
+					answer(() -> LimitedRSocket.super.fireAndForget(payload), payload, needed, true, actual);
+					return;
+				}
 				RpcException failure = takeSlots(needed);
 				if (failure == null) {
 					answer(() -> LimitedRSocket.super.fireAndForget(payload), new SlotSubscriber<>(actual,
@@ -106,14 +110,14 @@ final class LimitedRSocket extends RSocketProxy {
 		};
 	}
 
-	private void answer(Supplier<Publisher<Payload>> responder, @Nullable Payload request, @Nullable Slots needed,
-			boolean single, CoreSubscriber<? super Payload> actual) {
+	private <T> void answer(Supplier<Publisher<T>> responder, @Nullable Payload request, @Nullable Slots needed,
+			boolean single, CoreSubscriber<? super T> actual) {
 		RpcException failure = takeSlots(needed);
 		if (failure != null) {
 			Operators.error(actual, refuse(request, failure));
 			return;
 		}
-		SlotSubscriber<Payload> call = new SlotSubscriber<>(actual, this.own, needed, this.calls, single);
+		SlotSubscriber<T> call = new SlotSubscriber<>(actual, this.own, needed, this.calls, single);
 		// Check this after the call is counted. A drain first refuses, then counts, so it
 		// misses no call that is answered
 		if (this.calls.isRefusing() && (request == null || !isBuiltIn(request))) {
@@ -209,6 +213,15 @@ final class LimitedRSocket extends RSocketProxy {
 		 */
 		default void drop(Payload payload, RpcException failure) {
 			refuse(payload, failure);
+		}
+
+		/**
+		 * Return whether the caller of a one-way call learns of its rejection. Such a
+		 * call is limited and drained like a call with a response.
+		 * @return false by default, as for RSocket's fire-and-forget
+		 */
+		default boolean reportsOneWayFailures() {
+			return false;
 		}
 
 	}

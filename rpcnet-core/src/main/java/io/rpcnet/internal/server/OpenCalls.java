@@ -96,6 +96,14 @@ public final class OpenCalls {
 		this.draining = false;
 	}
 
+	/**
+	 * Return whether the node drains, even if it still accepts new calls.
+	 * @return true between {@link #drain()} and {@link #takeNew()}
+	 */
+	public boolean isDraining() {
+		return this.draining;
+	}
+
 	boolean isRefusing() {
 		return this.refusing;
 	}

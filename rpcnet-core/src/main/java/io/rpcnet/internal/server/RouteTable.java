@@ -270,6 +270,15 @@ public final class RouteTable {
 	}
 
 	/**
+	 * Prepare a format for the methods of a contract, so that no call has to.
+	 */
+	public void prepareFormat(Contract contract, String mimeType) {
+		for (ContractMethod method : contract.methods()) {
+			Objects.requireNonNull(find(method.route(), contract.version())).codec(mimeType);
+		}
+	}
+
+	/**
 	 * Return the contracts of the application, which other nodes learn about.
 	 */
 	public List<Contract> contracts() {

@@ -36,7 +36,7 @@ public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits)
 		}
 		String mimeType = setup.dataMimeType().toLowerCase(Locale.ROOT);
 		RequestLimits.Connection connection = this.limits.connect();
-		RpcResponder responder = new RpcResponder(this.runtime, peer, mimeType, token(setup), caller(setup, peer),
+		RpcResponder responder = new RpcResponder(this.runtime, peer, mimeType, token(setup), null, caller(setup, peer),
 				connection);
 		return Mono.just(connection.limit(responder, responder));
 	}

@@ -44,14 +44,15 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 	 * Create the responder of a connection.
 	 * @param mimeType the format of payloads whose request names none
 	 * @param token the token in SETUP, or null
+	 * @param origin the HTTP request that this responder serves, or null
 	 * @param caller counts the calls, or null if they need not be counted
 	 */
 	RpcResponder(ServerRuntime runtime, RpcPeer peer, String mimeType, @Nullable BearerToken token,
-			Callers.@Nullable Connection caller, RequestLimits.Connection limits) {
+			@Nullable HttpOrigin origin, Callers.@Nullable Connection caller, RequestLimits.Connection limits) {
 		this.runtime = runtime;
 		this.peer = peer;
 		this.labels = new ConnectionLabels(peer, runtime.label());
-		this.admission = new CallAdmission(runtime, peer, mimeType, token);
+		this.admission = new CallAdmission(runtime, peer, mimeType, token, origin);
 		this.forwarder = (runtime.forwarder() != null) ? runtime.forwarder()
 			.open(peer, mimeType, token, runtime.routes()::hasContractOf, this.admission::isOfDirector) : null;
 		this.caller = caller;
@@ -84,21 +85,29 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 	}
 
 	@Override
+	public boolean reportsOneWayFailures() {
+		return this.admission.confirmsOneWayCalls();
+	}
+
+	@Override
 	public Mono<Void> fireAndForget(Payload payload) {
+		Mono<Void> handled = handleOneWay(payload);
+		return reportsOneWayFailures() ? handled : handled.onErrorComplete();
+	}
+
+	private Mono<Void> handleOneWay(Payload payload) {
 		ServerCall call = newCall();
 		try {
 			RSocket other = otherReceiver(call, payload);
 			if (other != null) {
-				return other.fireAndForget(payload).onErrorComplete();
+				return other.fireAndForget(payload);
 			}
 			Mono<Void> pending = open(call, payload, Interaction.FIRE_AND_FORGET);
-			return (pending != null)
-					? pending.then(Mono.defer(() -> ServerCallMono.fireAndForget(call, payload))).onErrorComplete()
+			return (pending != null) ? pending.then(Mono.defer(() -> ServerCallMono.fireAndForget(call, payload)))
 					: ServerCallMono.fireAndForget(call, payload);
 		}
 		catch (Throwable ex) {
-			refuse(call, payload, Interaction.FIRE_AND_FORGET, ex);
-			return Mono.empty();
+			return Mono.error(refuse(call, payload, Interaction.FIRE_AND_FORGET, ex));
 		}
 	}
 

@@ -297,6 +297,12 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 		return (results != null) ? encode(results, result) : null;
 	}
 
+	/** Record that the arguments are read, so that the handler is invoked next. */
+	void acceptArguments() {
+		recordArgumentsRead();
+		this.admission.confirm();
+	}
+
 	boolean isIntercepted() {
 		return !this.runtime.interceptors().isEmpty();
 	}

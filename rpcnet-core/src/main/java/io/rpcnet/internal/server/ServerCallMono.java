@@ -34,11 +34,12 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	}
 
 	/**
-	 * Create a one-way call. Its result is dropped, and its failure is logged.
+	 * Create a one-way call. Its result is dropped, and its failure is logged before it
+	 * is signalled.
 	 * @param payload the request's payload, released when it is read
 	 */
 	static Mono<Void> fireAndForget(ServerCall call, Payload payload) {
-		return new FireAndForget(call, payload).onErrorComplete().then();
+		return new FireAndForget(call, payload).then();
 	}
 
 	final ServerCall call() {

@@ -295,6 +295,17 @@ public final class WireErrors {
 		return message(parse(error.getMessage()), error);
 	}
 
+	/**
+	 * Return the details of an ERROR frame without decoding them.
+	 * @param failure the failure from RSocket, or of this side
+	 * @return the details as JSON, or null if there are none
+	 */
+	public static @Nullable String details(@Nullable Throwable failure) {
+		JsonNode details = (failure instanceof RSocketErrorException) ? parse(failure.getMessage()).get("details")
+				: null;
+		return (details != null && !details.isNull()) ? details.toString() : null;
+	}
+
 	private static RpcException withId(RpcException failure, String requestId) {
 		return InternalRpcException.copyDetails(failure,
 				new RpcException(failure.status(), String.valueOf(failure.getMessage()), failure.type(),

@@ -25,12 +25,18 @@ public record WebControl(ObjectProvider<WebEndpointsSupplier> endpoints,
 
 	@Override
 	public @Nullable NodeControl get() {
-		boolean writable = this.endpoints.stream()
+		return isWritable(this.endpoints) ? this.control.get() : null;
+	}
+
+	/**
+	 * Return whether the {@code rpcnet} endpoint changes this node on HTTP requests.
+	 */
+	public static boolean isWritable(ObjectProvider<WebEndpointsSupplier> endpoints) {
+		return endpoints.stream()
 			.flatMap((exposed) -> exposed.getEndpoints().stream())
 			.filter((endpoint) -> endpoint.getEndpointId().equals(ENDPOINT))
 			.flatMap((endpoint) -> endpoint.getOperations().stream())
 			.anyMatch((operation) -> operation.getType() == OperationType.WRITE);
-		return writable ? this.control.get() : null;
 	}
 
 }

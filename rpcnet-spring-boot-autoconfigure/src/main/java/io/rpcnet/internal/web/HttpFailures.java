@@ -103,8 +103,11 @@ public record HttpFailures(boolean relaying) {
 		}
 	}
 
-	// The type comes from the network, and must not become a link to another site
-	private static URI relativeUri(String type) {
+	/**
+	 * Return the type of an error as the type of a problem. It comes from the network,
+	 * and must not become a link to another site.
+	 */
+	public static URI relativeUri(String type) {
 		return URI.create(UriUtils.encode(type, StandardCharsets.UTF_8).replaceAll("(?<=.)%2F", "/"));
 	}
 
@@ -131,7 +134,10 @@ public record HttpFailures(boolean relaying) {
 		};
 	}
 
-	private static String seconds(@Nullable Duration time) {
+	/**
+	 * Return the value of a {@code Retry-After} header.
+	 */
+	public static String seconds(@Nullable Duration time) {
 		long millis = Objects.requireNonNullElse(time, Duration.ZERO).toMillis();
 		return String.valueOf(Math.max(1, (millis + 999) / 1000));
 	}

@@ -1,0 +1,108 @@
+package io.rpcnet.internal.server;
+
+import java.net.SocketAddress;
+import java.util.function.Supplier;
+
+import io.rsocket.Payload;
+import io.rsocket.RSocket;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.security.RefusedCall;
+import io.rpcnet.internal.wire.CallMetadata;
+
+/**
+ * Passes calls that arrive over HTTP to the same responder as calls over RSocket. Each
+ * request has its own responder, because it has its own peer and caller. For the request
+ * limits, all requests count as one connection. Thread-safe.
+ */
+public final class HttpAcceptor {
+
+	/** The name under which {@link Callers} counts these calls. */
+	private static final String CALLER_NAME = "(HTTP)";
+
+	private final ServerRuntime runtime;
+
+	private final RequestLimits.Connection limits;
+
+	private final ConnectionCalls calls;
+
+	private final Supplier<Callers.Connection> counter;
+
+	public HttpAcceptor(ServerRuntime runtime, RequestLimits limits) {
+		this.runtime = runtime;
+		this.limits = limits.connect();
+		this.calls = this.limits.open().connect();
+		this.counter = SingletonSupplier.of(() -> runtime.callers().connect(CALLER_NAME, null));
+	}
+
+	/**
+	 * Make a call with at most one response.
+	 * @param caller the caller if it is already authenticated, or null
+	 * @return the response, or the error that RSocket would send
+	 */
+	public Mono<Payload> requestResponse(SocketAddress peer, @Nullable Caller caller, Payload request) {
+		return limited(peer, new HttpOrigin(caller, null)).requestResponse(request);
+	}
+
+	/**
+	 * Make a call with a response stream.
+	 * @param caller the caller if it is already authenticated, or null
+	 * @return the items, or the error that RSocket would send. When a drain cuts the
+	 * stream, the error may be signalled concurrently with an item
+	 */
+	public Flux<Payload> requestStream(SocketAddress peer, @Nullable Caller caller, Payload request) {
+		return limited(peer, new HttpOrigin(caller, null)).requestStream(request);
+	}
+
+	/**
+	 * Make a one-way call. Cancelling the result does not cancel the call.
+	 * @param caller the caller if it is already authenticated, or null
+	 * @return completes when the handler is about to be invoked, or when a director has
+	 * sent the call. Fails if the call is rejected before that
+	 */
+	public Mono<Void> fireAndForget(SocketAddress peer, @Nullable Caller caller, Payload request) {
+		return Mono.defer(() -> {
+			// The first signal wins
+			Sinks.Empty<Void> accepted = Sinks.empty();
+			limited(peer, new HttpOrigin(caller, accepted::tryEmitEmpty)).fireAndForget(request)
+				.subscribe(null, accepted::tryEmitError, accepted::tryEmitEmpty);
+			return accepted.asMono();
+		});
+	}
+
+	/**
+	 * Report a request that was rejected before it became a call to the metrics and the
+	 * access log, and to the audit trail if its caller is not authenticated.
+	 * @param request the metadata of the request, released here
+	 */
+	public void reportRejection(SocketAddress peer, Payload request, RpcException failure) {
+		if (failure.status() == RpcStatus.UNAUTHENTICATED) {
+			RefusedCall rejected = new RefusedCall(CallMetadata.decodeRoute(request.metadata()), null, null, peer,
+					failure.status(), String.valueOf(failure.getMessage()), true);
+			this.runtime.refusals().forEach((listener) -> listener.refused(rejected));
+		}
+		responder(peer, new HttpOrigin(null, null)).refuse(request, failure);
+		request.release();
+	}
+
+	private RSocket limited(SocketAddress peer, HttpOrigin origin) {
+		RpcResponder responder = responder(peer, origin);
+		return new LimitedRSocket(responder, this.limits.own(), this.limits.shared(), this.calls, responder);
+	}
+
+	// A responder that serves one call needs no event loop to confine its state
+	private RpcResponder responder(SocketAddress address, HttpOrigin origin) {
+		return new RpcResponder(this.runtime, new RpcPeer(address, null, Runnable::run), PayloadCodecs.JSON, null,
+				origin, this.counter.get(), this.limits);
+	}
+
+}

@@ -1,0 +1,204 @@
+package io.rpcnet.http;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.web.reactive.DispatcherHandler;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.servlet.DispatcherServlet;
+import tools.jackson.databind.ObjectMapper;
+
+import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.condition.ConditionalOnRpcServer;
+import io.rpcnet.internal.condition.OnHttpContractsCondition;
+import io.rpcnet.internal.forward.ForwardingClient;
+import io.rpcnet.internal.forward.Regions;
+import io.rpcnet.internal.http.ForwardedContracts;
+import io.rpcnet.internal.http.HttpAuthenticator;
+import io.rpcnet.internal.http.HttpGateway;
+import io.rpcnet.internal.http.HttpSettings;
+import io.rpcnet.internal.http.HttpStartupReport;
+import io.rpcnet.internal.http.OfferedContracts;
+import io.rpcnet.internal.http.OpenApiDocuments;
+import io.rpcnet.internal.http.OpenStreams;
+import io.rpcnet.internal.http.ReactiveRoutes;
+import io.rpcnet.internal.http.RequestHeadReader;
+import io.rpcnet.internal.http.ServletRoutes;
+import io.rpcnet.internal.observability.TracePropagation;
+import io.rpcnet.internal.operations.RegionCatalogs;
+import io.rpcnet.internal.page.WebControl;
+import io.rpcnet.internal.schema.ContractSchemas;
+import io.rpcnet.internal.security.FilterChainCallers;
+import io.rpcnet.internal.server.HttpAcceptor;
+import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.RequestLimits;
+import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.ServerRuntime;
+import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.service.RpcServiceAutoConfiguration;
+import io.rpcnet.transport.ServerProperties;
+
+/**
+ * Auto-configuration that offers the contracts in {@code rpcnet.http.contracts} as JSON
+ * over HTTP, on the application's web server.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration(after = RpcServiceAutoConfiguration.class)
+@Conditional(OnHttpContractsCondition.class)
+@EnableConfigurationProperties({ HttpProperties.class, ServerProperties.class, RpcClientProperties.class })
+public final class RpcHttpAutoConfiguration {
+
+	private static final Logger logger = LoggerFactory.getLogger(RpcHttpAutoConfiguration.class);
+
+	private static final String MVC_ROUTES = "rpcHttpServletRoutes";
+
+	private static final String WEBFLUX_ROUTES = "rpcHttpReactiveRoutes";
+
+	@Bean
+	HttpSettings rpcHttpSettings(HttpProperties properties, ServerProperties server, RpcClientProperties client) {
+		return HttpSettings.of(properties, server.maxPayloadSize(), client.timeout());
+	}
+
+	// Not a failure, because tests may start the application without its web server
+	@Bean
+	SmartInitializingSingleton rpcHttpAvailabilityCheck(ListableBeanFactory beans) {
+		return () -> {
+			if (!beans.containsBean(MVC_ROUTES) && !beans.containsBean(WEBFLUX_ROUTES)) {
+				logger.warn("'rpcnet.http.contracts' has no effect, because {}",
+						(beans.getBeanNamesForType(RouteTable.class).length == 0)
+								? "this application neither exports nor forwards a contract"
+								: "this application runs neither Spring MVC nor Spring WebFlux. "
+										+ "Add spring-boot-starter-webmvc or spring-boot-starter-webflux");
+			}
+		};
+	}
+
+	/**
+	 * The parts that do not depend on the web stack.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication
+	@ConditionalOnRpcServer
+	static class Gateway {
+
+		@Bean
+		OfferedContracts rpcOfferedContracts(HttpSettings settings, ServerRuntime runtime, BeanFactory beans,
+				ObjectProvider<ForwardingClient> client, ObjectProvider<Regions> regions,
+				ObjectProvider<ClusterMembership> membership) {
+			ObjectMapper json = PayloadCodecs.jsonMapper();
+			RouteForwarder forwarder = runtime.forwarder();
+			ForwardedContracts forwarded = (forwarder != null) ? new ForwardedContracts(settings, forwarder,
+					client.getObject(), new RegionCatalogs(regions.getObject(), json), membership.getObject().nodes())
+					: null;
+			return new OfferedContracts(settings, runtime.routes(), new ContractSchemas(json, beans), forwarded);
+		}
+
+		@Bean
+		HttpAuthenticator rpcHttpAuthenticator(ServerRuntime runtime, Environment environment) {
+			return new HttpAuthenticator(runtime.gate(), (runtime.contexts() != null)
+					? new FilterChainCallers(JwtProperties.of(environment).authorityPrefix()) : null);
+		}
+
+		@Bean
+		OpenStreams rpcHttpStreams() {
+			return new OpenStreams();
+		}
+
+		@Bean
+		HttpGateway rpcHttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
+				ServerRuntime runtime, RequestLimits limits, OpenCalls calls, OpenStreams streams,
+				Environment environment) {
+			return new HttpGateway(settings, contracts, authenticator, new HttpAcceptor(runtime, limits),
+					new OpenApiDocuments(settings, contracts, environment), streams, calls::isDraining);
+		}
+
+		@Bean
+		RequestHeadReader rpcHttpRequestReader(HttpSettings settings, ObjectProvider<TracePropagation> traces) {
+			return new RequestHeadReader(settings, traces.getIfAvailable());
+		}
+
+		@Bean
+		HttpStartupReport rpcHttpStartupReport(HttpSettings settings, OfferedContracts contracts,
+				HttpAuthenticator authenticator, ListableBeanFactory beans) {
+			return new HttpStartupReport(settings, contracts, authenticator, beans);
+		}
+
+	}
+
+	/**
+	 * For Spring MVC.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(DispatcherServlet.class)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+	@ConditionalOnRpcServer
+	static class Mvc {
+
+		@Bean(MVC_ROUTES)
+		org.springframework.web.servlet.function.RouterFunction<?> rpcHttpServletRoutes(HttpSettings settings,
+				HttpGateway gateway, RequestHeadReader heads) {
+			return ServletRoutes.of(settings, gateway, heads);
+		}
+
+	}
+
+	/**
+	 * For Spring WebFlux.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(DispatcherHandler.class)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+	@ConditionalOnRpcServer
+	static class WebFlux {
+
+		@Bean(WEBFLUX_ROUTES)
+		RouterFunction<?> rpcHttpReactiveRoutes(HttpSettings settings, HttpGateway gateway, RequestHeadReader heads,
+				ApplicationContext application) {
+			return ReactiveRoutes.of(settings, gateway, heads, application);
+		}
+
+	}
+
+	/**
+	 * Warns if the callers of contracts can also reach the endpoint that drains the node.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ WebEndpointsSupplier.class, ManagementPortType.class })
+	@ConditionalOnWebApplication
+	@ConditionalOnRpcServer
+	static class ManagementPort {
+
+		@Bean
+		SmartInitializingSingleton rpcHttpManagementPortCheck(HttpSettings settings, Environment environment,
+				ObjectProvider<WebEndpointsSupplier> endpoints) {
+			return () -> {
+				if (ManagementPortType.get(environment) == ManagementPortType.SAME
+						&& WebControl.isWritable(endpoints)) {
+					logger.warn("{} shares its port with the 'rpcnet' Actuator endpoint, which drains this node and "
+							+ "has no authentication of its own. Set 'management.server.port' to a port that callers "
+							+ "cannot reach", settings.path());
+				}
+			};
+		}
+
+	}
+
+}

@@ -1,0 +1,124 @@
+package io.rpcnet.internal.http;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cluster.NodeRegistry;
+import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.forward.ForwardingClient;
+import io.rpcnet.internal.operations.RegionCatalogs;
+import io.rpcnet.internal.wire.NotExecutedException;
+
+/**
+ * The descriptions of the contracts that a director forwards. Each is read on first use,
+ * and kept while the director follows the contract. Thread-safe.
+ */
+public final class ForwardedContracts {
+
+	private final HttpSettings settings;
+
+	private final RouteForwarder forwarder;
+
+	private final ForwardingClient client;
+
+	private final CatalogReader reader;
+
+	private final NodeRegistry nodes;
+
+	private final Map<String, WorkerCatalogs> contracts = new ConcurrentHashMap<>();
+
+	public ForwardedContracts(HttpSettings settings, RouteForwarder forwarder, ForwardingClient client,
+			RegionCatalogs regions, NodeRegistry nodes) {
+		this.settings = settings;
+		this.forwarder = forwarder;
+		this.client = client;
+		this.reader = new CatalogReader(regions);
+		this.nodes = nodes;
+	}
+
+	/** Return whether {@code rpcnet.director.forward} matches a contract. */
+	boolean covers(String contract) {
+		return this.forwarder.isForwarded(contract);
+	}
+
+	/**
+	 * Find the method that a request calls.
+	 * @param timeout how long to wait for a description
+	 * @return the method, or an {@link RpcException}
+	 */
+	Mono<OfferedMethod> find(CallPath path, Duration timeout) {
+		String name = path.contract();
+		if (!this.client.follows(name) && !this.client.mayLeave(name)) {
+			return Mono.error(isExpected(name) ? withoutWorker(name) : path.unknownContract());
+		}
+		WorkerCatalogs catalogs = catalogs(name);
+		OfferedMethod known = catalogs.current(path);
+		if (known != null) {
+			return Mono.just(known);
+		}
+		return describe(name, catalogs)
+			.timeout(timeout,
+					Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
+							"No worker described '%s' within the timeout of the call.".formatted(name))))
+			.map((versions) -> {
+				if (versions.isEmpty() && (this.client.follows(name) || isExpected(name))) {
+					throw withoutWorker(name);
+				}
+				return OfferedContract.find(versions, path);
+			});
+	}
+
+	/** Return the contracts that have a worker or have had one recently. */
+	Flux<OfferedContract> all(Predicate<String> offered) {
+		return Flux
+			.defer(() -> Flux.fromStream(Stream
+				.concat(this.forwarder.contracts().stream(), this.contracts.keySet().stream().filter(this::isKept))
+				.distinct()
+				.filter(offered)))
+			.flatMap((name) -> describe(name, catalogs(name)))
+			.flatMapIterable(Function.identity());
+	}
+
+	// Any caller can name contracts that match a wildcard, so these leave no entry
+	private Mono<List<OfferedContract>> describe(String name, WorkerCatalogs catalogs) {
+		return catalogs.describe().doFinally((signal) -> {
+			if (catalogs.isEmpty() && !this.client.follows(name)) {
+				this.contracts.remove(name, catalogs);
+			}
+		});
+	}
+
+	private WorkerCatalogs catalogs(String name) {
+		WorkerCatalogs known = this.contracts.get(name);
+		if (known != null) {
+			return known;
+		}
+		this.contracts.keySet().removeIf((other) -> !isKept(other));
+		return this.contracts.computeIfAbsent(name,
+				(absent) -> new WorkerCatalogs(name, () -> this.client.workers(name), this.reader));
+	}
+
+	private boolean isKept(String name) {
+		return this.client.follows(name) || this.client.mayLeave(name);
+	}
+
+	/** Return whether a contract without workers is unavailable rather than unknown. */
+	private boolean isExpected(String name) {
+		return this.settings.properties().contracts().contains(name) || this.nodes.all().size() < 2;
+	}
+
+	private static RpcException withoutWorker(String name) {
+		return new NotExecutedException("No worker of '%s' is connected to this director.".formatted(name), null);
+	}
+
+}

@@ -1,0 +1,53 @@
+package io.rpcnet.internal.http;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.security.CallGate;
+import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.security.FilterChainCallers;
+import io.rpcnet.internal.wire.BearerToken;
+
+/**
+ * Identifies the callers of HTTP requests, by Spring Security's filter chain or else by
+ * their bearer token.
+ *
+ * @param gate verifies tokens, or null without the libraries for that
+ * @param chain reads the callers of a filter chain, or null without Spring Security
+ */
+public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCallers chain) {
+
+	boolean verifiesTokens() {
+		return this.gate != null && this.gate.verifiesTokens();
+	}
+
+	/** Return the caller that a filter chain has authenticated, or none. */
+	Mono<Caller> ofFilterChain(HttpExchange exchange) {
+		FilterChainCallers callers = this.chain;
+		return (callers != null)
+				? exchange.principal().mapNotNull((principal) -> callers.of(principal, exchange.head().token()))
+				: Mono.empty();
+	}
+
+	/** Return the authenticated caller, or an {@link RpcException}. */
+	Mono<Caller> require(HttpExchange exchange) {
+		return ofFilterChain(exchange).switchIfEmpty(Mono.defer(() -> requireToken(exchange)));
+	}
+
+	/** Return the caller that the bearer token identifies, or an {@link RpcException}. */
+	Mono<Caller> requireToken(HttpExchange exchange) {
+		BearerToken token = exchange.head().token();
+		if (token == null) {
+			return unauthenticated("Authentication is required: send the header 'Authorization: Bearer <token>'.");
+		}
+		return (this.gate != null) ? this.gate.authenticate(token)
+				: unauthenticated("This node cannot verify tokens, because it lacks Spring Security's JWT support.");
+	}
+
+	private static Mono<Caller> unauthenticated(String message) {
+		return Mono.error(new RpcException(RpcStatus.UNAUTHENTICATED, message));
+	}
+
+}

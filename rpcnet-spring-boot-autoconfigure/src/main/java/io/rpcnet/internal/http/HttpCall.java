@@ -1,0 +1,166 @@
+package io.rpcnet.internal.http;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rsocket.Payload;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
+import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.server.HttpAcceptor;
+import io.rpcnet.internal.wire.OwnedPayload;
+import io.rpcnet.internal.wire.RouteMetadata;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * One call over HTTP. It authenticates the caller, finds the method and reads the
+ * arguments, in this order, so that an unknown caller learns nothing and takes no memory.
+ * From there, the {@link HttpAcceptor} handles it like a call over RSocket.
+ */
+final class HttpCall {
+
+	/** Larger bodies are parsed off the web server's threads. */
+	private static final int LARGE = 256 * 1024;
+
+	private final CallPath path;
+
+	private final HttpExchange exchange;
+
+	private final RequestHead head;
+
+	private final HttpResponder responder;
+
+	private final Parts parts;
+
+	/** Null if the worker, or the access rule of the method, checks the token. */
+	private @Nullable Caller caller;
+
+	private @Nullable Duration timeout;
+
+	HttpCall(CallPath path, HttpExchange exchange, HttpResponder responder, Parts parts) {
+		this.path = path;
+		this.exchange = exchange;
+		this.head = exchange.head();
+		this.responder = responder;
+		this.parts = parts;
+	}
+
+	Mono<Void> run() {
+		return authenticate().then(Mono.defer(this::findMethod))
+			.flatMap(this::readRequest)
+			.doOnError(RpcException.class, this::reportRejection)
+			.flatMap(this::call);
+	}
+
+	private Mono<?> authenticate() {
+		HttpAuthenticator authenticator = this.parts.authenticator();
+		boolean anonymous = this.parts.settings().isAnonymous(this.path.contract());
+		if (this.parts.contracts().isForwarded(this.path.contract())) {
+			// Only a token can identify the caller to a worker
+			return anonymous ? Mono.empty() : authenticator.requireToken(this.exchange);
+		}
+		return (anonymous ? authenticator.ofFilterChain(this.exchange) : authenticator.require(this.exchange))
+			.doOnNext((known) -> this.caller = known);
+	}
+
+	private Mono<OfferedMethod> findMethod() {
+		this.head.requireJson();
+		this.timeout = this.head.requestedTimeout();
+		return this.parts.contracts().find(this.path, timeout());
+	}
+
+	private Duration timeout() {
+		return (this.timeout != null) ? this.timeout : this.parts.settings().timeout();
+	}
+
+	private Mono<Request> readRequest(OfferedMethod method) {
+		return this.responder.body().read().flatMap((body) -> {
+			Mono<Request> request = Mono.fromSupplier(() -> request(method, body));
+			return (body.length > LARGE) ? request.subscribeOn(Schedulers.parallel()) : request;
+		});
+	}
+
+	private Request request(OfferedMethod method, byte[] body) {
+		boolean unlimited = this.timeout == null && method.interaction() == Interaction.REQUEST_STREAM;
+		ByteBuf data = method.arguments().payload(body);
+		ByteBuf metadata = method.route()
+			.encode(this.responder.requestId(), unlimited ? RouteMetadata.ANY_TIME : timeout().toMillis(),
+					this.head.trace(), Map.of(), Map.of(), (this.caller == null) ? this.head.token() : null,
+					RouteMetadata.Destination.THIS_REGION);
+		return new Request(method, OwnedPayload.of(data, metadata));
+	}
+
+	private void reportRejection(RpcException failure) {
+		ByteBuf metadata = new RouteMetadata(this.path.route(), this.path.version(), null)
+			.encode(this.responder.requestId(), RouteMetadata.ANY_TIME, Map.of());
+		this.parts.acceptor()
+			.reportRejection(this.head.peer(), OwnedPayload.of(Unpooled.EMPTY_BUFFER, metadata), failure);
+	}
+
+	// The web stack's Reactor context stays behind: handlers see the same as over RSocket
+	private Mono<Void> call(Request request) {
+		OfferedMethod method = request.method();
+		HttpAcceptor acceptor = this.parts.acceptor();
+		Function<Throwable, Throwable> decoder = (failure) -> WireErrors.decode(failure, this.responder.requestId(),
+				method.isIdempotent());
+		if (method.interaction() == Interaction.REQUEST_STREAM) {
+			return this.responder.sendEvents(acceptor.requestStream(this.head.peer(), this.caller, request.payload())
+				.map(method::result)
+				.transform(Operators.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
+				.contextWrite(HttpCall::emptyContext)
+				.onErrorMap(decoder));
+		}
+		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
+				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())
+					.then(Mono.fromSupplier(() -> HttpReply.empty(HttpStatus.ACCEPTED)))
+				: acceptor.requestResponse(this.head.peer(), this.caller, request.payload())
+					.map(method::result)
+					.defaultIfEmpty(new byte[0])
+					.map(HttpCall::reply);
+		return reply.contextWrite(HttpCall::emptyContext).onErrorMap(decoder).flatMap(this.responder::send);
+	}
+
+	private static Context emptyContext(Context ofRequest) {
+		return Context.empty();
+	}
+
+	private static HttpReply reply(byte[] json) {
+		return (json.length > 0) ? HttpReply.of(HttpStatus.OK, PayloadCodecs.JSON, json)
+				: HttpReply.empty(HttpStatus.NO_CONTENT);
+	}
+
+	private record Request(OfferedMethod method, Payload payload) {
+
+	}
+
+	/**
+	 * The parts that all calls share.
+	 *
+	 * @param settings the configuration
+	 * @param contracts finds methods
+	 * @param authenticator identifies callers
+	 * @param acceptor runs or forwards calls
+	 * @param streams tracks event streams for the shutdown
+	 * @param problems describes failures
+	 * @param bodies rejects slow requests
+	 * @param draining tells whether this node drains
+	 */
+	record Parts(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
+			HttpAcceptor acceptor, OpenStreams streams, Problems problems, SlowBodyWatch bodies,
+			BooleanSupplier draining) {
+
+	}
+
+}

@@ -1,0 +1,30 @@
+package io.rpcnet.internal.http;
+
+import java.security.Principal;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * An HTTP request and its response, on either web stack. No method blocks.
+ */
+interface HttpExchange {
+
+	RequestHead head();
+
+	/** Return the principal of the request, or none. */
+	Mono<Principal> principal();
+
+	/** Return the request body, which can be subscribed to once. */
+	Flux<byte[]> body();
+
+	/**
+	 * Send the response. May be called once, on any thread.
+	 * @return terminates when the response is written or the client has disconnected
+	 */
+	Mono<Void> respond(HttpReply reply);
+
+	/** End the exchange, even if the client does not read the rest of the response. */
+	void abort();
+
+}

@@ -1,0 +1,111 @@
+package io.rpcnet.internal.http;
+
+import java.util.Arrays;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * Sends the one response to a request, which is a problem if anything fails before.
+ */
+final class HttpResponder {
+
+	static final String REQUEST_ID_HEADER = "Rpcnet-Request-Id";
+
+	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
+
+	private final HttpExchange exchange;
+
+	private final HttpCall.Parts parts;
+
+	private final RequestBody body;
+
+	private final String requestId = CallMetadata.newRequestId();
+
+	private @Nullable String allowed;
+
+	private volatile boolean sent;
+
+	HttpResponder(HttpExchange exchange, HttpCall.Parts parts) {
+		this.exchange = exchange;
+		this.parts = parts;
+		this.body = new RequestBody(exchange, parts.settings(), parts.bodies());
+	}
+
+	String requestId() {
+		return this.requestId;
+	}
+
+	RequestBody body() {
+		return this.body;
+	}
+
+	/**
+	 * Check the HTTP method of the request.
+	 * @throws HttpRejection if it is not one of the given methods
+	 */
+	void requireMethod(String... methods) {
+		if (!Arrays.asList(methods).contains(this.exchange.head().method())) {
+			this.allowed = String.join(", ", methods);
+			throw new HttpRejection(HttpStatus.METHOD_NOT_ALLOWED, "The HTTP method must be %s.".formatted(methods[0]));
+		}
+	}
+
+	/**
+	 * Run the handling of the request, send its failure, and free its body.
+	 */
+	Mono<Void> complete(Mono<Void> handling) {
+		return handling.onErrorResume((failure) -> this.sent ? Mono.error(failure) : sendProblem(failure))
+			.doFinally((signal) -> this.body.release());
+	}
+
+	Mono<Void> send(HttpReply reply) {
+		this.sent = true;
+		reply.header(REQUEST_ID_HEADER, this.requestId);
+		// The client's next connection can then reach another node
+		if (this.parts.draining().getAsBoolean()) {
+			reply.closing();
+		}
+		return this.exchange.respond(reply);
+	}
+
+	/** Send a stream, or fail if it does so before its first event. */
+	Mono<Void> sendEvents(Flux<byte[]> items) {
+		return this.parts.streams()
+			.track(this.exchange,
+					EventStream.send(items, this.parts.settings().properties().heartbeatInterval(),
+							(failure) -> this.parts.problems().json(failure, target()),
+							(events) -> send(HttpReply.events(events))));
+	}
+
+	private Mono<Void> sendProblem(Throwable thrown) {
+		if (!(thrown instanceof RpcException)) {
+			logger.error("An HTTP request to '{}' failed, request id {}", Printable.text(target()), this.requestId,
+					Printable.thrown(thrown));
+		}
+		RpcException failure = WireErrors.decode(thrown, this.requestId, false);
+		HttpReply reply = this.parts.problems().reply(failure, target(), this.exchange.head().token() != null);
+		if (this.allowed != null) {
+			reply.header(HttpHeaders.ALLOW, this.allowed);
+		}
+		if (!this.body.isShort()) {
+			reply.closing();
+		}
+		return send(this.body.isFinished() ? reply : reply.endingAfter(this.body.discard()));
+	}
+
+	private String target() {
+		return String.join("/", this.exchange.head().segments());
+	}
+
+}

@@ -1,0 +1,76 @@
+package io.rpcnet.internal.http;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.util.PatternMatchUtils;
+import org.springframework.util.StringUtils;
+import org.springframework.util.unit.DataSize;
+
+import io.rpcnet.http.HttpProperties;
+import io.rpcnet.internal.contract.Contract;
+
+/**
+ * The validated configuration of calls over HTTP.
+ *
+ * @param properties the properties under {@code rpcnet.http}
+ * @param path the base path, without a trailing slash
+ * @param maxPayload the maximum size of a request body in bytes
+ * @param timeout the timeout of a call that is not a stream, unless its request has one
+ */
+public record HttpSettings(HttpProperties properties, String path, int maxPayload, Duration timeout) {
+
+	private static final Pattern SEGMENT = Pattern.compile("(?!\\.+$)[\\w.~-]+");
+
+	/**
+	 * Validate the properties.
+	 * @throws InvalidConfigurationPropertyValueException if one of them is invalid
+	 */
+	public static HttpSettings of(HttpProperties properties, DataSize maxPayload, Duration timeout) {
+		requirePositive(properties.readTimeout(), "rpcnet.http.read-timeout");
+		requirePositive(properties.heartbeatInterval(), "rpcnet.http.heartbeat-interval");
+		requirePositive(timeout, "rpcnet.client.timeout");
+		// The JVM cannot allocate the last few sizes of an array
+		int maxBytes = (int) Math.min(maxPayload.toBytes(), Integer.MAX_VALUE - 8);
+		return new HttpSettings(properties, path(properties.path()), maxBytes, timeout);
+	}
+
+	private static String path(String configured) {
+		String path = StringUtils.trimTrailingCharacter(configured, '/');
+		if (!path.startsWith("/") || !Stream.of(path.substring(1).split("/")).allMatch(SEGMENT.asMatchPredicate())) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.http.path", configured,
+					"It must be a path such as '/rpc' or '/api/rpc', whose segments contain only letters, digits "
+							+ "and '._~-'. It cannot be '/', because RpcNet handles all requests under it.");
+		}
+		return path;
+	}
+
+	private static void requirePositive(Duration time, String name) {
+		if (time.toMillis() <= 0) {
+			throw new InvalidConfigurationPropertyValueException(name, time, "It must be at least 1ms.");
+		}
+	}
+
+	/** Return whether {@code rpcnet.http.contracts} matches a contract. */
+	boolean offers(String contract) {
+		return !Contract.isBuiltIn(contract) && matches(this.properties.contracts(), contract);
+	}
+
+	/** Return whether a contract may be called without authentication. */
+	boolean isAnonymous(String contract) {
+		return matches(this.properties.anonymous(), contract);
+	}
+
+	private static boolean matches(List<String> patterns, String contract) {
+		for (String pattern : patterns) {
+			if (PatternMatchUtils.simpleMatch(pattern, contract)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+}

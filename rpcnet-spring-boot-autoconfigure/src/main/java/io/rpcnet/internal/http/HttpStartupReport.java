@@ -1,0 +1,84 @@
+package io.rpcnet.internal.http;
+
+import java.util.List;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.PatternMatchUtils;
+
+import io.rpcnet.http.HttpProperties;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.internal.settings.RelaxedName;
+
+/**
+ * Logs at startup what is offered over HTTP, and warns about a configuration under which
+ * calls cannot succeed.
+ *
+ * @param settings the configuration
+ * @param contracts the offered contracts
+ * @param authenticator identifies callers
+ * @param beans the beans of the application
+ */
+public record HttpStartupReport(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
+		ListableBeanFactory beans) implements SmartInitializingSingleton {
+
+	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
+
+	private static final List<String> CHAINS = List.of("org.springframework.security.web.SecurityFilterChain",
+			"org.springframework.security.web.server.SecurityWebFilterChain");
+
+	private static final String ISSUER = "'" + JwtProperties.PREFIX + ".issuer-uri'";
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		HttpProperties properties = this.settings.properties();
+		logger.info("Offering {} over HTTP at {}",
+				this.contracts.forwards() ? properties.contracts() : this.contracts.ownNames(), this.settings.path());
+		properties.contracts().forEach((pattern) -> warnIfUnused(pattern, "rpcnet.http.contracts"));
+		properties.anonymous().forEach((pattern) -> warnIfUnused(pattern, "rpcnet.http.anonymous"));
+		if (!this.authenticator.verifiesTokens()) {
+			warnAboutAuthentication();
+		}
+	}
+
+	// The contracts that a director's wildcard will match are not known yet
+	private void warnIfUnused(String pattern, String property) {
+		boolean forwarded = pattern.contains("*") ? this.contracts.forwards() && !Contract.isBuiltIn(pattern)
+				: this.contracts.isForwarded(pattern);
+		if (!forwarded && this.contracts.ownNames()
+			.stream()
+			.noneMatch((name) -> PatternMatchUtils.simpleMatch(pattern, name))) {
+			String similar = RelaxedName.similar(pattern, this.contracts.exportedNames());
+			logger.warn("'{}' in '{}' matches no contract that this node can offer over HTTP{}", pattern, property,
+					(similar != null && !similar.equals(pattern)) ? ". The most similar contract is '" + similar + "'"
+							: "");
+		}
+	}
+
+	private void warnAboutAuthentication() {
+		boolean forwarded = this.contracts.forwards() && this.settings.properties()
+			.contracts()
+			.stream()
+			.anyMatch((pattern) -> !this.settings.isAnonymous(pattern) && !this.contracts.ownNames().contains(pattern));
+		if (forwarded) {
+			logger.warn("HTTP calls to forwarded contracts will be rejected with 401, because this director cannot "
+					+ "verify tokens. Set {}, or list public contracts in 'rpcnet.http.anonymous'", ISSUER);
+		}
+		else if (!hasFilterChain() && !this.contracts.ownNames().stream().allMatch(this.settings::isAnonymous)) {
+			logger.warn("HTTP calls will be rejected with 401, because this node cannot authenticate callers. Set {}, "
+					+ "add Spring Security, or list public contracts in 'rpcnet.http.anonymous'", ISSUER);
+		}
+	}
+
+	private boolean hasFilterChain() {
+		ClassLoader loader = HttpStartupReport.class.getClassLoader();
+		return CHAINS.stream()
+			.filter((name) -> ClassUtils.isPresent(name, loader))
+			.anyMatch((name) -> this.beans.getBeanNamesForType(ClassUtils.resolveClassName(name, loader)).length > 0);
+	}
+
+}

@@ -1,0 +1,60 @@
+package io.rpcnet.internal.http;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+import org.springframework.context.SmartLifecycle;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.lifecycle.RpcDrain;
+
+/**
+ * Ends the event streams that are still open after the drain, because their clients do
+ * not read. They would otherwise delay the graceful shutdown of the web server.
+ */
+public final class OpenStreams implements SmartLifecycle {
+
+	/** The time for clients to read the last event. */
+	private static final Duration GRACE = Duration.ofSeconds(1);
+
+	private final Set<HttpExchange> exchanges = ConcurrentHashMap.newKeySet();
+
+	private volatile boolean running;
+
+	/** Track an exchange while its response is written. */
+	Mono<Void> track(HttpExchange exchange, Mono<Void> response) {
+		return response.doFirst(() -> this.exchanges.add(exchange))
+			.doFinally((signal) -> this.exchanges.remove(exchange));
+	}
+
+	@Override
+	public int getPhase() {
+		return RpcDrain.PHASE - 1;
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+	}
+
+	@Override
+	public void stop() {
+		this.running = false;
+		List<HttpExchange> left = List.copyOf(this.exchanges);
+		if (!left.isEmpty()) {
+			Schedulers.parallel()
+				.schedule(() -> left.stream().filter(this.exchanges::contains).forEach(HttpExchange::abort),
+						GRACE.toMillis(), TimeUnit.MILLISECONDS);
+		}
+	}
+
+}

@@ -1,0 +1,116 @@
+package io.rpcnet.internal.http;
+
+import java.nio.charset.StandardCharsets;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.web.HttpFailures;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * Describes failures as problem details, and logs the messages that callers do not
+ * receive. Thread-safe.
+ *
+ * @see "RFC 9457: Problem Details for HTTP APIs"
+ */
+final class Problems {
+
+	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
+
+	private static final String MESSAGE = "An HTTP call to {}: {}";
+
+	private final WarningThrottle overload = new WarningThrottle(logger);
+
+	/**
+	 * Create the response to a failed request.
+	 * @param target what was called, for the log
+	 * @param withToken whether the request had a bearer token
+	 */
+	HttpReply reply(RpcException failure, String target, boolean withToken) {
+		HttpStatus status = status(failure);
+		HttpReply reply = HttpReply.of(status, MediaType.APPLICATION_PROBLEM_JSON_VALUE, json(failure, target));
+		return switch (status) {
+			case UNAUTHORIZED ->
+				reply.header(HttpHeaders.WWW_AUTHENTICATE, withToken ? "Bearer error=\"invalid_token\"" : "Bearer");
+			case TOO_MANY_REQUESTS, SERVICE_UNAVAILABLE ->
+				reply.header(HttpHeaders.RETRY_AFTER, HttpFailures.seconds(failure.retryAfter()));
+			default -> reply;
+		};
+	}
+
+	/**
+	 * Describe a failure on a single line.
+	 * @param failure a failure that has a request id
+	 * @param target what was called, for the log
+	 */
+	byte[] json(RpcException failure, String target) {
+		HttpStatus status = status(failure);
+		ObjectNode problem = JsonNodeFactory.instance.objectNode()
+			.put("type", HttpFailures.relativeUri(failure.type()).toString())
+			.put("title", status.getReasonPhrase())
+			.put("status", status.value());
+		if (status.is4xxClientError()) {
+			problem.put("detail", failure.getMessage());
+			String details = WireErrors.details(failure.getCause());
+			if (details != null) {
+				problem.putRawValue("details", new RawValue(details));
+			}
+		}
+		else {
+			log(failure, status, target);
+		}
+		problem.put("requestId", failure.requestId()).put("retryable", failure.isRetryable());
+		return problem.toString().getBytes(StandardCharsets.UTF_8);
+	}
+
+	private void log(RpcException failure, HttpStatus status, String target) {
+		String subject = "'%s' failed with the status %d, request id %s".formatted(target, status.value(),
+				failure.requestId());
+		if (status == HttpStatus.INTERNAL_SERVER_ERROR) {
+			logger.warn(MESSAGE, Printable.text(subject), Printable.text(failure.getMessage()));
+		}
+		else {
+			// During an outage or a drain, all calls fail in the same way
+			this.overload.warn(MESSAGE, subject, String.valueOf(failure.getMessage()));
+		}
+	}
+
+	private static HttpStatus status(RpcException failure) {
+		if (failure.getCause() instanceof HttpRejection rejection) {
+			return rejection.httpStatus();
+		}
+		return switch (failure.status()) {
+			case INVALID_ARGUMENT -> failure.isBusinessError() ? HttpStatus.CONFLICT : HttpStatus.BAD_REQUEST;
+			case UNAUTHENTICATED -> HttpStatus.UNAUTHORIZED;
+			case PERMISSION_DENIED -> HttpStatus.FORBIDDEN;
+			case NOT_FOUND, UNIMPLEMENTED -> HttpStatus.NOT_FOUND;
+			case RESOURCE_EXHAUSTED -> exhausted(failure);
+			case UNAVAILABLE, CANCELLED -> HttpStatus.SERVICE_UNAVAILABLE;
+			case DEADLINE_EXCEEDED -> HttpStatus.GATEWAY_TIMEOUT;
+			case ABORTED -> HttpStatus.BAD_GATEWAY;
+			case INTERNAL -> HttpStatus.INTERNAL_SERVER_ERROR;
+		};
+	}
+
+	// Only its message tells that a payload was too large for a worker or a director,
+	// in which case a 429 would invite retries that cannot succeed
+	private static HttpStatus exhausted(RpcException failure) {
+		String message = failure.isRetryable() ? "" : String.valueOf(failure.getMessage());
+		if (message.contains("'rpcnet.server.max-payload-size'")) {
+			return HttpStatus.CONTENT_TOO_LARGE;
+		}
+		return message.contains("'rpcnet.client.max-payload-size'") ? HttpStatus.INTERNAL_SERVER_ERROR
+				: HttpStatus.TOO_MANY_REQUESTS;
+	}
+
+}

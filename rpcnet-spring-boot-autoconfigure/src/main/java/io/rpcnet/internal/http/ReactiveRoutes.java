@@ -1,0 +1,99 @@
+package io.rpcnet.internal.http;
+
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.security.Principal;
+import java.util.Objects;
+
+import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
+import org.springframework.web.reactive.function.server.RequestPredicates;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/**
+ * Passes the requests of Spring WebFlux to the {@link HttpGateway}.
+ */
+public final class ReactiveRoutes {
+
+	private static final SocketAddress UNKNOWN_PEER = InetSocketAddress.createUnresolved("unknown", 0);
+
+	private ReactiveRoutes() {
+	}
+
+	/**
+	 * Create the route of all requests under the base path.
+	 * @param application the context of the application's own web server. A separate
+	 * management server inherits its routes, but must not offer this one
+	 */
+	public static RouterFunction<ServerResponse> of(HttpSettings settings, HttpGateway gateway, RequestHeadReader heads,
+			ApplicationContext application) {
+		return RouterFunctions.route(
+				RequestPredicates.path(settings.path() + "/**")
+					.and((request) -> request.exchange().getApplicationContext() == application),
+				(request) -> ServerResponse.ok()
+					.build((exchange, context) -> Mono.deferContextual(
+							(reactor) -> gateway.handle(new Exchange(exchange, head(exchange, reactor, heads))))));
+	}
+
+	private static RequestHead head(ServerWebExchange exchange, ContextView reactor, RequestHeadReader heads) {
+		ServerHttpRequest request = exchange.getRequest();
+		HttpHeaders headers = request.getHeaders();
+		return heads.read(request.getMethod().name(), request.getPath(),
+				Objects.requireNonNullElse(request.getRemoteAddress(), UNKNOWN_PEER), headers.getContentLength(),
+				headers::getFirst, reactor.getOrDefault(ObservationThreadLocalAccessor.KEY, null));
+	}
+
+	private record Exchange(ServerWebExchange exchange, RequestHead head) implements HttpExchange {
+
+		@Override
+		public Mono<Principal> principal() {
+			return this.exchange.getPrincipal();
+		}
+
+		@Override
+		public Flux<byte[]> body() {
+			return this.exchange.getRequest().getBody().map(Exchange::take);
+		}
+
+		private static byte[] take(DataBuffer buffer) {
+			byte[] bytes = new byte[buffer.readableByteCount()];
+			buffer.read(bytes);
+			DataBufferUtils.release(buffer);
+			return bytes;
+		}
+
+		@Override
+		public Mono<Void> respond(HttpReply reply) {
+			ServerHttpResponse response = this.exchange.getResponse();
+			response.setStatusCode(reply.status());
+			reply.headers().forEach(response.getHeaders()::set);
+			Flux<DataBuffer> content = reply.content().map(response.bufferFactory()::wrap);
+			return reply.flushed() ? response.writeAndFlushWith(content.map(Mono::just))
+					: response.writeWith(content.singleOrEmpty());
+		}
+
+		// Reactor Netty would queue the end of the response behind what is unsent
+		@Override
+		public void abort() {
+			Object response = ServerHttpResponseDecorator.getNativeResponse(this.exchange.getResponse());
+			if (response instanceof Disposable connection) {
+				connection.dispose();
+			}
+		}
+
+	}
+
+}

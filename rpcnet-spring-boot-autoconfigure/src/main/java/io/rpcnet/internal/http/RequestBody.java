@@ -1,0 +1,244 @@
+package io.rpcnet.internal.http;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import reactor.core.publisher.BaseSubscriber;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.frame.PayloadMemory;
+import io.rpcnet.internal.wire.NotExecutedException;
+
+/**
+ * Collects the body of a request within the limits of size, time and memory, or discards
+ * it. Thread-safe.
+ */
+final class RequestBody extends BaseSubscriber<byte[]> {
+
+	/** How much must arrive within the read timeout. */
+	private static final int STEP = 16 * 1024;
+
+	/** Smaller bodies are accepted even when large ones have taken all memory. */
+	private static final int SMALL = 8 * 1024;
+
+	/** How long a client may continue to send a body that was rejected. */
+	private static final Duration LINGER = Duration.ofSeconds(2);
+
+	private static final byte[] EMPTY = {};
+
+	private final HttpExchange exchange;
+
+	private final HttpSettings settings;
+
+	private final SlowBodyWatch watch;
+
+	private final Sinks.One<byte[]> result = Sinks.one();
+
+	private final Sinks.Empty<Void> end = Sinks.empty();
+
+	private final AtomicBoolean subscribed = new AtomicBoolean();
+
+	private volatile boolean finished;
+
+	/** Null once the body is complete or is discarded. */
+	private byte @Nullable [] bytes = EMPTY;
+
+	private int size;
+
+	private long reserved;
+
+	private Runnable inUse = () -> {
+	};
+
+	private int sizeAtLastStep;
+
+	private long lastStep;
+
+	RequestBody(HttpExchange exchange, HttpSettings settings, SlowBodyWatch watch) {
+		this.exchange = exchange;
+		this.settings = settings;
+		this.watch = watch;
+	}
+
+	/**
+	 * Start to read the body.
+	 * @return the body, or an {@link RpcException}
+	 */
+	Mono<byte[]> read() {
+		if (this.exchange.head().contentLength() > this.settings.maxPayload()) {
+			return Mono.error(tooLarge());
+		}
+		synchronized (this) {
+			this.lastStep = System.nanoTime();
+		}
+		subscribeOnce();
+		if (!this.finished) {
+			this.watch.add(this);
+		}
+		return this.result.asMono();
+	}
+
+	/**
+	 * Discard the rest of the body. Closing a connection with unread data resets it, and
+	 * the client may then never see the response.
+	 * @return completes at the end of the body, or after a short time
+	 */
+	Mono<Void> discard() {
+		return Mono.defer(() -> {
+			release();
+			subscribeOnce();
+			return this.end.asMono().timeout(LINGER, Mono.fromRunnable(this::dispose));
+		});
+	}
+
+	boolean isFinished() {
+		return this.finished;
+	}
+
+	/** Return whether the connection can serve another request without a long wait. */
+	boolean isShort() {
+		long declared = this.exchange.head().contentLength();
+		return this.finished || (!this.subscribed.get() && declared >= 0 && declared <= SMALL);
+	}
+
+	private void subscribeOnce() {
+		if (this.subscribed.compareAndSet(false, true)) {
+			this.exchange.body().subscribe(this);
+		}
+	}
+
+	@Override
+	protected void hookOnNext(byte[] chunk) {
+		RpcException failure = append(chunk);
+		if (failure != null) {
+			fail(failure);
+		}
+	}
+
+	private synchronized @Nullable RpcException append(byte[] chunk) {
+		byte[] collected = this.bytes;
+		if (collected == null) {
+			return null;
+		}
+		if (chunk.length > this.settings.maxPayload() - this.size) {
+			return tooLarge();
+		}
+		int needed = this.size + chunk.length;
+		if (needed > collected.length) {
+			int capacity = capacity(needed, collected.length);
+			if (!reserve(capacity)) {
+				return NotExecutedException
+					.withoutMemory("The node has no memory left for the request body: try again later.");
+			}
+			collected = Arrays.copyOf(collected, capacity);
+			this.bytes = collected;
+		}
+		System.arraycopy(chunk, 0, collected, this.size, chunk.length);
+		this.size = needed;
+		if (needed - this.sizeAtLastStep >= STEP) {
+			this.sizeAtLastStep = needed;
+			this.lastStep = System.nanoTime();
+		}
+		return null;
+	}
+
+	// Memory follows what has arrived, because a client can declare any length
+	private int capacity(int needed, int present) {
+		long declared = this.exchange.head().contentLength();
+		long most = (declared >= 0) ? declared : this.settings.maxPayload();
+		return (int) Math.max(needed, Math.min(2L * present, most));
+	}
+
+	private boolean reserve(int capacity) {
+		if (capacity <= SMALL) {
+			return true;
+		}
+		boolean granted = PayloadMemory.OF_PROCESS.tryReserve(capacity - this.reserved);
+		this.reserved = granted ? capacity : this.reserved;
+		return granted;
+	}
+
+	@Override
+	protected void hookOnComplete() {
+		finish();
+		byte[] whole = take();
+		if (whole != null) {
+			this.result.tryEmitValue(whole);
+		}
+	}
+
+	private synchronized byte @Nullable [] take() {
+		byte[] collected = this.bytes;
+		if (collected == null) {
+			return null;
+		}
+		release();
+		if (this.size > SMALL) {
+			this.inUse = PayloadMemory.OF_PROCESS.use(this.size);
+		}
+		return (collected.length == this.size) ? collected : Arrays.copyOf(collected, this.size);
+	}
+
+	@Override
+	protected void hookOnError(Throwable failure) {
+		finish();
+		fail(new HttpRejection(HttpStatus.BAD_REQUEST, "The request body is incomplete or its framing is malformed."));
+	}
+
+	private void finish() {
+		this.finished = true;
+		this.watch.remove(this);
+		this.end.tryEmitEmpty();
+	}
+
+	/** Reject the request if its body arrives too slowly. */
+	void checkProgress() {
+		Duration timeout = this.settings.properties().readTimeout();
+		if (isStalled(timeout)) {
+			fail(new HttpRejection(HttpStatus.REQUEST_TIMEOUT,
+					("The request body arrives too slowly: send at least %d bytes, or the rest of the body, "
+							+ "every %d ms ('rpcnet.http.read-timeout').")
+						.formatted(STEP, timeout.toMillis())));
+		}
+	}
+
+	private synchronized boolean isStalled(Duration timeout) {
+		if (this.bytes == null) {
+			this.watch.remove(this);
+			return false;
+		}
+		return System.nanoTime() - this.lastStep > timeout.toNanos();
+	}
+
+	private void fail(RpcException failure) {
+		synchronized (this) {
+			if (this.bytes == null) {
+				return;
+			}
+			release();
+		}
+		this.result.tryEmitError(failure);
+	}
+
+	private HttpRejection tooLarge() {
+		return new HttpRejection(HttpStatus.CONTENT_TOO_LARGE,
+				"The request body has more than %d bytes: send less, or raise 'rpcnet.server.max-payload-size'."
+					.formatted(this.settings.maxPayload()));
+	}
+
+	/** Free the memory of the body, and ignore what else arrives. */
+	synchronized void release() {
+		this.bytes = null;
+		if (this.reserved > 0) {
+			PayloadMemory.OF_PROCESS.release(this.reserved);
+			this.reserved = 0;
+		}
+		this.inUse.run();
+	}
+
+}

@@ -1,0 +1,91 @@
+package io.rpcnet.internal.http;
+
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.micrometer.observation.Observation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.server.PathContainer;
+import org.springframework.http.server.RequestPath;
+import org.springframework.util.StringUtils;
+
+import io.rpcnet.internal.observability.PropagatedTrace;
+import io.rpcnet.internal.observability.TracePropagation;
+import io.rpcnet.internal.wire.BearerToken;
+import io.rpcnet.internal.wire.TraceParent;
+
+/**
+ * Reads the {@link RequestHead} of requests under the base path.
+ */
+public final class RequestHeadReader {
+
+	private static final String BEARER = "Bearer ";
+
+	private static final Pattern TRACE_PARENT = Pattern
+		.compile("00-(\\p{XDigit}{32})-(\\p{XDigit}{16})-(\\p{XDigit}{2})");
+
+	private final int baseSegments;
+
+	private final @Nullable TracePropagation traces;
+
+	/**
+	 * Create a reader.
+	 * @param traces finds the span of a request, or null without a tracer
+	 */
+	public RequestHeadReader(HttpSettings settings, @Nullable TracePropagation traces) {
+		this.baseSegments = StringUtils.countOccurrencesOf(settings.path(), "/");
+		this.traces = traces;
+	}
+
+	/**
+	 * Read a request.
+	 * @param headers returns the first value of a header, or null
+	 * @param observation the observation of the request, or null
+	 */
+	RequestHead read(String method, RequestPath path, SocketAddress peer, long contentLength,
+			Function<String, @Nullable String> headers, @Nullable Observation observation) {
+		return new RequestHead(method, path.contextPath().value(), segments(path), peer, contentLength,
+				headers.apply(HttpHeaders.CONTENT_TYPE), headers.apply(HttpHeaders.CONTENT_ENCODING),
+				headers.apply(RequestHead.TIMEOUT_HEADER), token(headers.apply(HttpHeaders.AUTHORIZATION)),
+				trace(observation, headers));
+	}
+
+	// Spring Security matches the same segments, so both see the same contract
+	private List<String> segments(RequestPath path) {
+		List<String> segments = new ArrayList<>();
+		for (PathContainer.Element element : path.pathWithinApplication().elements()) {
+			if (element instanceof PathContainer.PathSegment segment) {
+				segments.add(segment.valueToMatch());
+			}
+		}
+		// A matcher for the exact path would not cover a trailing or a double slash
+		boolean regular = path.pathWithinApplication().elements().size() == 2 * segments.size();
+		return regular ? segments.subList(this.baseSegments, segments.size()) : List.of();
+	}
+
+	private static @Nullable BearerToken token(@Nullable String authorization) {
+		if (authorization == null || !authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+			return null;
+		}
+		String text = authorization.substring(BEARER.length()).strip();
+		return text.isEmpty() ? null : BearerToken.of(text);
+	}
+
+	// Without a span of this node, the caller's trace is passed on, as over RSocket
+	private @Nullable TraceParent trace(@Nullable Observation observation, Function<String, @Nullable String> headers) {
+		PropagatedTrace own = (this.traces != null) ? this.traces.pass(observation) : null;
+		return (own != null) ? own.header() : parse(headers.apply("traceparent"));
+	}
+
+	private static @Nullable TraceParent parse(@Nullable String header) {
+		Matcher parts = (header != null) ? TRACE_PARENT.matcher(header) : null;
+		return (parts != null && parts.matches())
+				? TraceParent.of(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3), 16)) : null;
+	}
+
+}

@@ -1,0 +1,177 @@
+package io.rpcnet.internal.http;
+
+import java.io.IOException;
+import java.security.Principal;
+
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
+import jakarta.servlet.WriteListener;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.BaseSubscriber;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * An exchange with non-blocking servlet I/O, so that no call occupies a thread of the
+ * container.
+ * <p>
+ * The call starts in the container's first callback. By then the filters have returned:
+ * they no longer write headers, and have removed their thread-locals. The request is
+ * dispatched again only if it is aborted, so Spring Security authorizes it only once.
+ */
+final class ServletExchange implements HttpExchange, WriteListener, AsyncListener {
+
+	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
+
+	private static final String STARTED = ServletExchange.class.getName() + ".STARTED";
+
+	private final RequestHead head;
+
+	private final @Nullable Principal principal;
+
+	private final HttpGateway gateway;
+
+	private final AsyncContext async;
+
+	private final ServletGuard guard = new ServletGuard();
+
+	private final ServletBodyReader reader;
+
+	private final ServletReplyWriter writer;
+
+	private final Completion completion = new Completion();
+
+	private boolean started;
+
+	private ServletExchange(HttpServletRequest request, RequestHead head, HttpGateway gateway) throws IOException {
+		this.head = head;
+		this.principal = request.getUserPrincipal();
+		this.gateway = gateway;
+		this.async = request.startAsync();
+		this.reader = new ServletBodyReader(request.getInputStream(), head.contentLength(), this.guard);
+		// Not the wrappers of filters, which may buffer the response until they return
+		this.writer = new ServletReplyWriter((HttpServletResponse) this.async.getResponse(),
+				request.getProtocol().startsWith("HTTP/1"), this.guard);
+	}
+
+	/** Handle a request after the current dispatch has returned. */
+	static void start(HttpServletRequest request, RequestHead head, HttpGateway gateway) throws IOException {
+		if (request.getAttribute(STARTED) != null) {
+			// This is the dispatch that aborts the exchange
+			return;
+		}
+		request.setAttribute(STARTED, Boolean.TRUE);
+		ServletExchange exchange = new ServletExchange(request, head, gateway);
+		// Calls have deadlines of their own, and streams may have none
+		exchange.async.setTimeout(0);
+		exchange.async.addListener(exchange);
+		exchange.reader.listen();
+		exchange.async.getResponse().getOutputStream().setWriteListener(exchange);
+	}
+
+	@Override
+	public RequestHead head() {
+		return this.head;
+	}
+
+	@Override
+	public Mono<Principal> principal() {
+		return Mono.justOrEmpty(this.principal);
+	}
+
+	@Override
+	public Flux<byte[]> body() {
+		return this.reader.chunks();
+	}
+
+	@Override
+	public Mono<Void> respond(HttpReply reply) {
+		return this.writer.write(reply);
+	}
+
+	@Override
+	public void onWritePossible() {
+		if (this.started) {
+			this.writer.resume();
+			return;
+		}
+		this.started = true;
+		this.gateway.handle(this).subscribe(this.completion);
+	}
+
+	// To complete a request, Tomcat first waits until the client has read everything. A
+	// dispatched request no longer counts as active by then
+	@Override
+	public void abort() {
+		this.completion.dispose();
+		end(this.async::dispatch);
+	}
+
+	private void cancel() {
+		this.completion.dispose();
+		complete();
+	}
+
+	private void complete() {
+		end(this.async::complete);
+	}
+
+	private void end(Runnable action) {
+		if (this.guard.close()) {
+			try {
+				action.run();
+			}
+			catch (IllegalStateException ex) {
+				logger.trace("The container has already ended the request", ex);
+			}
+		}
+	}
+
+	@Override
+	public void onError(Throwable failure) {
+		logger.trace("The client has disconnected", failure);
+		cancel();
+	}
+
+	@Override
+	public void onError(AsyncEvent event) {
+		cancel();
+	}
+
+	@Override
+	public void onTimeout(AsyncEvent event) {
+		cancel();
+	}
+
+	@Override
+	public void onComplete(AsyncEvent event) {
+		this.guard.closeWithoutWaiting();
+		this.completion.dispose();
+	}
+
+	@Override
+	public void onStartAsync(AsyncEvent event) {
+		// The request is not made asynchronous a second time
+	}
+
+	private final class Completion extends BaseSubscriber<Void> {
+
+		@Override
+		protected void hookOnComplete() {
+			complete();
+		}
+
+		@Override
+		protected void hookOnError(Throwable failure) {
+			logger.debug("Cannot send an HTTP response", failure);
+			complete();
+		}
+
+	}
+
+}
