@@ -14,7 +14,7 @@ rpcnet:
   cluster:
     port: 7946
 
-# The only HTTP server of the application. It serves the management endpoints.
+# Without the 'http' profile, the web server serves only the management endpoints.
 server:
   port: 9090
 management:
@@ -103,6 +103,31 @@ spring:
 rpcnet:
   dev:
     enabled: true
+
+---
+# Offers the word count as JSON over HTTP to callers with a token, on a separate port with TLS. SERVER_PORT then sets that
+# port, and MANAGEMENT_SERVER_PORT the management port.
+# tag::http[]
+spring:
+  config:
+    activate:
+      on-profile: http
+rpcnet:
+  http:
+    contracts: text.WordCount
+server:
+  port: 8443
+  ssl:
+    # The node's certificate, or that of development mode
+    bundle: ${rpcnet.server.ssl.bundle:rpcnet-dev}
+management:
+  server:
+    port: 9090
+    # With an address, the application fails to start if the two ports are not separate
+    address: ${server.address:0.0.0.0}
+    ssl:
+      enabled: false
+# end::http[]
 
 ---
 # Submits files and ends: joins the cluster, hosts nothing, prints nothing but results and progress.

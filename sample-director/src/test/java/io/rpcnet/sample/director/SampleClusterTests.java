@@ -18,8 +18,11 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
@@ -62,6 +65,17 @@ class SampleClusterTests {
 				+ "\"top\":[{\"word\":\"stub\",\"count\":3},{\"word\":\"word\",\"count\":1}],"
 				+ "\"workers\":{\"test-worker\":{\"chunks\":1,\"bytes\":8}},\"retries\":0,");
 		assertThat(output.getErr()).contains("progress chunks=1 bytes=8 ");
+	}
+
+	@Test
+	void withHttpProfileDirectorPublishesItsSeparateManagementPort() {
+		ConfigurableApplicationContext director = start(SampleDirectorApplication.class, "dev,http", "",
+				"--server.address=127.0.0.1", "--management.server.port=0");
+		Environment environment = director.getEnvironment();
+		ServiceInstance instance = director.getBean(DiscoveryClient.class).getInstances("sample-director").get(0);
+		assertThat(instance.getUri()).hasToString("https://127.0.0.1:" + environment.getProperty("local.server.port"));
+		assertThat(instance.getMetadata()).containsEntry("management.scheme", "http")
+			.containsEntry("management.port", environment.getProperty("local.management.port"));
 	}
 
 	private ConfigurableApplicationContext start(Class<?> application, String profiles, String seeds,
