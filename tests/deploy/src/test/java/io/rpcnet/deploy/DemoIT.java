@@ -38,6 +38,7 @@ import io.rpcnet.deploy.Script.Result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -79,8 +80,9 @@ class DemoIT {
 		empty = Files.createFile(directory.resolve("empty"));
 		pipe = directory.resolve("pipe");
 		assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-		cluster = KeptCluster.start(directory, TYPED.getBytes(StandardCharsets.UTF_16LE), "--workers", "2",
-				text.toString(), noise.toString(), empty.toString(), "/dev/stdin", pipe.toString());
+		// The first director has the http profile, and the second runs AOT-processed
+		cluster = KeptCluster.start(directory, TYPED.getBytes(StandardCharsets.UTF_16LE), "--directors", "2",
+				"--workers", "2", text.toString(), noise.toString(), empty.toString(), "/dev/stdin", pipe.toString());
 	}
 
 	@AfterAll
@@ -92,10 +94,10 @@ class DemoIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "director-1", "worker-1", "worker-2" })
+	@ValueSource(strings = { "director-1", "director-2", "worker-1", "worker-2" })
 	void nodeCanBeReached(String label) throws Exception {
 		JsonNode node = cluster.nodes().get(label);
-		assertThat(cluster.nodes()).hasSize(3);
+		assertThat(cluster.nodes()).hasSize(4);
 		assertThat(node.get("rpc").asString()).startsWith("127.0.0.1:");
 		assertThat(node.get("gossip").asString()).startsWith("127.0.0.1:");
 		assertThat(List.of("ca", "certificate", "key"))
@@ -114,6 +116,42 @@ class DemoIT {
 				"text:analyze", "--expires=5m");
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> count(worker, other.out().strip()))
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.PERMISSION_DENIED));
+	}
+
+	@Test
+	void printedCommandCountsWordsOverHttp() throws Exception {
+		Result result = shell(printedCommand());
+		assertThat(result.err()).isEmpty();
+		assertThat(new JsonMapper().readTree(result.out()).get("words").valueStream().map(JsonNode::asString))
+			.containsExactlyInAnyOrder("tea", "for", "two");
+	}
+
+	@Test
+	void httpCallNeedsATokenWithThePermission() throws Exception {
+		assertThat(status(printedCommand().replace("Authorization", "Other"))).isEqualTo("401");
+		assertThat(status(printedCommand().replace("compute:execute", "text:analyze"))).isEqualTo("403");
+	}
+
+	@Test
+	void callsAndManagementHaveSeparatePorts() throws Exception {
+		String management = cluster.nodes().get("director-1").get("management").asString();
+		assertThat(status(printedCommand().replaceFirst("/rpc/.*", "/actuator/rpcnet/resume"))).isEqualTo("404");
+		assertThat(status(printedCommand().replaceFirst("https://[^/]+", management))).isEqualTo("404");
+	}
+
+	private static String printedCommand() {
+		Matcher command = Pattern.compile("curl (.*\\\\\n)*.*").matcher(cluster.log());
+		assertThat(command.find()).as(cluster.log()).isTrue();
+		return command.group();
+	}
+
+	private static String status(String curl) throws Exception {
+		return shell(curl + " -o /dev/null -w '%{http_code}'").out();
+	}
+
+	private static Result shell(String curl) throws Exception {
+		assumeThat(Programs.isInstalled("curl")).as("curl is installed").isTrue();
+		return Script.run(Map.of("no_proxy", "*"), "/usr/bin/env", "bash", "-c", curl);
 	}
 
 	private static Object count(JsonNode node, String token) {
@@ -141,7 +179,7 @@ class DemoIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "director-1", "worker-1", "worker-2" })
+	@ValueSource(strings = { "director-1", "director-2", "worker-1", "worker-2" })
 	void healthyNodePassesItsProbes(String node) throws Exception {
 		assertThat(Script.run("health-check", url(node))).isEqualTo(new Result(0, "health: yes\n", ""));
 		assertThat(Script.run("health-check", "--endpoint=health", url(node)).out()).isEqualTo("health: yes\n");
@@ -161,6 +199,7 @@ class DemoIT {
 		assertThat(result.out().lines()).satisfiesExactly(
 				(line) -> assertThat(line).matches("LABEL +ROLE +STATE +ADDRESS +ID"),
 				(line) -> assertThat(line).matches("director-1 +director +UP +127\\.0\\.0\\.1:\\d+ +[0-9a-f-]{36}"),
+				(line) -> assertThat(line).matches("director-2 +director +UP +127\\.0\\.0\\.1:\\d+ +[0-9a-f-]{36}"),
 				(line) -> assertThat(line).matches("sample-client +client +UP +127\\.0\\.0\\.1:\\d+ +[0-9a-f-]{36}"),
 				(line) -> assertThat(line).matches("worker-1 +worker +UP +127\\.0\\.0\\.1:\\d+ +[0-9a-f-]{36}"),
 				(line) -> assertThat(line).matches("worker-2 +worker +UP +127\\.0\\.0\\.1:\\d+ +[0-9a-f-]{36}"),
