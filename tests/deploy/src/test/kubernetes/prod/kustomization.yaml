@@ -1,8 +1,10 @@
-# The prod overlay on a machine with two CPUs.
+# The prod overlay with calls over HTTP, on a machine with two CPUs.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../../../../../deploy/kubernetes/prod
+components:
+  - ../../../../../../deploy/kubernetes/components/http
 patches:
   - target:
       kind: Deployment

@@ -38,11 +38,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Starts the services of {@code deploy/compose} as processes, each with its command and
- * environment and an address of its own on this machine, and the balancer before the
- * directors. Run by root, nodes have the user of their image, as in a container; run by
- * anybody else, they have that user. Needs {@code haproxy} and {@code curl}:
- * {@code ./mvnw -Pcompose verify}.
+ * Starts the services of both files in {@code deploy/compose} as processes, each with its
+ * command and environment and an address of its own on this machine, and the balancer
+ * before the directors. Run by root, nodes have the user of their image, as in a
+ * container; run by anybody else, they have that user. Needs {@code haproxy} and
+ * {@code curl}: {@code ./mvnw -Pcompose verify}.
  */
 @Tag("compose")
 class ComposeIT {
@@ -69,6 +69,8 @@ class ComposeIT {
 
 	private static NameServer names;
 
+	private static Path issuerKey;
+
 	private static boolean root;
 
 	@BeforeAll
@@ -77,9 +79,7 @@ class ComposeIT {
 		root = userId().equals("0");
 		// JUnit keeps other users out, and nodes are one
 		Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
-		Map<String, Object> compose = map(
-				new Yaml().load(Files.readString(DEPLOY.resolve("compose/docker-compose.yml"))));
-		map(compose.get("services")).forEach((name, service) -> services.put(name, map(service)));
+		services("docker-compose.yml").forEach((name, service) -> services.put(name, map(service)));
 		// A network for these processes alone
 		String network = "127.%d.%d.".formatted(1 + ProcessHandle.current().pid() % 250,
 				1 + ProcessHandle.current().pid() / 250 % 250);
@@ -91,6 +91,8 @@ class ComposeIT {
 					.collect(Collectors.joining("",
 							"127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName() + "\n", "")));
 		makeCertificates();
+		issuerKey = SteadyHttpCalls.createIssuer(directory);
+		Files.copy(directory.resolve("authority/ca.crt"), directory.resolve("ca.crt"));
 		for (String sample : List.of("director", "worker")) {
 			Files.copy(SampleJars.of(sample), directory.resolve(sample + ".jar"));
 		}
@@ -121,6 +123,10 @@ class ComposeIT {
 		return (Map<String, Object>) value;
 	}
 
+	private static Map<String, Object> services(String file) throws IOException {
+		return map(map(new Yaml().load(Files.readString(DEPLOY.resolve("compose").resolve(file)))).get("services"));
+	}
+
 	private static Stream<String> nodes(String prefix) {
 		return services.keySet()
 			.stream()
@@ -149,8 +155,12 @@ class ComposeIT {
 		String address = addresses.get(name);
 		String role = name.replaceFirst("-.*", "");
 		ProcessBuilder builder = new ProcessBuilder(java(role));
-		map(services.get(name).get("environment"))
-			.forEach((key, value) -> builder.environment().put(key, value.toString()));
+		for (Map<String, Object> service : List.of(services.get(name), map(services("http.yml").get(name)))) {
+			// A key replaces the variables that name the user's issuer
+			map(service.get("environment"))
+				.forEach((key, value) -> builder.environment().put(key, value.toString().replaceAll("\\$\\{.*}", "")));
+		}
+		builder.environment().put("SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLICKEYLOCATION", "file:" + issuerKey);
 		builder.environment()
 			.putAll(Map.of("CERTIFICATES", directory.resolve(role + "s").toString(), "RPCNET_SERVER_ADDRESS", address,
 					"RPCNET_CLUSTER_ADDRESS", address, "SERVER_ADDRESS", address));
@@ -171,13 +181,19 @@ class ComposeIT {
 
 	private static void startBalancer() throws IOException {
 		names = new NameServer(addresses);
-		String configuration = Files.readString(DEPLOY.resolve("balancer/haproxy.cfg"))
-			.replace("bind :", "bind " + addresses.get("balancer") + ":")
-			.replace("parse-resolv-conf", "nameserver test " + names.address());
-		Path used = Files.writeString(directory.resolve("haproxy.cfg"), configuration);
+		for (String file : List.of("haproxy.cfg", "http.cfg")) {
+			Files.writeString(directory.resolve(file),
+					Files.readString(DEPLOY.resolve("balancer").resolve(file))
+						.replace("bind :", "bind " + addresses.get("balancer") + ":")
+						.replace("parse-resolv-conf", "nameserver test " + names.address()));
+		}
+		String command = ((List<?>) map(services("http.yml").get("balancer")).get("command")).stream()
+			.map((word) -> word.toString().replace("/usr/local/etc/haproxy/", ""))
+			.collect(Collectors.joining(" "));
 		// The usual limit of a shell
 		ProcessBuilder builder = new ProcessBuilder("sh", "-c",
-				"ulimit -n 1024 && PATH=$PATH:/usr/sbin exec haproxy -db -f \"$1\"", "sh", used.toString());
+				"ulimit -n 1024 && PATH=$PATH:/usr/sbin exec " + command + " -db")
+			.directory(directory.toFile());
 		processes.put("balancer",
 				builder.redirectErrorStream(true).redirectOutput(directory.resolve("balancer.log").toFile()).start());
 	}
@@ -249,6 +265,41 @@ class ComposeIT {
 				.count("one two".getBytes(StandardCharsets.UTF_8))
 				.block(TIMEOUT)).containsKey("counts");
 		}
+	}
+
+	@Test
+	void rollingRestartOfDirectorsLosesNoHttpCall() throws Exception {
+		try (SteadyHttpCalls calls = httpCalls()) {
+			for (String director : nodes("director").toList()) {
+				processes.get(director).destroy();
+				assertThat(processes.get(director).waitFor(gracePeriod(director), TimeUnit.SECONDS)).isTrue();
+				startNode(director);
+				awaitHealthy(director);
+				calls.assertNoCallFailed();
+			}
+		}
+	}
+
+	@Test
+	void httpPortUsesARenewedCertificateWithoutARestart() throws Exception {
+		Result renewal = Script.run("/bin/sh", "-ec", """
+				cd "$0"
+				"$1/make-certificates" --ca authority renewed rpcnet-director director-1 director-2 director-3 renewed
+				for file in tls.key tls.crt; do cat renewed/certs/$file > directors/certs/$file; done
+				""", directory.toString(), Script.DIRECTORY.toString());
+		assertThat(renewal.status()).as(renewal.err()).isZero();
+		for (String director : nodes("director").toList()) {
+			await().atMost(TIMEOUT)
+				.untilAsserted(() -> assertThat(Script
+					.run("/usr/bin/env", "curl", "-sS", "--noproxy", "*", "--cacert",
+							directory.resolve("ca.crt").toString(), "--connect-to",
+							"::%s:".formatted(addresses.get(director)), "https://renewed:8443/rpc/openapi.json")
+					.out()).contains("\"status\":401"));
+		}
+	}
+
+	private static SteadyHttpCalls httpCalls() throws Exception {
+		return new SteadyHttpCalls(ProcessBuilder::new, directory, "localhost", addresses.get("balancer"));
 	}
 
 	private static Process client(Path file, Path log) throws IOException {

@@ -47,7 +47,7 @@ class FirewallIT {
 				new Connection("balancer", "director", 9090), new Connection("worker", "director", 8080),
 				new Connection("worker", "director", 7946), new Connection("worker", "logs", 9200),
 				new Connection("worker", "client", 22), new Connection("office", "worker", 9090),
-				new Connection("client", "office", 22));
+				new Connection("client", "office", 22), new Connection("client", "director", 8443));
 	}
 
 	static Stream<Connection> closed() {
@@ -57,7 +57,7 @@ class FirewallIT {
 				new Connection("balancer", "worker", 9090), new Connection("balancer", "director", 7946),
 				new Connection("director", "worker", 9090), new Connection("worker", "director", 9090),
 				new Connection("worker", "director", 22), new Connection("worker", "logs", 22),
-				new Connection("worker", "monitoring", 22));
+				new Connection("worker", "monitoring", 22), new Connection("worker", "director", 8443));
 	}
 
 	@BeforeAll
@@ -71,9 +71,10 @@ class FirewallIT {
 		networks.add("logs", "management", "10.0.1.31");
 		networks.add("worker", "workers", "10.0.2.11");
 		networks.add("office", "office", "10.0.3.5");
-		for (String host : List.of("client", "director", "monitoring", "worker", "office")) {
+		for (String host : List.of("client", "monitoring", "worker", "office")) {
 			listen(host, "22");
 		}
+		listen("director", "22", "8443");
 		listen("logs", "22", "9200");
 		node("director");
 		node("worker");

@@ -31,28 +31,40 @@ class KubernetesProdIT {
 
 	private static final String WORKER = "rpcnet-worker";
 
+	private static final String SERVICE = "rpcnet-director.rpcnet.svc.cluster.local";
+
 	private static final String RESTARTS = ".status.containerStatuses[0].restartCount";
 
 	private static final String PROMETHEUS = "127.0.0.1:19090";
+
+	/**
+	 * Has the issuer's key and the CA certificate, as long as the overlay is deployed.
+	 */
+	private static final Path ISSUER = Path.of("target/kubernetes/issuer").toAbsolutePath();
 
 	@RegisterExtension
 	static final KubernetesCluster cluster = new KubernetesCluster();
 
 	@BeforeEach
 	void deploy() throws Exception {
-		cluster.deploy("prod", """
-				tag() { ctr -n k8s.io images tag --force docker.io/library/$1:latest registry.example.com/$2; }
-				tag sample-director sample-director:0.1.0
-				for name in sample-worker:0.1.0 orders:1.4.0 orders:1.5.0; do tag sample-worker $name; done
-				kubectl create namespace rpcnet
-				kubectl -n rpcnet apply -f deploy/kubernetes/dev/authority.yaml
-				kubectl -n rpcnet wait --for=create --timeout=5m secret/rpcnet-ca
-				cd %s
-				echo '# From the ConfigMap' > ca.crt
-				kubectl -n rpcnet get secret rpcnet-ca -o 'jsonpath={.data.ca\\.crt}' | base64 -d >> ca.crt
-				kubectl -n rpcnet create configmap rpcnet-trust --from-file=ca.crt
-				kubectl apply -k %s/prod
-				""".formatted(cluster.directory(), KubernetesCluster.FILES));
+		SteadyHttpCalls.createIssuer(ISSUER);
+		cluster.deploy("prod",
+				"""
+						tag() { ctr -n k8s.io images tag --force docker.io/library/$1:latest registry.example.com/$2; }
+						tag sample-director sample-director:0.1.0
+						for name in sample-worker:0.1.0 orders:1.4.0 orders:1.5.0; do tag sample-worker $name; done
+						kubectl create namespace rpcnet
+						kubectl -n rpcnet apply -f deploy/kubernetes/dev/authority.yaml
+						kubectl -n rpcnet wait --for=create --timeout=5m secret/rpcnet-ca
+						cd %1$s
+						echo '# From the ConfigMap' > ca.crt
+						kubectl -n rpcnet get secret rpcnet-ca -o 'jsonpath={.data.ca\\.crt}' | base64 -d >> ca.crt
+						kubectl -n rpcnet create configmap rpcnet-trust --from-file=ca.crt --from-file=issuer.pem
+						kubectl -n rpcnet create configmap rpcnet-issuer \\
+							--from-literal=SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_PUBLICKEYLOCATION=file:/etc/rpcnet/trust/issuer.pem
+						kubectl apply -k %2$s/prod
+						"""
+					.formatted(ISSUER, KubernetesCluster.FILES));
 		cluster.sh("kubectl delete -k sample-greeter/kubernetes --ignore-not-found --cascade=foreground");
 		awaitHealthy();
 	}
@@ -91,7 +103,8 @@ class KubernetesProdIT {
 	@Test
 	void rolloutOfDirectorsLosesNoCallAndEndsWithAConnectionToEach() throws Exception {
 		List<String> old = cluster.pods(DIRECTOR);
-		try (ExternalCaller caller = new ExternalCaller(cluster, Calls.NOT_IDEMPOTENT)) {
+		try (ExternalCaller caller = new ExternalCaller(cluster, Calls.NOT_IDEMPOTENT);
+				SteadyHttpCalls http = new SteadyHttpCalls(cluster::command, ISSUER, SERVICE, SERVICE)) {
 			cluster.kubectl("rollout restart deployment/" + DIRECTOR);
 			awaitHealthy();
 			assertThat(cluster.pods(DIRECTOR)).doesNotContainAnyElementsOf(old);
@@ -102,6 +115,7 @@ class KubernetesProdIT {
 						.contains("rpc_connections{side=\"server\"} 1.0"));
 			}
 			caller.assertNoCallFailed();
+			http.assertNoCallFailed();
 		}
 	}
 

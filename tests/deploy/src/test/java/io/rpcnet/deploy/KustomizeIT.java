@@ -7,6 +7,7 @@ import java.util.Map;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -127,6 +128,21 @@ class KustomizeIT {
 			.containsAnyOf("ExternalSecret", "SecretProviderClass");
 		assertThat(DeployFilesIT.resources(documents.stream()))
 			.allSatisfy((resource) -> DeployFilesIT.requireKnown(resource, resource.getKind()));
+	}
+
+	@Test
+	void httpIsPublishedOnlyByItsComponentAndOnASeparatePort() throws Exception {
+		assertThat(renderWith("outside").toString()).doesNotContain("8443");
+		List<Map<String, Object>> documents = renderWith("outside", "http");
+		List<HasMetadata> resources = DeployFilesIT.resources(documents.stream()).toList();
+		assertThat(resources).allSatisfy((resource) -> DeployFilesIT.requireKnown(resource, resource.getKind()))
+			.filteredOn((resource) -> resource.toString().contains("https"))
+			.extracting((resource) -> resource.getKind() + " " + resource.getMetadata().getName())
+			.containsExactlyInAnyOrder("Deployment rpcnet-director", "Service rpcnet-director",
+					"Service rpcnet-outside", "NetworkPolicy rpcnet-clients");
+		assertThat(deployment(documents, "rpcnet-director").getTemplate().getSpec().getContainers().get(0).getPorts())
+			.extracting((port) -> port.getName() + " " + port.getContainerPort())
+			.containsExactly("rpc 8080", "gossip 7946", "management 9090", "https 8443");
 	}
 
 	@Test
