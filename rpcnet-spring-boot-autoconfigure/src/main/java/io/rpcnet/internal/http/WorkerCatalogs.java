@@ -1,9 +1,6 @@
 package io.rpcnet.internal.http;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 
 import io.rpcnet.RpcException;
-import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.NodeConnection;
-import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.wire.NotExecutedException;
@@ -38,17 +32,8 @@ final class WorkerCatalogs {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
-	/** Stands for the other regions, whose workers this director does not see. */
-	private static final String REGIONS = "";
-
-	/** Attached workers are not trusted, and there may be thousands. */
-	private static final int MAX_ATTACHED = 4;
-
 	/** Opening a connection does not count as a change of the workers. */
 	private static final long CHECK_INTERVAL = TimeUnit.SECONDS.toNanos(1);
-
-	/** How soon a failed request is retried, and the other regions are asked again. */
-	private static final long RETRY_DELAY = TimeUnit.SECONDS.toNanos(5);
 
 	private final String name;
 
@@ -59,7 +44,7 @@ final class WorkerCatalogs {
 	private final WarningThrottle warnings = new WarningThrottle(logger);
 
 	/** The sources by node id, the newest last. */
-	private final Map<String, Source> sources = new LinkedHashMap<>();
+	private final Map<String, CatalogSource> sources = new LinkedHashMap<>();
 
 	private List<Catalog.ContractEntry> merged = List.of();
 
@@ -118,7 +103,7 @@ final class WorkerCatalogs {
 	private Mono<Void> awaitSources() {
 		boolean described = this.fresh;
 		return Flux.fromIterable(update())
-			.flatMap((source) -> source.done.asMono().thenReturn(source), Integer.MAX_VALUE)
+			.flatMap(CatalogSource::whenDone, Integer.MAX_VALUE)
 			.takeUntil((source) -> !described && this.fresh)
 			.then();
 	}
@@ -129,93 +114,62 @@ final class WorkerCatalogs {
 	}
 
 	private synchronized List<OfferedContract> described() {
-		for (Source source : this.sources.values()) {
-			if (isEmpty() && source.failure != null) {
+		for (CatalogSource source : this.sources.values()) {
+			if (isEmpty() && source.failure() != null) {
 				throw new NotExecutedException("Cannot read the description of '%s' from %s: %s".formatted(this.name,
-						source.label, source.failure), null);
+						source.label(), source.failure()), null);
 			}
 		}
 		return this.versions;
 	}
 
 	/** Start to read from new sources, and return all that are in use. */
-	private List<Source> update() {
-		List<Runnable> requests = new ArrayList<>();
-		List<Source> used;
-		synchronized (this) {
-			LoadBalancingSelector selector = this.workers.get();
-			this.checkedChanges = (selector != null) ? selector.changes() : 0;
-			this.checkedAt = System.nanoTime();
-			Map<String, NodeConnection> chosen = choose((selector != null) ? selector.connected() : List.of());
-			boolean removed = this.sources.keySet().retainAll(chosen.isEmpty() ? Set.of(REGIONS) : chosen.keySet());
-			chosen.forEach((id, worker) -> use(id, "node '" + worker.node().label() + "'",
-					() -> this.reader.read(worker, this.name), requests));
-			if (chosen.isEmpty()) {
-				use(REGIONS, "the other regions", () -> this.reader.readFromRegions(this.name), requests);
-			}
-			if (removed) {
-				merge();
-			}
-			used = List.copyOf(this.sources.values());
-		}
-		requests.forEach(Runnable::run);
+	private List<CatalogSource> update() {
+		List<CatalogSource> added = new ArrayList<>();
+		List<CatalogSource> used = chooseSources(added);
+		added.forEach((source) -> source.read(this::onRead));
 		return used;
 	}
 
-	// An attached worker must not rename the parameters of a version that members serve
-	private Map<String, NodeConnection> choose(List<NodeConnection> connected) {
-		Map<String, NodeConnection> chosen = new LinkedHashMap<>();
-		Set<NodeContract> ofMembers = new HashSet<>();
-		List<NodeConnection> attached = new ArrayList<>();
-		for (NodeConnection worker : connected) {
-			if (AttachedMembers.isAttached(worker.node())) {
-				attached.add(worker);
-			}
-			else {
-				chosen.put(worker.node().id(), worker);
-				ofMembers.addAll(worker.node().contracts());
-			}
+	private synchronized List<CatalogSource> chooseSources(List<CatalogSource> added) {
+		LoadBalancingSelector selector = this.workers.get();
+		this.checkedChanges = (selector != null) ? selector.changes() : 0;
+		this.checkedAt = System.nanoTime();
+		Map<String, NodeConnection> chosen = DescribingWorkers.choose(this.name,
+				(selector != null) ? selector.connected() : List.of(), this.sources.keySet());
+		boolean removed = this.sources.keySet()
+			.retainAll(chosen.isEmpty() ? Set.of(CatalogSource.REGIONS) : chosen.keySet());
+		chosen.forEach((id, worker) -> use(id, "node '" + worker.node().label() + "'",
+				() -> this.reader.read(worker, this.name), added));
+		if (chosen.isEmpty()) {
+			use(CatalogSource.REGIONS, "the other regions", () -> this.reader.readFromRegions(this.name), added);
 		}
-		attached.sort(Comparator.comparing((worker) -> !this.sources.containsKey(worker.node().id())));
-		Map<NodeContract, Integer> asked = new HashMap<>();
-		for (NodeConnection worker : attached) {
-			for (NodeContract exported : worker.node().contracts()) {
-				if (exported.name().equals(this.name) && !ofMembers.contains(exported)
-						&& asked.merge(exported, 1, Integer::sum) <= MAX_ATTACHED) {
-					chosen.put(worker.node().id(), worker);
-				}
-			}
+		if (removed) {
+			merge();
 		}
-		return chosen;
+		return List.copyOf(this.sources.values());
 	}
 
 	private void use(String id, String label, Supplier<Mono<List<Catalog.ContractEntry>>> request,
-			List<Runnable> requests) {
-		Source known = this.sources.get(id);
+			List<CatalogSource> added) {
+		CatalogSource known = this.sources.get(id);
 		if (known == null || known.isDue()) {
-			Source source = new Source(id, label, (known != null) ? known.entries : List.of());
+			CatalogSource source = new CatalogSource(id, label, Mono.defer(request), known);
 			this.sources.put(id, source);
-			requests.add(() -> Mono.defer(request)
-				.subscribe((entries) -> finish(source, entries, null),
-						(failure) -> finish(source, source.entries, String.valueOf(failure.getMessage()))));
+			added.add(source);
 		}
 	}
 
-	private void finish(Source source, List<Catalog.ContractEntry> entries, @Nullable String failure) {
+	private void onRead(CatalogSource source) {
+		String failure = source.failure();
 		if (failure != null) {
 			this.warnings.warn("Cannot read the description of {}: {}",
-					"'%s' from %s, which HTTP calls need".formatted(this.name, source.label), failure);
+					"'%s' from %s, which HTTP calls need".formatted(this.name, source.label()), failure);
 		}
-		synchronized (this) {
-			source.entries = entries;
-			source.failure = failure;
-			source.finishedAt = System.nanoTime();
-			merge();
-		}
-		source.done.tryEmitEmpty();
+		merge();
 	}
 
-	private void merge() {
+	private synchronized void merge() {
 		List<Catalog.ContractEntry> now = MergedCatalog.of(entries(false), entries(true));
 		if (!now.isEmpty() && !now.equals(this.merged)) {
 			now.stream().filter((entry) -> !this.merged.contains(entry)).forEach(OfferedContract::logOmitted);
@@ -230,37 +184,9 @@ final class WorkerCatalogs {
 	private List<Catalog.ContractEntry> entries(boolean attached) {
 		return this.sources.values()
 			.stream()
-			.filter((source) -> source.id.startsWith(AttachedMembers.ID_PREFIX) == attached)
-			.flatMap((source) -> source.entries.stream())
+			.filter((source) -> source.isAttachedWorker() == attached)
+			.flatMap((source) -> source.entries().stream())
 			.toList();
-	}
-
-	/** One request for the description. Guarded by its {@link WorkerCatalogs}. */
-	private static final class Source {
-
-		private final String id;
-
-		private final String label;
-
-		private final Sinks.Empty<Void> done = Sinks.empty();
-
-		private volatile List<Catalog.ContractEntry> entries;
-
-		private @Nullable String failure;
-
-		private @Nullable Long finishedAt;
-
-		private Source(String id, String label, List<Catalog.ContractEntry> entries) {
-			this.id = id;
-			this.label = label;
-			this.entries = entries;
-		}
-
-		private boolean isDue() {
-			return this.finishedAt != null && (this.failure != null || this.id.equals(REGIONS))
-					&& System.nanoTime() - this.finishedAt > RETRY_DELAY;
-		}
-
 	}
 
 }
