@@ -43,6 +43,14 @@ public interface RouteForwarder {
 	boolean isForwarded(String contract);
 
 	/**
+	 * Return whether calls to a contract wait for a worker of this region, because one
+	 * has exported it. Follows the contract again if it was forgotten.
+	 * @param contract the name of the contract
+	 * @return whether the contract is followed
+	 */
+	boolean recall(String contract);
+
+	/**
 	 * Forwards the calls of one connection.
 	 */
 	@FunctionalInterface

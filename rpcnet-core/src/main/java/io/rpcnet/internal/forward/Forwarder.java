@@ -73,6 +73,11 @@ public final class Forwarder implements RouteForwarder {
 	}
 
 	@Override
+	public boolean recall(String contract) {
+		return this.client.follows(contract) || this.followed.recall(contract);
+	}
+
+	@Override
 	public List<String> contracts() {
 		String self = this.membership.self().id();
 		Stream<String> exported = this.membership.nodes()
@@ -145,7 +150,7 @@ public final class Forwarder implements RouteForwarder {
 			return isForAttachedWorker(metadata) ? attachedReceiver(request) : null;
 		}
 		String contract = request.contract();
-		if (this.client.follows(contract) || this.followed.recall(contract)) {
+		if (recall(contract)) {
 			return this.client.receiver(request);
 		}
 		if (metadata.fromRegion()) {

@@ -15,6 +15,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.wire.NotExecutedException;
@@ -33,6 +34,8 @@ public final class ForwardedContracts {
 
 	private final CatalogReader reader;
 
+	private final OtherRegions regions;
+
 	private final NodeRegistry nodes;
 
 	private final Map<String, WorkerCatalogs> contracts = new ConcurrentHashMap<>();
@@ -43,6 +46,7 @@ public final class ForwardedContracts {
 		this.forwarder = forwarder;
 		this.client = client;
 		this.reader = new CatalogReader(regions);
+		this.regions = regions.regions();
 		this.nodes = nodes;
 	}
 
@@ -58,20 +62,22 @@ public final class ForwardedContracts {
 	 */
 	Mono<OfferedMethod> find(CallPath path, Duration timeout) {
 		String name = path.contract();
-		if (!this.client.follows(name) && !this.client.mayLeave(name)) {
+		if (!this.forwarder.recall(name) && !this.client.mayLeave(name)) {
 			return Mono.error(isExpected(name) ? withoutWorker(name) : path.unknownContract());
 		}
-		WorkerCatalogs catalogs = catalogs(name);
-		OfferedMethod known = catalogs.current(path);
-		if (known != null) {
-			return Mono.just(known);
-		}
-		return describe(name, catalogs)
+		OfferedMethod known = catalogs(name).current(path);
+		return (known != null) ? Mono.just(known) : findLatest(path, timeout);
+	}
+
+	/** Like {@link #find}, but first wait for the catalogs of new workers. */
+	Mono<OfferedMethod> findLatest(CallPath path, Duration timeout) {
+		String name = path.contract();
+		return describe(name)
 			.timeout(timeout,
 					Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 							"No worker described '%s' within the timeout of the call.".formatted(name))))
 			.map((versions) -> {
-				if (versions.isEmpty() && (this.client.follows(name) || isExpected(name))) {
+				if (versions.isEmpty() && isExpected(name)) {
 					throw withoutWorker(name);
 				}
 				return OfferedContract.find(versions, path);
@@ -80,17 +86,15 @@ public final class ForwardedContracts {
 
 	/** Return the contracts that have a worker or have had one recently. */
 	Flux<OfferedContract> all(Predicate<String> offered) {
-		return Flux
-			.defer(() -> Flux.fromStream(Stream
-				.concat(this.forwarder.contracts().stream(), this.contracts.keySet().stream().filter(this::isKept))
-				.distinct()
-				.filter(offered)))
-			.flatMap((name) -> describe(name, catalogs(name)))
-			.flatMapIterable(Function.identity());
+		return Flux.defer(() -> Flux.fromStream(Stream
+			.concat(this.forwarder.contracts().stream(), this.contracts.keySet().stream().filter(this::isKept))
+			.distinct()
+			.filter(offered))).flatMap(this::describe).flatMapIterable(Function.identity());
 	}
 
 	// Any caller can name contracts that match a wildcard, so these leave no entry
-	private Mono<List<OfferedContract>> describe(String name, WorkerCatalogs catalogs) {
+	private Mono<List<OfferedContract>> describe(String name) {
+		WorkerCatalogs catalogs = catalogs(name);
 		return catalogs.describe().doFinally((signal) -> {
 			if (catalogs.isEmpty() && !this.client.follows(name)) {
 				this.contracts.remove(name, catalogs);
@@ -114,7 +118,9 @@ public final class ForwardedContracts {
 
 	/** Return whether a contract without workers is unavailable rather than unknown. */
 	private boolean isExpected(String name) {
-		return this.settings.properties().contracts().contains(name) || this.nodes.all().size() < 2;
+		boolean incompleteView = this.nodes.all().size() < 2
+				|| (this.client.mayLeave(name) && !this.regions.areConnected());
+		return incompleteView || this.client.follows(name) || this.settings.properties().contracts().contains(name);
 	}
 
 	private static RpcException withoutWorker(String name) {

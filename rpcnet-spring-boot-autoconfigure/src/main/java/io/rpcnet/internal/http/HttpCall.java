@@ -44,6 +44,8 @@ final class HttpCall {
 
 	private final Parts parts;
 
+	private final long started = System.nanoTime();
+
 	/** Null if the worker, or the access rule of the method, checks the token. */
 	private @Nullable Caller caller;
 
@@ -78,25 +80,42 @@ final class HttpCall {
 	private Mono<OfferedMethod> findMethod() {
 		this.head.requireJson();
 		this.timeout = this.head.requestedTimeout();
-		return this.parts.contracts().find(this.path, timeout());
+		return this.parts.contracts().find(this.path, remaining());
 	}
 
-	private Duration timeout() {
-		return (this.timeout != null) ? this.timeout : this.parts.settings().timeout();
+	// Authentication, the description and the upload count towards the deadline
+	private Duration remaining() {
+		Duration limit = (this.timeout != null) ? this.timeout : this.parts.settings().timeout();
+		Duration remaining = limit.minusNanos(System.nanoTime() - this.started);
+		return remaining.isNegative() ? Duration.ZERO : remaining;
 	}
 
 	private Mono<Request> readRequest(OfferedMethod method) {
-		return this.responder.body().read().flatMap((body) -> {
-			Mono<Request> request = Mono.fromSupplier(() -> request(method, body));
-			return (body.length > LARGE) ? request.subscribeOn(Schedulers.parallel()) : request;
-		});
+		return this.responder.body()
+			.read()
+			.flatMap((body) -> parse(method, body).onErrorResume(HttpRejection.class,
+					(rejection) -> parseAsLatest(method, body).switchIfEmpty(Mono.error(rejection))));
+	}
+
+	// A worker that has just joined may have added a parameter
+	private Mono<Request> parseAsLatest(OfferedMethod rejecting, byte[] body) {
+		return this.parts.contracts()
+			.findLatest(this.path, remaining())
+			.onErrorComplete(RpcException.class)
+			.filter((latest) -> latest != rejecting)
+			.flatMap((latest) -> parse(latest, body));
+	}
+
+	private Mono<Request> parse(OfferedMethod method, byte[] body) {
+		Mono<Request> request = Mono.fromSupplier(() -> request(method, body));
+		return (body.length > LARGE) ? request.subscribeOn(Schedulers.parallel()) : request;
 	}
 
 	private Request request(OfferedMethod method, byte[] body) {
 		boolean unlimited = this.timeout == null && method.interaction() == Interaction.REQUEST_STREAM;
 		ByteBuf data = method.arguments().payload(body);
 		ByteBuf metadata = method.route()
-			.encode(this.responder.requestId(), unlimited ? RouteMetadata.ANY_TIME : timeout().toMillis(),
+			.encode(this.responder.requestId(), unlimited ? RouteMetadata.ANY_TIME : remaining().toMillis(),
 					this.head.trace(), Map.of(), Map.of(), (this.caller == null) ? this.head.token() : null,
 					RouteMetadata.Destination.THIS_REGION);
 		return new Request(method, OwnedPayload.of(data, metadata));

@@ -87,6 +87,16 @@ public final class OfferedContracts {
 	}
 
 	/**
+	 * Find a forwarded method once the catalogs of new workers are read.
+	 * @return the method or an {@link RpcException}; none if the contract is not
+	 * forwarded
+	 */
+	Mono<OfferedMethod> findLatest(CallPath path, Duration timeout) {
+		return (this.forwarded != null && isForwarded(path.contract())) ? this.forwarded.findLatest(path, timeout)
+				: Mono.empty();
+	}
+
+	/**
 	 * Return all contracts that are offered now. A contract is the same object for as
 	 * long as its description does not change.
 	 * @return the contracts, sorted by name, then by version; an {@link RpcException} if
