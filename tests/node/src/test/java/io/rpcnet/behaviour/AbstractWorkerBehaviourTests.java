@@ -33,6 +33,7 @@ import io.rpcnet.lifecycle.RpcDrain;
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * The guarantee that holds for every kind of worker: each call is executed exactly once
@@ -49,7 +50,7 @@ abstract class AbstractWorkerBehaviourTests {
 	private final TestCluster cluster;
 
 	AbstractWorkerBehaviourTests(Topology topology) {
-		this.cluster = new TestCluster(topology);
+		this.cluster = new TestCluster(topology, TestNodes.WorkerApplication.class);
 	}
 
 	@BeforeAll
@@ -92,6 +93,7 @@ abstract class AbstractWorkerBehaviourTests {
 	@ParameterizedTest
 	@EnumSource(names = "ONE_WAY", mode = EnumSource.Mode.EXCLUDE)
 	void businessErrorArrivesAsItself(Model model) {
+		assumeThat(this.cluster.models()).contains(model);
 		String id = this.cluster.ledger().newId(model);
 		this.cluster.ledger().holdUntil(id, Mono.error(new JobRejectedException(id)));
 		assertThatExceptionOfType(JobRejectedException.class)
@@ -115,6 +117,7 @@ abstract class AbstractWorkerBehaviourTests {
 
 	@Test
 	void whenWorkerCannotMeetTheDeadlineThenAnotherExecutesTheCall() throws IOException {
+		assumeTags();
 		Worker busy = this.cluster.startWorker("--rpcnet.server.handlers.max-threads=1");
 		String slow = this.cluster.ledger().newId(Model.REQUEST_RESPONSE);
 		this.cluster.ledger().holdUntil(slow, Mono.delay(Duration.ofMillis(100)).then());
@@ -147,7 +150,7 @@ abstract class AbstractWorkerBehaviourTests {
 			.atMost(SOON)
 			.pollInterval(Duration.ofMillis(1))
 			.until(this.cluster.client(Reports.Neighbour.class)::name, other.name()::equals);
-		List<String> ids = Flux.fromArray(Model.values()).repeat(20).concatMap((model) -> {
+		List<String> ids = Flux.fromArray(this.cluster.models()).repeat(20).concatMap((model) -> {
 			String id = this.cluster.ledger().newId(model);
 			return model.call(this.cluster.client(Jobs.class), id, Mono.empty()).thenReturn(id);
 		}).collectList().block(SOON);
@@ -229,6 +232,7 @@ abstract class AbstractWorkerBehaviourTests {
 	@EnumSource
 	@Tag("whole")
 	void whenLinkIsSlowThenShutdownWaitsForCallsInTransit(Model model) throws IOException {
+		assumeTags();
 		Worker worker = startWorkerOnSlowLink("--rpcnet.node.tags.site=remote");
 		Traffic traffic = this.cluster.call(Map.of("site", "remote"), model);
 		traffic.awaitNewCallsOn(worker);
@@ -293,6 +297,10 @@ abstract class AbstractWorkerBehaviourTests {
 		worker.awaitClosed(old);
 		traffic.awaitNewCallsOn(worker);
 		traffic.assertExecutedExactlyOnce();
+	}
+
+	private void assumeTags() {
+		assumeThat(this.cluster.isHttp()).as("HTTP has no tags").isFalse();
 	}
 
 	private Traffic callAndHold(Worker worker) {

@@ -1,5 +1,6 @@
 package io.rpcnet.behaviour;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import io.rpcnet.Relay;
@@ -11,9 +12,11 @@ import io.rpcnet.transport.RpcServer;
 class AttachedTopology extends DirectorTopology {
 
 	@Override
-	public TestNode startRouter(TestNodes nodes) {
-		return startDirector(nodes, "--rpcnet.director.attach.[*.example.com]=behaviour.*",
-				"--rpcnet.director.attach.[*.other.example.com]=behaviour.*");
+	TestNode startDirector(TestNodes nodes, List<String> more) {
+		List<String> arguments = new ArrayList<>(more);
+		arguments.addAll(List.of("--rpcnet.director.attach.[*.example.com]=behaviour.*",
+				"--rpcnet.director.attach.[*.other.example.com]=behaviour.*"));
+		return super.startDirector(nodes, arguments);
 	}
 
 	@Override

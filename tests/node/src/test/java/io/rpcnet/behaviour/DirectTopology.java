@@ -13,8 +13,8 @@ class DirectTopology implements Topology {
 	}
 
 	@Override
-	public TestNode caller(TestNodes nodes, TestNode router) {
-		return router;
+	public Clients caller(TestNodes nodes, TestNode router, TestNode worker) {
+		return router::bean;
 	}
 
 }

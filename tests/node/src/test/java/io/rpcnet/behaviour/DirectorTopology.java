@@ -12,20 +12,20 @@ class DirectorTopology implements Topology {
 
 	@Override
 	public TestNode startRouter(TestNodes nodes) {
-		return startDirector(nodes);
+		return startDirector(nodes, List.of());
 	}
 
-	final TestNode startDirector(TestNodes nodes, String... more) {
-		List<String> arguments = new ArrayList<>(List.of(more));
+	TestNode startDirector(TestNodes nodes, List<String> more) {
+		List<String> arguments = new ArrayList<>(more);
 		arguments.addAll(List.of("--rpcnet.director.contracts.[behaviour.Jobs].peer-identities=*.example.com",
 				"--rpcnet.node.role=director", "--rpcnet.director.forward=behaviour.*"));
 		return nodes.start(TestNodes.DirectorApplication.class, "director", TestNodes.CA, arguments);
 	}
 
 	@Override
-	public TestNode caller(TestNodes nodes, TestNode router) {
+	public Clients caller(TestNodes nodes, TestNode router, TestNode worker) {
 		return nodes.start(TestNodes.CallerApplication.class, "caller", "--rpcnet.cluster.enabled=false",
-				"--rpcnet.client.directors=" + router.bean(RpcServer.class).advertisedAddress());
+				"--rpcnet.client.directors=" + router.bean(RpcServer.class).advertisedAddress())::bean;
 	}
 
 }

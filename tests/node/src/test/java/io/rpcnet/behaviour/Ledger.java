@@ -1,13 +1,18 @@
 package io.rpcnet.behaviour;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
+import org.awaitility.Awaitility;
 import reactor.core.publisher.Mono;
+
+import static io.rpcnet.Timeouts.SOON;
 
 /**
  * Records which workers have executed each call, and holds calls in flight. The test and
@@ -47,6 +52,23 @@ final class Ledger {
 	/** Return the name of the worker for each execution of a call. */
 	List<String> executions(String id) {
 		return this.executions.getOrDefault(id, List.of());
+	}
+
+	void awaitStart(String id) {
+		Awaitility.await("the start of " + id)
+			.atMost(SOON)
+			.pollInterval(Duration.ofMillis(5))
+			.until(() -> this.executions.containsKey(id));
+	}
+
+	/** Wait until the executions of a call stop increasing, and return their number. */
+	int awaitPause(String id) {
+		awaitStart(id);
+		AtomicInteger before = new AtomicInteger();
+		return Awaitility.await("a pause of " + id)
+			.atMost(SOON)
+			.pollInterval(Duration.ofMillis(300))
+			.until(() -> executions(id).size(), (now) -> before.getAndSet(now) == now);
 	}
 
 	boolean isFinished(String id) {

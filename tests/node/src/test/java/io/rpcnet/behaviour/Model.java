@@ -1,5 +1,7 @@
 package io.rpcnet.behaviour;
 
+import java.util.List;
+
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -11,6 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 enum Model {
 
 	REQUEST_RESPONSE, ONE_WAY, STREAM, CHANNEL;
+
+	static final List<Model> OVER_HTTP = List.of(REQUEST_RESPONSE, ONE_WAY, STREAM);
 
 	/**
 	 * Make a call, which fails unless all of its response arrives in order.

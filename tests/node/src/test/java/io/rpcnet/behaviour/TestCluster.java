@@ -24,23 +24,31 @@ final class TestCluster implements AutoCloseable {
 
 	private final Topology topology;
 
+	private final Class<?> workerApplication;
+
 	private TestNode router;
 
-	private TestNode caller;
+	private Clients caller;
 
 	private Worker sharedWorker;
 
 	private int startedWorkers;
 
-	TestCluster(Topology topology) {
+	TestCluster(Topology topology, Class<?> workerApplication) {
 		this.topology = topology;
+		this.workerApplication = workerApplication;
 	}
 
-	void start() throws IOException {
+	/** Add default properties of all nodes. */
+	void properties(String... properties) {
+		this.nodes.properties(properties);
+	}
+
+	void start(String... workerArguments) throws IOException {
 		this.router = this.topology.startRouter(this.nodes);
-		this.caller = this.topology.caller(this.nodes, this.router);
-		this.sharedWorker = startWorker();
+		this.sharedWorker = startWorker(workerArguments);
 		this.workers.remove(this.sharedWorker);
+		this.caller = this.topology.caller(this.nodes, this.router, this.sharedWorker.node());
 	}
 
 	TestNode router() {
@@ -48,7 +56,21 @@ final class TestCluster implements AutoCloseable {
 	}
 
 	<T> T client(Class<T> contract) {
-		return this.caller.bean(contract);
+		return this.caller.of(contract);
+	}
+
+	/** Return whether the caller uses HTTP, which has neither channels nor tags. */
+	boolean isHttp() {
+		return this.caller instanceof HttpCaller;
+	}
+
+	HttpCaller http() {
+		return (HttpCaller) this.caller;
+	}
+
+	/** Return the interaction models that the caller supports. */
+	Model[] models() {
+		return isHttp() ? Model.OVER_HTTP.toArray(Model[]::new) : Model.values();
 	}
 
 	Ledger ledger() {
@@ -77,7 +99,7 @@ final class TestCluster implements AutoCloseable {
 		List<String> arguments = new ArrayList<>(this.topology.connectWorker(this.router, link));
 		arguments.addAll(List.of("--rpcnet.node.role=worker", "--rpcnet.node.tags." + Worker.TAG + "=" + name));
 		arguments.addAll(List.of(more));
-		Worker worker = new Worker(this.nodes.start(TestNodes.WorkerApplication.class, name, issuer, arguments), link,
+		Worker worker = new Worker(this.nodes.start(this.workerApplication, name, issuer, arguments), link,
 				this.router);
 		this.workers.add(worker);
 		worker.awaitListedAs(NodeState.UP);
@@ -92,12 +114,12 @@ final class TestCluster implements AutoCloseable {
 
 	/** Start calls of all models, which any worker may execute. */
 	Traffic callAnyWorker() {
-		return call(Map.of(), Model.values());
+		return call(Map.of(), models());
 	}
 
-	/** Start calls of all models, which no other worker can take over. */
+	/** Start calls of all models, which over RSocket no other worker can take over. */
 	Traffic callOnly(Worker worker) {
-		return call(worker.tags(), Model.values());
+		return call(worker.tags(), models());
 	}
 
 	/** Start calls of the given models to the workers that have the given tags. */

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -27,6 +28,11 @@ record TestNode(String name, ConfigurableApplicationContext context, Path direct
 		writeBundle(this.directory, this.name, issuer, trusted);
 		assertThat(bean(RpcCertificates.class).reload()).extracting(RpcCertificates.Update::result)
 			.containsExactly(RpcCertificates.Result.TAKEN);
+	}
+
+	/** Begin the graceful shutdown of a node. */
+	static CompletableFuture<Void> shutDown(ConfigurableApplicationContext node) {
+		return CompletableFuture.runAsync(node::close, (task) -> new Thread(task, "shutdown").start());
 	}
 
 	/** Write the files of the {@code node} SSL bundle, and return its properties. */

@@ -31,6 +31,11 @@ final class TestNodes implements AutoCloseable {
 
 	private final Ledger ledger = new Ledger();
 
+	/** Add default properties of all nodes. */
+	void properties(String... properties) {
+		this.nodes.properties(properties);
+	}
+
 	Ledger ledger() {
 		return this.ledger;
 	}
@@ -55,7 +60,7 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	@EnableAutoConfiguration
-	@ImportRpcClients(types = { Jobs.class, Reports.class, Reports.Neighbour.class })
+	@ImportRpcClients(types = { Jobs.class, Reports.class, Reports.Neighbour.class, Shop.class, Vault.class })
 	static class CallerApplication {
 
 	}
@@ -68,6 +73,13 @@ final class TestNodes implements AutoCloseable {
 	@EnableAutoConfiguration
 	@Import({ JobsService.class, Reports.Service.class, Reports.NeighbourService.class })
 	static class WorkerApplication {
+
+	}
+
+	@EnableAutoConfiguration
+	@Import({ JobsService.class, ShopService.class, Vault.Service.class, Feed.Service.class,
+			ShopService.Interceptor.class })
+	static class ShopApplication {
 
 	}
 

@@ -15,8 +15,11 @@ interface Topology {
 
 	TestNode startRouter(TestNodes nodes);
 
-	/** Return a node whose calls pass through the router. */
-	TestNode caller(TestNodes nodes, TestNode router);
+	/**
+	 * Return the clients of the caller.
+	 * @param worker the worker that all tests share
+	 */
+	Clients caller(TestNodes nodes, TestNode router, TestNode worker);
 
 	/**
 	 * Place a link between the router and a worker that is about to start. By default,

@@ -75,14 +75,26 @@ final class Traffic implements AutoCloseable {
 
 	/** Start one call of each model on a worker, and hold it until {@link #release()}. */
 	void holdCallsOn(Worker worker) {
+		holdCallsOn(worker.name(), worker.tags());
+	}
+
+	void holdCallsOn(String worker, Map<String, String> tags) {
 		for (Model model : this.models) {
-			String id = this.ledger.newId(model);
-			this.ledger.holdUntil(id, this.release.asMono());
-			this.held.add(send(model, id, worker.tags()));
+			// Without tags, it takes several calls to reach the worker
+			this.held.add(Awaitility.await("a held call on " + worker)
+				.atMost(SOON)
+				.pollInterval(INTERVAL)
+				.until(() -> startHeldCall(model, worker, tags), (call) -> wasExecutedBy(worker, call)));
 		}
-		Awaitility.await("held calls to start")
-			.atMost(SOON)
-			.until(() -> this.held.stream().allMatch((call) -> wasExecutedBy(worker, call)));
+	}
+
+	private Call startHeldCall(Model model, String worker, Map<String, String> tags) {
+		String id = this.ledger.newId(model);
+		this.ledger.holdUntil(id,
+				Mono.defer(() -> this.ledger.executions(id).contains(worker) ? this.release.asMono() : Mono.empty()));
+		Call call = send(model, id, tags);
+		this.ledger.awaitStart(id);
+		return call;
 	}
 
 	void release() {
@@ -96,13 +108,13 @@ final class Traffic implements AutoCloseable {
 			.atMost(SOON)
 			.untilAsserted(() -> assertThat(this.calls.stream()
 				.skip(earlier)
-				.filter((call) -> wasExecutedBy(worker, call))
+				.filter((call) -> wasExecutedBy(worker.name(), call))
 				.map(Call::model)
 				.distinct()).containsAll(this.models));
 	}
 
-	private boolean wasExecutedBy(Worker worker, Call call) {
-		return this.ledger.executions(call.id()).contains(worker.name());
+	private boolean wasExecutedBy(String worker, Call call) {
+		return this.ledger.executions(call.id()).contains(worker);
 	}
 
 	/** Wait until the held calls have failed, except for the one-way call. */
@@ -134,6 +146,20 @@ final class Traffic implements AutoCloseable {
 		assertNoDuplicates();
 	}
 
+	/**
+	 * Stop, and assert that the held calls succeeded, that each successful call was
+	 * executed exactly once, and that no failed call was executed.
+	 */
+	void assertExecutedOnceUnlessFailed() {
+		finish();
+		assertThat(this.held).as("held calls").noneMatch(Call::hasFailed);
+		assertThat(failures().keySet()).as("failed calls").allMatch((id) -> this.ledger.executions(id).isEmpty());
+		Awaitility.await("successful calls to finish")
+			.atMost(SOON)
+			.until(() -> this.calls.stream().allMatch((call) -> call.hasFailed() || this.ledger.isFinished(call.id())));
+		assertNoDuplicates();
+	}
+
 	private void assertNoDuplicates() {
 		assertThat(ids().filter((id) -> this.ledger.executions(id).size() > 1)).as("calls executed more than once")
 			.isEmpty();
@@ -142,9 +168,9 @@ final class Traffic implements AutoCloseable {
 	private void finish() {
 		close();
 		assertThat(this.flow).succeedsWithin(SOON);
-		Awaitility.await("held calls to end")
+		Awaitility.await("all calls to end")
 			.atMost(SOON)
-			.until(() -> this.held.stream().allMatch((call) -> call.result().isDone()));
+			.until(() -> this.calls.stream().allMatch((call) -> call.result().isDone()));
 	}
 
 	private Stream<String> ids() {

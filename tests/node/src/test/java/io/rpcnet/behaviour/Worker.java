@@ -81,7 +81,7 @@ record Worker(TestNode node, Relay link, TestNode router) implements AutoCloseab
 
 	/** Begin a graceful shutdown. */
 	CompletableFuture<Void> shutDown() {
-		return CompletableFuture.runAsync(this.node.context()::close, (task) -> new Thread(task, "shutdown").start());
+		return TestNode.shutDown(this.node.context());
 	}
 
 	@Override

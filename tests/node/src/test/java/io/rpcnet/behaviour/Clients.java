@@ -1,0 +1,11 @@
+package io.rpcnet.behaviour;
+
+/**
+ * The typed clients of a caller.
+ */
+@FunctionalInterface
+interface Clients {
+
+	<T> T of(Class<T> contract);
+
+}

@@ -1,0 +1,15 @@
+package io.rpcnet.behaviour;
+
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Tests calls over RSocket through a director.
+ */
+@Tag("whole")
+class DirectorCallTests extends AbstractCallBehaviourTests {
+
+	DirectorCallTests() {
+		super(new DirectorTopology());
+	}
+
+}

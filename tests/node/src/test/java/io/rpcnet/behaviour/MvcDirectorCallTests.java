@@ -1,0 +1,15 @@
+package io.rpcnet.behaviour;
+
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Tests calls over HTTP through a director with Spring MVC.
+ */
+@Tag("whole")
+class MvcDirectorCallTests extends AbstractHttpCallBehaviourTests {
+
+	MvcDirectorCallTests() {
+		super(new HttpDirectorTopology(WebStack.MVC, new DirectorTopology()));
+	}
+
+}

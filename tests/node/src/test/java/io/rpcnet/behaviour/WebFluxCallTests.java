@@ -1,0 +1,15 @@
+package io.rpcnet.behaviour;
+
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Tests calls over HTTP to a worker with Spring WebFlux.
+ */
+@Tag("whole")
+class WebFluxCallTests extends AbstractHttpCallBehaviourTests {
+
+	WebFluxCallTests() {
+		super(new HttpDirectTopology(WebStack.WEBFLUX));
+	}
+
+}
