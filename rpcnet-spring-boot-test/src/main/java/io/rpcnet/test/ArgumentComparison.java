@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
  */
 record ArgumentComparison(MethodVersions method, Findings findings) {
 
-	private static final String BY_NAME = "callers of %s that pass arguments by name, such as 'rpcnet call', fail";
+	private static final String BY_NAME = "callers of %s that pass arguments by name, over HTTP or with 'rpcnet call', fail";
 
 	void compare() {
 		List<JsonNode> known = List.copyOf(this.method.before().path("arguments").values());

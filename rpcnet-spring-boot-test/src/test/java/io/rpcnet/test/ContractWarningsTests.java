@@ -34,7 +34,7 @@ class ContractWarningsTests {
 
 		}
 		assertThat(Descriptions.compare(Before.class, Now.class)).isEqualTo(warnings(
-				"Shop v1: the argument 'item' of 'count' was renamed to 'article', so callers of 'count' that pass arguments by name, such as 'rpcnet call', fail."));
+				"Shop v1: the argument 'item' of 'count' was renamed to 'article', so callers of 'count' that pass arguments by name, over HTTP or with 'rpcnet call', fail."));
 	}
 
 	@Test
