@@ -61,7 +61,7 @@ public final class HttpGateway {
 	private Mono<HttpReply> document(HttpExchange exchange) {
 		Mono<?> permitted = this.parts.settings().properties().openapi().anonymous() ? Mono.empty()
 				: this.parts.authenticator().require(exchange);
-		return permitted.then(this.documents.get(exchange.head().contextPath()))
+		return permitted.then(Mono.defer(this.documents::get))
 			.map((json) -> HttpReply.of(HttpStatus.OK, PayloadCodecs.JSON, json));
 	}
 

@@ -95,8 +95,9 @@ record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<Str
 		return schema != null && schema.path("contentMediaType").asString("").equals(PayloadCodecs.PROTOBUF);
 	}
 
-	private static boolean allowsNull(JsonNode schema) {
-		return schema.has("anyOf") || schema.path("type").isArray() || !(schema.has("type") || schema.has("$ref"));
+	static boolean allowsNull(JsonNode schema) {
+		return schema.has("anyOf") || schema.path("type").isArray()
+				|| Stream.of("type", "$ref", "oneOf").noneMatch(schema::has);
 	}
 
 	boolean isIdempotent() {

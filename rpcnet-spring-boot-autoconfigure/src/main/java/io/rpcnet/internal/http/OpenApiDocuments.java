@@ -1,27 +1,63 @@
 package io.rpcnet.internal.http;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
-import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /**
- * Creates the OpenAPI document of the offered contracts.
+ * Creates the OpenAPI document off the event loop, and keeps it until the offered
+ * contracts change. Thread-safe.
  */
 public final class OpenApiDocuments {
 
+	private final HttpSettings settings;
+
 	private final OfferedContracts contracts;
 
+	private final String title;
+
+	private final AtomicReference<@Nullable Cached> cached = new AtomicReference<>();
+
 	public OpenApiDocuments(HttpSettings settings, OfferedContracts contracts, Environment environment) {
+		this.settings = settings;
 		this.contracts = contracts;
+		this.title = environment.getProperty("spring.application.name", "RpcNet");
 	}
 
-	/**
-	 * Return the document as JSON.
-	 * @param contextPath the part of the request's path before the application's own
-	 */
-	Mono<byte[]> get(String contextPath) {
-		return this.contracts.all()
-			.then(Mono.error(() -> new HttpRejection(HttpStatus.NOT_FOUND, "There is no OpenAPI document yet.")));
+	/** Return the document as JSON. */
+	Mono<byte[]> get() {
+		return this.contracts.all().flatMap(this::describe);
+	}
+
+	private Mono<byte[]> describe(List<OfferedContract> offered) {
+		Cached current = this.cached
+			.updateAndGet((last) -> (last != null && last.describes(offered)) ? last : prepare(offered));
+		return Objects.requireNonNull(current).json();
+	}
+
+	private Cached prepare(List<OfferedContract> offered) {
+		Mono<byte[]> json = Mono.fromSupplier(() -> OpenApiDocument.of(this.title, offered, this.settings::isAnonymous)
+			.toString()
+			.getBytes(StandardCharsets.UTF_8));
+		// Unlike cache(), this operator does not keep a failure
+		return new Cached(offered, json.subscribeOn(Schedulers.boundedElastic()).cacheInvalidateIf((value) -> false));
+	}
+
+	private record Cached(List<OfferedContract> contracts, Mono<byte[]> json) {
+
+		// By identity, because equals would compare all schemas on the event loop
+		boolean describes(List<OfferedContract> others) {
+			return others.size() == this.contracts.size()
+					&& IntStream.range(0, others.size()).allMatch((i) -> others.get(i) == this.contracts.get(i));
+		}
+
 	}
 
 }

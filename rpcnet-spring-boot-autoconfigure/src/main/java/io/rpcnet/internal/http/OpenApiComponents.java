@@ -1,0 +1,96 @@
+package io.rpcnet.internal.http;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.springframework.util.Assert;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The named schemas of one version of a contract. The catalog repeats a type for each
+ * payload, and a name does not identify it: classes of different packages may share one,
+ * and constraints may differ between methods. Two types therefore become one schema only
+ * if they are equal, as are the types that they refer to.
+ */
+final class OpenApiComponents {
+
+	static final String LOCATION = "#/components/schemas/";
+
+	private static final int MAX_SCHEMAS = 10_000;
+
+	/** Through how many references the comparison of two types reaches. */
+	private static final int COMPARED_DEPTH = 32;
+
+	private final String prefix;
+
+	private final OpenApiNames names;
+
+	private final ObjectNode schemas = JsonNodeFactory.instance.objectNode();
+
+	/** Numbers the types that differ in their name or their own keywords. */
+	private final Map<String, Long> shapes = new HashMap<>();
+
+	private final Map<Long, String> namesByFingerprint = new HashMap<>();
+
+	OpenApiComponents(String prefix, OpenApiNames names) {
+		this.prefix = prefix;
+		this.names = names;
+	}
+
+	ObjectNode schemas() {
+		return this.schemas;
+	}
+
+	/**
+	 * Add the types of a payload that are new.
+	 * @return the schema of the payload, which refers to them
+	 * @throws IllegalStateException if there are too many types
+	 */
+	ObjectNode add(OpenApiTypes payload) {
+		List<OpenApiTypes.Type> types = payload.types();
+		long[] fingerprints = fingerprints(types);
+		for (int i = 0; i < types.size(); i++) {
+			OpenApiTypes.Type type = types.get(i);
+			this.namesByFingerprint.computeIfAbsent(fingerprints[i], (absent) -> define(type));
+		}
+		payload.resolve((index) -> LOCATION + this.namesByFingerprint.get(fingerprints[index]));
+		return payload.root();
+	}
+
+	private String define(OpenApiTypes.Type type) {
+		Assert.state(this.schemas.size() < MAX_SCHEMAS,
+				() -> "The contract has more than %d types.".formatted(MAX_SCHEMAS));
+		String name = this.names.unique(this.prefix + type.name());
+		this.schemas.set(name, type.schema());
+		return name;
+	}
+
+	// Each round mixes in the fingerprints of the referenced types. This takes linear
+	// time, also for recursive types
+	private long[] fingerprints(List<OpenApiTypes.Type> types) {
+		long[] fingerprints = types.stream().mapToLong(this::shape).toArray();
+		for (int round = 0; round < COMPARED_DEPTH; round++) {
+			long[] previous = fingerprints.clone();
+			for (int i = 0; i < types.size(); i++) {
+				for (OpenApiTypes.Reference reference : types.get(i).references()) {
+					fingerprints[i] = mix(mix(fingerprints[i]) + previous[reference.target()]);
+				}
+			}
+		}
+		return fingerprints;
+	}
+
+	private long shape(OpenApiTypes.Type type) {
+		return this.shapes.computeIfAbsent(type.name() + type.schema(), (absent) -> this.shapes.size() + 1L);
+	}
+
+	// The finalizer of SplitMix64
+	private static long mix(long value) {
+		long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
+		mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+		return mixed ^ (mixed >>> 31);
+	}
+
+}

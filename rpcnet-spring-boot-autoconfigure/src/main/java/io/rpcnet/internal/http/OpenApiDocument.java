@@ -1,0 +1,96 @@
+package io.rpcnet.internal.http;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.rpcnet.internal.log.Printable;
+
+/**
+ * Assembles an OpenAPI document from the parts that all contracts share, and an
+ * {@link OpenApiContract} for each version of a contract.
+ * <p>
+ * The URL of the server is relative to that of the document. It is therefore right with
+ * any context path and behind any proxy, and depends on no request header.
+ *
+ * @see "OpenAPI Specification 3.1"
+ */
+final class OpenApiDocument {
+
+	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
+
+	private static final String SHARED = """
+			{
+			  "openapi": "3.1.0",
+			  "info": { "title": "", "version": "1" },
+			  "servers": [{ "url": ".", "description": "The directory of this document." }],
+			  "security": [{ "bearer": [] }],
+			  "tags": [],
+			  "paths": {},
+			  "components": {
+			    "securitySchemes": { "bearer": { "type": "http", "scheme": "bearer" } },
+			    "parameters": {
+			      "Timeout": {
+			        "name": "Rpcnet-Timeout",
+			        "in": "header",
+			        "description": "The timeout in milliseconds. By default, streams have none, and other calls that of the node.",
+			        "schema": { "type": "integer", "format": "int32", "minimum": 0 }
+			      }
+			    },
+			    "responses": {
+			      "Problem": {
+			        "description": "The call failed.",
+			        "headers": {
+			          "Retry-After": {
+			            "description": "With 429 and 503, the seconds to wait before a retry.",
+			            "schema": { "type": "integer", "format": "int32" }
+			          }
+			        },
+			        "content": {
+			          "application/problem+json": { "schema": { "$ref": "#/components/schemas/Problem" } }
+			        }
+			      }
+			    },
+			    "schemas": {}
+			  }
+			}""";
+
+	private final ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(SHARED);
+
+	private final OpenApiNames names = new OpenApiNames();
+
+	private OpenApiDocument(String title) {
+		this.json.withObjectProperty("info").put("title", title);
+		this.json.withObject("/components/schemas").set(this.names.unique("Problem"), OpenApiProblems.general());
+	}
+
+	/**
+	 * Create a document.
+	 * @param anonymous tells whether a contract may be called without authentication
+	 */
+	static ObjectNode of(String title, List<OfferedContract> contracts, Predicate<String> anonymous) {
+		OpenApiDocument document = new OpenApiDocument(title);
+		contracts.forEach((contract) -> document.add(contract, anonymous.test(contract.name())));
+		return document.json;
+	}
+
+	private void add(OfferedContract offered, boolean anonymous) {
+		OpenApiContract contract = new OpenApiContract(offered, anonymous, this.names);
+		ObjectNode tag = this.json.withArrayProperty("tags").addObject().put("name", contract.tag());
+		try {
+			this.json.withObjectProperty("paths").setAll(contract.describeMethods());
+			this.json.withObject("/components/schemas").setAll(contract.schemas());
+		}
+		catch (RuntimeException ex) {
+			// The description from one worker must not cost the other contracts theirs
+			tag.put("description", "This contract cannot be described. The log of the node has the reason.");
+			logger.warn("The OpenAPI document omits the methods of '{}' (version {}): {}",
+					Printable.text(offered.name()), offered.version(), Printable.text(ex));
+		}
+	}
+
+}
