@@ -75,11 +75,13 @@
 		<nohttp.version>0.0.11</nohttp.version>
 		<nullaway.version>0.14.3</nullaway.version>
 		<nullaway.mode/>
+		<openapi-generator.version>7.27.0</openapi-generator.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
 		<scalecube-cluster.version>2.7.10</scalecube-cluster.version>
 		<!-- Boot 4.1 needs 5.0. The boot-4.2 profile sets the version for Boot 4.2. -->
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<spring-javaformat.version>0.0.47</spring-javaformat.version>
+		<springdoc.version>3.2.1</springdoc.version>
 		<test.groups/>
 		<test.excluded-groups>soak | fuzz | hostile | whole</test.excluded-groups>
 		<it.groups/>
@@ -136,6 +138,9 @@
 	jaxb-api (tests, compiling only)  the annotations on japicmp's classes; javac warns without them
 	jazzer (tests, profile fuzz)  makes inputs by the code that they reach
 	json-schema-validator (tests)  the catalogue's schemas fit what the mapper writes, by another's reading
+	openapi-generator-cli (tests, profile interop)  validates the OpenAPI document, and generates clients from it
+	springdoc-openapi-starter-webmvc-ui (tests, profile interop)  the guide's Swagger UI
+	jackson-databind, jackson-datatype-jsr310 of Jackson 2 (tests, profile interop)  what the generated Java client needs
 	spring-security-config (tests)  @PreAuthorize on services
 	spring-messaging (tests)   listeners of messages, which are no methods for callers
 	spring-jdbc, h2 (tests)    a real transaction, which a cancelled call must not damage
@@ -512,6 +517,7 @@
 			<id>interop</id>
 			<modules>
 				<module>tests/grpc</module>
+				<module>tests/openapi</module>
 			</modules>
 		</profile>
 		<profile>
