@@ -49,17 +49,17 @@ final class OpenApiComponents {
 	 * @throws IllegalStateException if there are too many types
 	 */
 	ObjectNode add(OpenApiTypes payload) {
-		List<OpenApiTypes.Type> types = payload.types();
+		List<OpenApiType> types = payload.types();
 		long[] fingerprints = fingerprints(types);
 		for (int i = 0; i < types.size(); i++) {
-			OpenApiTypes.Type type = types.get(i);
+			OpenApiType type = types.get(i);
 			this.namesByFingerprint.computeIfAbsent(fingerprints[i], (absent) -> define(type));
 		}
 		payload.resolve((index) -> LOCATION + this.namesByFingerprint.get(fingerprints[index]));
 		return payload.root();
 	}
 
-	private String define(OpenApiTypes.Type type) {
+	private String define(OpenApiType type) {
 		Assert.state(this.schemas.size() < MAX_SCHEMAS,
 				() -> "The contract has more than %d types.".formatted(MAX_SCHEMAS));
 		String name = this.names.unique(this.prefix + type.name());
@@ -69,12 +69,12 @@ final class OpenApiComponents {
 
 	// Each round mixes in the fingerprints of the referenced types. This takes linear
 	// time, also for recursive types
-	private long[] fingerprints(List<OpenApiTypes.Type> types) {
+	private long[] fingerprints(List<OpenApiType> types) {
 		long[] fingerprints = types.stream().mapToLong(this::shape).toArray();
 		for (int round = 0; round < COMPARED_DEPTH; round++) {
 			long[] previous = fingerprints.clone();
 			for (int i = 0; i < types.size(); i++) {
-				for (OpenApiTypes.Reference reference : types.get(i).references()) {
+				for (OpenApiType.Reference reference : types.get(i).references()) {
 					fingerprints[i] = mix(mix(fingerprints[i]) + previous[reference.target()]);
 				}
 			}
@@ -82,7 +82,7 @@ final class OpenApiComponents {
 		return fingerprints;
 	}
 
-	private long shape(OpenApiTypes.Type type) {
+	private long shape(OpenApiType type) {
 		return this.shapes.computeIfAbsent(type.name() + type.schema(), (absent) -> this.shapes.size() + 1L);
 	}
 

@@ -1,16 +1,14 @@
 package io.rpcnet.internal.http;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +16,7 @@ import io.rpcnet.internal.schema.Nullability;
 
 /**
  * Translates the catalog's schema of one payload for OpenAPI. Every class, enum and
- * sealed type becomes a named {@link Type}, also if the catalog has inlined it.
+ * sealed type becomes a named {@link OpenApiType}, also if the catalog has inlined it.
  * <p>
  * The schema may come from an untrusted worker. Only known keywords are copied, only
  * references into {@code $defs} are followed, and each part is translated once. What is
@@ -35,17 +33,17 @@ final class OpenApiTypes {
 
 	private final boolean request;
 
-	private final List<Type> types = new ArrayList<>();
+	private final List<OpenApiType> types = new ArrayList<>();
 
 	private final Map<JsonNode, Integer> indexes = new IdentityHashMap<>();
 
 	/** Holds the schema of the payload itself, which has no name. */
-	private final Type payload;
+	private final OpenApiType payload;
 
 	private OpenApiTypes(JsonNode document, boolean request) {
 		this.definitions = document.path("$defs");
 		this.request = request;
-		this.payload = new Type("", "", document, JsonNodeFactory.instance.objectNode(), new ArrayList<>());
+		this.payload = new OpenApiType("", "", document);
 	}
 
 	/**
@@ -72,7 +70,7 @@ final class OpenApiTypes {
 		return this.payload.schema();
 	}
 
-	List<Type> types() {
+	List<OpenApiType> types() {
 		return this.types;
 	}
 
@@ -89,12 +87,12 @@ final class OpenApiTypes {
 	// Describing a type may append others
 	private OpenApiTypes describeTypes() {
 		for (int i = 0; i < this.types.size(); i++) {
-			Type type = this.types.get(i);
+			OpenApiType type = this.types.get(i);
 			if (type.source().has("enum")) {
 				OpenApiKeywords.copyEnum(type.source(), type.schema());
 			}
 			else if (type.source().has("oneOf")) {
-				describeSubtypes(type);
+				new OpenApiSubtypes(type, this.request, this::indexOfClass).describe();
 			}
 			else {
 				describeProperties(type);
@@ -103,7 +101,7 @@ final class OpenApiTypes {
 		return this;
 	}
 
-	private void describeProperties(Type type) {
+	private void describeProperties(OpenApiType type) {
 		ObjectNode properties = type.schema().put("type", "object").putObject("properties");
 		type.source().path("properties").forEachEntry((name, property) -> {
 			if (!this.request || !property.has("readOnly")) {
@@ -123,50 +121,13 @@ final class OpenApiTypes {
 		}
 	}
 
-	private void describeSubtypes(Type type) {
-		ArrayNode choices = type.schema().putArray("oneOf");
-		Set<Integer> unmapped = new HashSet<>();
-		for (JsonNode choice : type.source().path("oneOf")) {
-			String name = definitionName(choice.path("$ref"));
-			if (isClass(this.definitions.path(name)) && unmapped.add(indexOf(name))) {
-				type.refer(choices.addObject(), "$ref", indexOf(name));
-			}
-		}
-		// Leaving out a subtype would make its values invalid
-		if (choices.isEmpty() || choices.size() < type.source().path("oneOf").size()) {
-			type.references().clear();
-			type.schema().removeAll();
-			return;
-		}
-		if (type.source().at("/discriminator/propertyName").isString()) {
-			describeDiscriminator(type.source().get("discriminator"), unmapped, type);
-		}
-		if (!this.request) {
-			// Otherwise, openapi-generator's Java clients fail on null even where it is
-			// allowed
-			type.schema().put("x-nullable", true);
-		}
-	}
-
-	// A subtype's first name is the one in its schema. The others are aliases
-	private void describeDiscriminator(JsonNode discriminator, Set<Integer> unmapped, Type type) {
-		ObjectNode mapping = type.schema()
-			.putObject("discriminator")
-			.set("propertyName", discriminator.get("propertyName"))
-			.putObject("mapping");
-		discriminator.path("mapping").forEachEntry((value, reference) -> {
-			Integer subtype = this.indexes.get(this.definitions.path(definitionName(reference)));
-			if (subtype != null && unmapped.remove(subtype)) {
-				type.refer(mapping, value, subtype);
-			}
-		});
-		if (this.request && !mapping.isEmpty()) {
-			// The example that Swagger UI would create lacks the discriminator
-			type.schema()
-				.putArray("examples")
-				.addObject()
-				.put(discriminator.get("propertyName").asString(), mapping.propertyNames().iterator().next());
-		}
+	/**
+	 * Return the index of the class that a reference points to, or null if it is none.
+	 */
+	private @Nullable Integer indexOfClass(JsonNode reference) {
+		String name = definitionName(reference);
+		JsonNode schema = this.definitions.path(name);
+		return (schema.has("properties") && !schema.has("enum") && !schema.has("oneOf")) ? indexOf(name) : null;
 	}
 
 	/**
@@ -174,7 +135,7 @@ final class OpenApiTypes {
 	 * @param name the name of its type, unless the schema has one
 	 * @param owner the type that has the value
 	 */
-	private ObjectNode describe(JsonNode source, String name, int depth, Type owner) {
+	private ObjectNode describe(JsonNode source, String name, int depth, OpenApiType owner) {
 		ObjectNode value = JsonNodeFactory.instance.objectNode();
 		describeValue(withoutNull(source), name, depth, owner, value);
 		if (value.isEmpty() || !(source.has("anyOf") || source.path("type").isArray())) {
@@ -189,7 +150,7 @@ final class OpenApiTypes {
 		return value;
 	}
 
-	private void describeValue(JsonNode source, String name, int depth, Type owner, ObjectNode value) {
+	private void describeValue(JsonNode source, String name, int depth, OpenApiType owner, ObjectNode value) {
 		if (source.has("$ref")) {
 			describeReference(definitionName(source.path("$ref")), owner, value);
 		}
@@ -205,7 +166,7 @@ final class OpenApiTypes {
 		}
 	}
 
-	private void describeReference(String name, Type owner, ObjectNode value) {
+	private void describeReference(String name, OpenApiType owner, ObjectNode value) {
 		if (isNamed(this.definitions.path(name))) {
 			owner.refer(value, "$ref", indexOf(name));
 		}
@@ -229,7 +190,7 @@ final class OpenApiTypes {
 	}
 
 	private int add(String name, String stem, JsonNode source) {
-		this.types.add(new Type(name, stem, source, JsonNodeFactory.instance.objectNode(), new ArrayList<>()));
+		this.types.add(new OpenApiType(name, stem, source));
 		return this.types.size() - 1;
 	}
 
@@ -244,37 +205,6 @@ final class OpenApiTypes {
 
 	private static boolean isNamed(JsonNode schema) {
 		return schema.has("enum") || schema.has("oneOf") || schema.has("properties");
-	}
-
-	private static boolean isClass(JsonNode schema) {
-		return schema.has("properties") && !schema.has("enum") && !schema.has("oneOf");
-	}
-
-	/**
-	 * A type that needs a name.
-	 *
-	 * @param name the preferred name
-	 * @param stem the beginning of the names of its values' types, if they have none
-	 * @param source its schema in the catalog
-	 * @param schema its schema for OpenAPI, with empty references until they are resolved
-	 * @param references the references in that schema
-	 */
-	record Type(String name, String stem, JsonNode source, ObjectNode schema, List<Reference> references) {
-
-		private void refer(ObjectNode holder, String key, int target) {
-			this.references.add(new Reference(holder.put(key, ""), key, target));
-		}
-
-	}
-
-	/**
-	 * The place of a reference.
-	 *
-	 * @param holder the object that has it
-	 * @param key its key in that object
-	 * @param target the index of the type that it refers to
-	 */
-	record Reference(ObjectNode holder, String key, int target) {
 	}
 
 }
