@@ -1,12 +1,10 @@
 package io.rpcnet.internal.server;
 
 import java.net.SocketAddress;
-import java.util.function.Supplier;
 
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -35,13 +33,13 @@ public final class HttpAcceptor {
 
 	private final ConnectionCalls calls;
 
-	private final Supplier<Callers.Connection> counter;
+	private final Callers.Connection counter;
 
 	public HttpAcceptor(ServerRuntime runtime, RequestLimits limits) {
 		this.runtime = runtime;
 		this.limits = limits.connect();
 		this.calls = this.limits.open().connect();
-		this.counter = SingletonSupplier.of(() -> runtime.callers().connect(CALLER_NAME, null));
+		this.counter = runtime.callers().connect(CALLER_NAME, null);
 	}
 
 	/**
@@ -102,7 +100,7 @@ public final class HttpAcceptor {
 	// A responder that serves one call needs no event loop to confine its state
 	private RpcResponder responder(SocketAddress address, HttpOrigin origin) {
 		return new RpcResponder(this.runtime, new RpcPeer(address, null, Runnable::run), PayloadCodecs.JSON, null,
-				origin, this.counter.get(), this.limits);
+				origin, this.counter, this.limits);
 	}
 
 }
