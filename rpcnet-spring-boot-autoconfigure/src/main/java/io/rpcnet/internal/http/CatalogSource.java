@@ -29,6 +29,8 @@ final class CatalogSource {
 
 	private final Mono<List<Catalog.ContractEntry>> request;
 
+	private final boolean retry;
+
 	private final Sinks.Empty<Void> done = Sinks.empty();
 
 	private volatile List<Catalog.ContractEntry> entries;
@@ -48,6 +50,7 @@ final class CatalogSource {
 		this.id = id;
 		this.label = label;
 		this.request = request;
+		this.retry = earlier != null && earlier.failure != null;
 		this.entries = (earlier != null) ? earlier.entries : List.of();
 	}
 
@@ -81,6 +84,11 @@ final class CatalogSource {
 		Long finished = this.finishedAt;
 		return finished != null && (this.failure != null || this.id.equals(REGIONS))
 				&& System.nanoTime() - finished > RETRY_DELAY;
+	}
+
+	/** Return whether the request before this one has failed. */
+	boolean isRetry() {
+		return this.retry;
 	}
 
 	boolean isAttachedWorker() {

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -66,13 +67,17 @@ public final class ForwardedContracts {
 			return Mono.error(isExpected(name) ? withoutWorker(name) : path.unknownContract());
 		}
 		OfferedMethod known = catalogs(name).current(path);
-		return (known != null) ? Mono.just(known) : findLatest(path, timeout);
+		return (known != null) ? Mono.just(known) : findIn(describe(name, path), path, timeout);
 	}
 
 	/** Like {@link #find}, but first wait for the catalogs of new workers. */
 	Mono<OfferedMethod> findLatest(CallPath path, Duration timeout) {
+		return findIn(describe(path.contract(), null), path, timeout);
+	}
+
+	private Mono<OfferedMethod> findIn(Mono<List<OfferedContract>> description, CallPath path, Duration timeout) {
 		String name = path.contract();
-		return describe(name)
+		return description
 			.timeout(timeout,
 					Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 							"No worker described '%s' within the timeout of the call.".formatted(name))))
@@ -89,13 +94,13 @@ public final class ForwardedContracts {
 		return Flux.defer(() -> Flux.fromStream(Stream
 			.concat(this.forwarder.contracts().stream(), this.contracts.keySet().stream().filter(this::isKept))
 			.distinct()
-			.filter(offered))).flatMap(this::describe).flatMapIterable(Function.identity());
+			.filter(offered))).flatMap((name) -> describe(name, null)).flatMapIterable(Function.identity());
 	}
 
 	// Any caller can name contracts that match a wildcard, so these leave no entry
-	private Mono<List<OfferedContract>> describe(String name) {
+	private Mono<List<OfferedContract>> describe(String name, @Nullable CallPath wanted) {
 		WorkerCatalogs catalogs = catalogs(name);
-		return catalogs.describe().doFinally((signal) -> {
+		return catalogs.describe(wanted).doFinally((signal) -> {
 			if (catalogs.isEmpty() && !this.client.follows(name)) {
 				this.contracts.remove(name, catalogs);
 			}

@@ -77,6 +77,10 @@ final class WorkerCatalogs {
 				|| System.nanoTime() - this.checkedAt > CHECK_INTERVAL) {
 			update();
 		}
+		return known(path);
+	}
+
+	private @Nullable OfferedMethod known(CallPath path) {
 		if (this.fresh) {
 			for (OfferedContract contract : this.versions) {
 				if (contract.version() == path.version()) {
@@ -90,21 +94,24 @@ final class WorkerCatalogs {
 	/**
 	 * Return the versions of the contract once the pending catalogs are read. Waits for a
 	 * first worker as a call does.
+	 * @param wanted a method whose first description ends the wait, so that one slow
+	 * worker does not delay its calls. Null to wait for all catalogs
 	 * @return the versions, none if no node has the contract; an {@link RpcException} if
 	 * no worker describes it
 	 */
-	Mono<List<OfferedContract>> describe() {
-		return Mono.defer(this::awaitSources)
-			.then(Mono.defer(() -> isEmpty() ? awaitWorker().then(Mono.defer(this::awaitSources)) : Mono.empty()))
+	Mono<List<OfferedContract>> describe(@Nullable CallPath wanted) {
+		Mono<Void> read = Mono.defer(() -> awaitSources(wanted));
+		return read.then(Mono.defer(() -> isEmpty() ? awaitWorker().then(read) : Mono.empty()))
 			.then(Mono.fromSupplier(this::described));
 	}
 
-	// Without a description, the first is enough: one slow worker must not delay calls
-	private Mono<Void> awaitSources() {
-		boolean described = this.fresh;
+	private Mono<Void> awaitSources(@Nullable CallPath wanted) {
 		return Flux.fromIterable(update())
+			// A source that has failed before is waited for only if no other has
+			// responded
+			.filter((source) -> !(source.isRetry() && this.fresh))
 			.flatMap(CatalogSource::whenDone, Integer.MAX_VALUE)
-			.takeUntil((source) -> !described && this.fresh)
+			.takeUntil((source) -> wanted != null && known(wanted) != null)
 			.then();
 	}
 
