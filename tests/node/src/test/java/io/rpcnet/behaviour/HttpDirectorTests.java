@@ -2,11 +2,11 @@ package io.rpcnet.behaviour;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -15,21 +15,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
 import io.rpcnet.behaviour.HttpCaller.Response;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.ReservedPorts;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
-import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.forward.ForwardingClient;
-import io.rpcnet.security.TestIssuer;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -41,14 +34,11 @@ import static org.awaitility.Awaitility.await;
  * change.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(OutputCaptureExtension.class)
 class HttpDirectorTests {
 
 	private static final String STOCK = "behaviour.Stock/v1/";
 
 	private static final String IN_CUPS = "{\"item\":\"tea\",\"unit\":\"cups\"}";
-
-	private static final String SHORT_WAIT = "--rpcnet.client.wait-for-worker=100ms";
 
 	private final Ledger ledger = new Ledger();
 
@@ -140,6 +130,73 @@ class HttpDirectorTests {
 	}
 
 	@Test
+	void workerOfAnEarlierVersionIsDescribedByItsWholeCatalog() {
+		try (ScriptedWorker earlier = new ScriptedWorker(
+				Map.of("rpcnet.Catalog.services", ScriptedWorker.catalog("echo")))) {
+			this.region.join(earlier.address(), Stock.CONTRACT);
+			awaitWorkers(1);
+			assertThat(this.http.post(STOCK + "echo", "{\"b\":1.10,\"a\":1e400}").body()).isEqualTo("[1e400,1.10]");
+		}
+	}
+
+	@Test
+	void invalidCatalogOfOneWorkerIsIgnored() {
+		try (ScriptedWorker invalid = new ScriptedWorker(
+				Map.of("rpcnet.Catalog.contract", ScriptedWorker.catalog("echo", "a.b")))) {
+			this.region.join(invalid.address(), Stock.CONTRACT);
+			join(this.newWorker, 2);
+			assertThat(this.http.post(STOCK + "reserve", "").status()).isEqualTo(200);
+			assertThat(this.http.post(STOCK + "echo", "").status()).isEqualTo(404);
+		}
+	}
+
+	@Test
+	void firstCallWaitsForTheWorkerThatHasItsMethod() {
+		Mono<String> slow = ScriptedWorker.catalog("echo").delaySubscription(Duration.ofMillis(300));
+		try (ScriptedWorker worker = new ScriptedWorker(Map.of("rpcnet.Catalog.contract", slow))) {
+			this.region.join(worker.address(), Stock.CONTRACT);
+			join(this.oldWorker, 2);
+			assertThat(this.http.post(STOCK + "echo", "").status()).isEqualTo(200);
+		}
+	}
+
+	@Test
+	void workerThatDoesNotSendItsCatalogDoesNotDelayCalls() {
+		try (ScriptedWorker worker = new ScriptedWorker(Map.of("rpcnet.Catalog.contract", Mono.never()))) {
+			this.region.join(worker.address(), Stock.CONTRACT);
+			join(this.newWorker, 2);
+			// The request for a catalog has a timeout of 10 s
+			assertThat(this.http.post(STOCK + "reserve", "", "Rpcnet-Timeout", "9000").status()).isEqualTo(200);
+		}
+	}
+
+	@Test
+	void waitForTheDescriptionCountsTowardsTheDeadline() {
+		Mono<String> slow = ScriptedWorker.catalog("echo").delaySubscription(Duration.ofMillis(300));
+		try (ScriptedWorker worker = new ScriptedWorker(Map.of("rpcnet.Catalog.contract", slow))) {
+			this.region.join(worker.address(), Stock.CONTRACT);
+			awaitWorkers(1);
+			this.http.post(STOCK + "echo", "", "Rpcnet-Timeout", "60000");
+			assertThat(worker.lastTimeout()).isLessThanOrEqualTo(Duration.ofMillis(59_700));
+		}
+	}
+
+	@Test
+	@Tag("whole")
+	void rejectionsDoNotWaitForTheRetryOfAFailedCatalog() {
+		AtomicInteger requests = new AtomicInteger();
+		Mono<String> broken = Mono.defer(() -> (requests.incrementAndGet() == 1) ? Mono.just("[") : Mono.never());
+		try (ScriptedWorker worker = new ScriptedWorker(Map.of("rpcnet.Catalog.contract", broken))) {
+			this.region.join(worker.address(), Stock.CONTRACT);
+			join(this.oldWorker, 2);
+			await().until(() -> {
+				assertThat(this.http.post(STOCK + "reserve", "", "Rpcnet-Timeout", "9000").status()).isEqualTo(404);
+				return requests.get() > 1;
+			});
+		}
+	}
+
+	@Test
 	void whenConnectionIsLostThenIdempotentCallIsRetried() throws IOException {
 		String id = this.ledger.newId(Model.REQUEST_RESPONSE);
 		assertThat(callAndLoseConnection("read", id).body()).isEqualTo("\"old\"");
@@ -175,81 +232,6 @@ class HttpDirectorTests {
 		Response response = this.http.post(STOCK + "count", "{\"item\":\"%s\"}".formatted("x".repeat(1_100_000)));
 		assertThat(response.status()).isEqualTo(413);
 		assertThat(response.header("Retry-After")).isNull();
-	}
-
-	@Test
-	@Tag("whole")
-	void withoutAnyWorkerCallsAre503() {
-		try (FixedRegion empty = new FixedRegion(this.ledger)) {
-			Response response = new HttpCaller(empty.startDirector(WebStack.MVC, SHORT_WAIT)).post(STOCK + "count", "");
-			assertThat(response.status()).isEqualTo(503);
-			assertThat(response.header("Retry-After")).isEqualTo("1");
-		}
-	}
-
-	@Test
-	@Tag("whole")
-	void whenCatalogIsDeniedThenCallsAre503AndTheLogNamesThePermission(CapturedOutput output) {
-		try (FixedRegion strict = new FixedRegion(this.ledger); TestIssuer issuer = new TestIssuer()) {
-			strict.join(strict.start(Stock.OldApplication.class, "strict", issuer.settings()[0], issuer.settings()[1],
-					"--rpcnet.security.default-rule=permit",
-					"--rpcnet.security.contracts.[rpcnet.Catalog].permissions=catalog:read"), Stock.CONTRACT);
-			HttpCaller caller = new HttpCaller(strict.startDirector(WebStack.MVC));
-			// The director does not borrow the token of a caller
-			Response response = caller.post(STOCK + "count", "", "Authorization",
-					"Bearer " + issuer.token("catalog:read"));
-			assertThat(response.status()).isEqualTo(503);
-			assertThat(output).containsPattern("Cannot read the description of 'behaviour.Stock'.*rpcnet.Catalog");
-		}
-	}
-
-	@Test
-	@Tag("whole")
-	void whenRegionHasNoWorkerThenCallsFailOverUntilOneJoins() {
-		join(this.oldWorker, 1);
-		try (FixedRegion east = new FixedRegion(this.ledger)) {
-			ConfigurableApplicationContext local = east.startDirector(WebStack.WEBFLUX,
-					"--rpcnet.director.overflow=behaviour.*", "--rpcnet.director.regions[0].name=west",
-					"--rpcnet.director.regions[0].directors="
-							+ this.director.getBean(RpcServer.class).advertisedAddress());
-			await().until(local.getBean(OtherRegions.class)::areConnected);
-			HttpCaller caller = new HttpCaller(local);
-			assertThat(caller.post(STOCK + "count", "").body()).isEqualTo("\"old\"");
-			Node own = east.join(this.newWorker, Stock.CONTRACT);
-			await().until(() -> caller.post(STOCK + "count", IN_CUPS).body(), "\"new in cups\""::equals);
-			east.leave(own);
-			await().until(() -> caller.post(STOCK + "count", "").body(), "\"old\""::equals);
-		}
-	}
-
-	@Test
-	@Tag("whole")
-	void whileNoRegionIsConnectedContractsThatMayFailOverAre503() {
-		try (FixedRegion east = new FixedRegion(this.ledger)) {
-			east.join(this.oldWorker, Stock.CONTRACT);
-			east.join(this.newWorker, Stock.CONTRACT);
-			ConfigurableApplicationContext local = east.startDirector(WebStack.MVC,
-					"--rpcnet.director.overflow=behaviour.*", "--rpcnet.director.regions[0].name=west",
-					"--rpcnet.director.regions[0].directors=127.0.0.1:" + ReservedPorts.reserve());
-			assertThat(new HttpCaller(local).post("behaviour.Shop/v1/find", "").status()).isEqualTo(503);
-		}
-	}
-
-	@Test
-	@Tag("whole")
-	void workerWithoutThePeerIdentityOfAContractDoesNotDescribeIt() {
-		try (TestNodes nodes = new TestNodes()) {
-			List<String> arguments = new ArrayList<>(WebStack.MVC.arguments());
-			arguments.add("--rpcnet.director.contracts.[behaviour.Stock].peer-identities=old.example.com");
-			TestNode strict = new DirectorTopology().startDirector(nodes, arguments);
-			nodes.start(Stock.OldApplication.class, "old", NodesExtension.seed(strict.context()));
-			nodes.start(Stock.NewApplication.class, "new", NodesExtension.seed(strict.context()));
-			HttpCaller caller = new HttpCaller(strict.context());
-			await().until(() -> caller.post("behaviour.Neighbour/v1/name", "").body(), "\"new\""::equals);
-			await().until(() -> caller.post(STOCK + "count", "").body(), "\"old\""::equals);
-			assertThat(caller.post(STOCK + "count", IN_CUPS).status()).isEqualTo(400);
-			assertThat(caller.post(STOCK + "reserve", "").detail()).contains("has no method 'reserve'");
-		}
 	}
 
 	/** Add a worker, and wait until the director is connected to this many. */

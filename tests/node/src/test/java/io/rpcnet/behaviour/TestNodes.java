@@ -5,7 +5,9 @@ import java.util.List;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.TestCertificates;
@@ -80,6 +82,13 @@ final class TestNodes implements AutoCloseable {
 	@Import({ JobsService.class, ShopService.class, Vault.Service.class, Feed.Service.class,
 			ShopService.Interceptor.class })
 	static class ShopApplication {
+
+		@Bean
+		static MethodValidationPostProcessor methodValidation() {
+			MethodValidationPostProcessor validation = new MethodValidationPostProcessor();
+			validation.setProxyTargetClass(true);
+			return validation;
+		}
 
 	}
 
