@@ -2,10 +2,12 @@ package io.rpcnet.internal.http;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Objects;
+import java.util.concurrent.Executor;
 
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.ServletRequest;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
@@ -23,22 +25,47 @@ final class ServletBodyReader implements ReadListener {
 
 	private final ServletGuard guard;
 
-	/** The requests to read, of which one thread at a time works off all. */
-	private final AtomicInteger work = new AtomicInteger();
+	/** Whether a filter has read the body, and its wrapper returns a copy. */
+	private final boolean replayed;
+
+	private final ServletTask task;
 
 	private volatile @Nullable FluxSink<byte[]> sink;
 
 	private boolean finished;
 
-	ServletBodyReader(ServletInputStream input, long contentLength, ServletGuard guard) {
-		this.input = input;
-		this.chunkSize = (contentLength > 0) ? (int) Math.min(contentLength, CHUNK) : CHUNK;
+	/**
+	 * Create a reader.
+	 * @param request the request with the wrappers of filters
+	 * @param original the request of the container
+	 */
+	ServletBodyReader(ServletRequest request, ServletRequest original, ServletGuard guard, Executor executor)
+			throws IOException {
+		long length = request.getContentLengthLong();
+		this.input = request.getInputStream();
+		this.chunkSize = (length > 0) ? (int) Math.min(length, CHUNK) : CHUNK;
 		this.guard = guard;
+		this.replayed = isReplayed(this.input, original);
+		this.task = new ServletTask(executor, this::readAvailable, this::onError);
+	}
+
+	private static boolean isReplayed(ServletInputStream input, ServletRequest original) throws IOException {
+		try {
+			ServletInputStream received = original.getInputStream();
+			return input != received && received.isFinished();
+		}
+		catch (IllegalStateException ex) {
+			// The filter has used getReader()
+			return true;
+		}
 	}
 
 	/** Switch to non-blocking reads, on the thread of the container. */
 	void listen() {
-		this.input.setReadListener(this);
+		// Few wrappers support non-blocking reads, and reading a copy does not block
+		if (!this.replayed) {
+			this.input.setReadListener(this);
+		}
 	}
 
 	/** Return the body, whose only subscriber must request all of it. */
@@ -51,23 +78,13 @@ final class ServletBodyReader implements ReadListener {
 
 	@Override
 	public void onDataAvailable() {
-		FluxSink<byte[]> subscriber = this.sink;
-		if (subscriber == null || this.work.getAndIncrement() != 0) {
-			return;
-		}
-		try {
-			do {
-				this.work.set(1);
-				readAvailable(subscriber);
-			}
-			while (!this.work.compareAndSet(1, 0));
-		}
-		catch (IOException | RuntimeException ex) {
-			onError(ex);
+		if (this.sink != null) {
+			this.task.request();
 		}
 	}
 
-	private void readAvailable(FluxSink<byte[]> subscriber) throws IOException {
+	private void readAvailable() throws IOException {
+		FluxSink<byte[]> subscriber = Objects.requireNonNull(this.sink);
 		byte[] chunk = read();
 		while (chunk != null && !subscriber.isCancelled()) {
 			subscriber.next(chunk);
@@ -83,9 +100,11 @@ final class ServletBodyReader implements ReadListener {
 			if (this.finished || !this.guard.isOpen()) {
 				return null;
 			}
-			this.finished = this.input.isFinished();
-			if (this.finished || !this.input.isReady()) {
-				return null;
+			if (!this.replayed) {
+				this.finished = this.input.isFinished();
+				if (this.finished || !this.input.isReady()) {
+					return null;
+				}
 			}
 			byte[] chunk = new byte[this.chunkSize];
 			int count = this.input.read(chunk);

@@ -2,6 +2,7 @@ package io.rpcnet.internal.http;
 
 import java.io.IOException;
 import java.security.Principal;
+import java.util.concurrent.Executor;
 
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
@@ -12,6 +13,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.web.filter.ShallowEtagHeaderFilter;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -53,10 +55,13 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 		this.principal = request.getUserPrincipal();
 		this.gateway = gateway;
 		this.async = request.startAsync();
-		this.reader = new ServletBodyReader(request.getInputStream(), head.contentLength(), this.guard);
+		boolean http1 = request.getProtocol().startsWith("HTTP/1");
+		// With HTTP/2, Tomcat blocks while the socket is full, even in non-blocking mode
+		Executor executor = http1 ? Runnable::run : this.async::start;
+		this.reader = new ServletBodyReader(request, this.async.getRequest(), this.guard, executor);
 		// Not the wrappers of filters, which may buffer the response until they return
-		this.writer = new ServletReplyWriter((HttpServletResponse) this.async.getResponse(),
-				request.getProtocol().startsWith("HTTP/1"), this.guard);
+		this.writer = new ServletReplyWriter((HttpServletResponse) this.async.getResponse(), http1, this.guard,
+				executor);
 	}
 
 	/** Handle a request after the current dispatch has returned. */
@@ -66,6 +71,8 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 			return;
 		}
 		request.setAttribute(STARTED, Boolean.TRUE);
+		// The filter would compute the ETag of an empty response
+		ShallowEtagHeaderFilter.disableContentCaching(request);
 		ServletExchange exchange = new ServletExchange(request, head, gateway);
 		// Calls have deadlines of their own, and streams may have none
 		exchange.async.setTimeout(0);
@@ -112,9 +119,12 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 		end(this.async::dispatch);
 	}
 
+	// Also if another thread has tried to complete the request: after an error, Tomcat
+	// rejects such attempts, and would forward to the error page
 	private void cancel() {
 		this.completion.dispose();
-		complete();
+		this.guard.close();
+		tryTo(this.async::complete);
 	}
 
 	private void complete() {
@@ -123,12 +133,16 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 
 	private void end(Runnable action) {
 		if (this.guard.close()) {
-			try {
-				action.run();
-			}
-			catch (IllegalStateException ex) {
-				logger.trace("The container has already ended the request", ex);
-			}
+			tryTo(action);
+		}
+	}
+
+	private static void tryTo(Runnable endRequest) {
+		try {
+			endRequest.run();
+		}
+		catch (IllegalStateException ex) {
+			logger.trace("The container has already ended the request", ex);
 		}
 	}
 

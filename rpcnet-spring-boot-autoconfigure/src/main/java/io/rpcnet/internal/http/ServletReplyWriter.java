@@ -1,7 +1,7 @@
 package io.rpcnet.internal.http;
 
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Executor;
 
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.http.HttpServletResponse;
@@ -33,8 +33,7 @@ final class ServletReplyWriter extends BaseSubscriber<byte[]> {
 
 	private final Sinks.Empty<Void> written = Sinks.empty();
 
-	/** The requests to write, of which one thread at a time works off all. */
-	private final AtomicInteger work = new AtomicInteger();
+	private final ServletTask task;
 
 	private volatile @Nullable HttpReply reply;
 
@@ -48,10 +47,11 @@ final class ServletReplyWriter extends BaseSubscriber<byte[]> {
 
 	private int offset;
 
-	ServletReplyWriter(HttpServletResponse response, boolean http1, ServletGuard guard) {
+	ServletReplyWriter(HttpServletResponse response, boolean http1, ServletGuard guard, Executor executor) {
 		this.response = response;
 		this.http1 = http1;
 		this.guard = guard;
+		this.task = new ServletTask(executor, this::writeNext, this::giveUp);
 	}
 
 	Mono<Void> write(HttpReply reply) {
@@ -85,33 +85,27 @@ final class ServletReplyWriter extends BaseSubscriber<byte[]> {
 
 	/** Write as much as the container takes. */
 	void resume() {
+		this.task.request();
+	}
+
+	private void writeNext() throws IOException {
 		HttpReply current = this.reply;
-		if (current == null || this.work.getAndIncrement() != 0) {
-			return;
+		Progress progress = (current != null) ? writeAvailable(current) : Progress.WAITING;
+		if (progress == Progress.PART_WRITTEN) {
+			// Flushes the part, even if no other follows soon
+			resume();
+			request(1);
 		}
-		try {
-			do {
-				this.work.set(1);
-				switch (writeAvailable(current)) {
-					case PART_WRITTEN -> {
-						this.work.incrementAndGet();
-						request(1);
-					}
-					case ALL_WRITTEN -> this.written.tryEmitEmpty();
-					default -> {
-						// The container or the content resumes the writer
-					}
-				}
-			}
-			while (!this.work.compareAndSet(1, 0));
-		}
-		catch (IOException | RuntimeException ex) {
-			// Not signalled, because the container may already have cancelled the
-			// exchange
-			logger.debug("Cannot send an HTTP response", ex);
-			dispose();
+		else if (progress == Progress.ALL_WRITTEN) {
 			this.written.tryEmitEmpty();
 		}
+	}
+
+	// Not signalled as an error, because the container may have cancelled the exchange
+	private void giveUp(Exception failure) {
+		logger.debug("Cannot send an HTTP response", failure);
+		dispose();
+		this.written.tryEmitEmpty();
 	}
 
 	private Progress writeAvailable(HttpReply current) throws IOException {

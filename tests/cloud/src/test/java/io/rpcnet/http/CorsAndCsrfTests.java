@@ -18,7 +18,6 @@ import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 
-import static io.rpcnet.http.Users.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -59,7 +58,7 @@ class CorsAndCsrfTests {
 
 	@Test
 	void pageOfListedOriginCanReadResultAndRequestId() {
-		HttpResponse<String> response = node.send(node.call(WHO, "", bearer("ada")).header("Origin", ORIGIN));
+		HttpResponse<String> response = node.send(node.call(WHO, "", Users.bearer("ada")).header("Origin", ORIGIN));
 		assertThat(response.body()).isEqualTo("\"ada\"");
 		assertThat(response.headers().allValues("Access-Control-Expose-Headers"))
 			.containsExactly("Rpcnet-Request-Id, Retry-After");

@@ -17,7 +17,7 @@ import io.rpcnet.RpcService;
  */
 @RpcService
 @RpcContract(name = "web.Desk")
-class DeskService {
+public class DeskService {
 
 	public String who() {
 		Principal caller = RpcContext.current().principal();

@@ -20,7 +20,6 @@ import org.springframework.test.annotation.DirtiesContext;
 import io.rpcnet.test.AutoConfigureRpcTest;
 import io.rpcnet.test.WithRpcCaller;
 
-import static io.rpcnet.http.Users.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -43,19 +42,19 @@ class RpcTestOverHttpTests {
 	@Test
 	@WithRpcCaller(name = "ada", permissions = "audit")
 	void anyTokenStandsForCallerOfTest() {
-		assertThat(this.node.post(AUDIT, "", bearer("any")).body()).isEqualTo("\"ada\"");
+		assertThat(this.node.post(AUDIT, "", Users.bearer("any")).body()).isEqualTo("\"ada\"");
 		assertThat(this.node.post(AUDIT, "").statusCode()).isEqualTo(401);
 	}
 
 	@Test
 	@WithRpcCaller(name = "ada")
 	void accessRulesApply() {
-		assertThat(this.node.post(AUDIT, "", bearer("any")).statusCode()).isEqualTo(403);
+		assertThat(this.node.post(AUDIT, "", Users.bearer("any")).statusCode()).isEqualTo(403);
 	}
 
 	@Test
 	void whenTestHasNoCallerThenProblemNamesAnnotation() {
-		HttpResponse<String> response = this.node.post(AUDIT, "", bearer("any"));
+		HttpResponse<String> response = this.node.post(AUDIT, "", Users.bearer("any"));
 		assertThat(response.statusCode()).isEqualTo(401);
 		assertThat(response.body()).contains("@WithRpcCaller");
 	}
