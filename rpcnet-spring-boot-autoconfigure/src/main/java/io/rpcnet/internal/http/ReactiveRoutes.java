@@ -1,11 +1,13 @@
 package io.rpcnet.internal.http;
 
+import java.io.EOFException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.Principal;
 import java.util.Objects;
 
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
@@ -65,7 +67,11 @@ public final class ReactiveRoutes {
 
 		@Override
 		public Flux<byte[]> body() {
-			return this.exchange.getRequest().getBody().map(Exchange::take);
+			// After a malformed chunk, Reactor Netty responds and completes the body
+			return this.exchange.getRequest()
+				.getBody()
+				.map(Exchange::take)
+				.concatWith(Mono.defer(() -> hasEnded() ? Mono.error(new EOFException()) : Mono.empty()));
 		}
 
 		private static byte[] take(DataBuffer buffer) {
@@ -79,6 +85,9 @@ public final class ReactiveRoutes {
 		public Mono<Void> respond(HttpReply reply) {
 			ServerHttpResponse response = this.exchange.getResponse();
 			response.setStatusCode(reply.status());
+			if (hasEnded()) {
+				return Mono.empty();
+			}
 			reply.headers().forEach(response.getHeaders()::set);
 			Flux<DataBuffer> content = reply.content().map(response.bufferFactory()::wrap);
 			return reply.flushed() ? response.writeAndFlushWith(content.map(Mono::just))
@@ -88,9 +97,26 @@ public final class ReactiveRoutes {
 		// Reactor Netty would queue the end of the response behind what is unsent
 		@Override
 		public void abort() {
-			Object response = ServerHttpResponseDecorator.getNativeResponse(this.exchange.getResponse());
-			if (response instanceof Disposable connection) {
+			Disposable connection = connection();
+			if (connection != null) {
 				connection.dispose();
+			}
+		}
+
+		private boolean hasEnded() {
+			Disposable connection = connection();
+			return connection != null && connection.isDisposed();
+		}
+
+		/** Return the exchange of Reactor Netty, or null on another server. */
+		private @Nullable Disposable connection() {
+			try {
+				Object response = ServerHttpResponseDecorator.getNativeResponse(this.exchange.getResponse());
+				return (response instanceof Disposable connection) ? connection : null;
+			}
+			catch (IllegalArgumentException | IllegalStateException ex) {
+				// A mock response has no native one
+				return null;
 			}
 		}
 

@@ -26,6 +26,12 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 	/** Smaller bodies are accepted even when large ones have taken all memory. */
 	private static final int SMALL = 8 * 1024;
 
+	/**
+	 * How often a body counts toward the {@link PayloadMemory}, which has room for three
+	 * times its payloads. Decoding a JSON string takes up to eight times its size.
+	 */
+	private static final long WEIGHT = 3;
+
 	/** How long a client may continue to send a body that was rejected. */
 	private static final Duration LINGER = Duration.ofSeconds(2);
 
@@ -91,8 +97,10 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 	Mono<Void> discard() {
 		return Mono.defer(() -> {
 			release();
-			subscribeOnce();
-			return this.end.asMono().timeout(LINGER, Mono.fromRunnable(this::dispose));
+			// The timer starts first, because subscribing reads for as long as data
+			// arrives
+			return Mono.when(this.end.asMono().timeout(LINGER, Mono.fromRunnable(this::dispose)),
+					Mono.fromRunnable(this::subscribeOnce));
 		});
 	}
 
@@ -158,8 +166,8 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 		if (capacity <= SMALL) {
 			return true;
 		}
-		boolean granted = PayloadMemory.OF_PROCESS.tryReserve(capacity - this.reserved);
-		this.reserved = granted ? capacity : this.reserved;
+		boolean granted = PayloadMemory.OF_PROCESS.tryReserve(WEIGHT * capacity - this.reserved);
+		this.reserved = granted ? WEIGHT * capacity : this.reserved;
 		return granted;
 	}
 
@@ -167,7 +175,15 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 	protected void hookOnComplete() {
 		finish();
 		byte[] whole = take();
-		if (whole != null) {
+		if (whole == null) {
+			return;
+		}
+		// An empty body would call the method without arguments
+		if (whole.length == 0 && this.exchange.head().contentLength() > 0) {
+			this.result.tryEmitError(new HttpRejection(HttpStatus.BAD_REQUEST,
+					"The request body is missing: it was not sent, or a filter of the application has consumed it."));
+		}
+		else {
 			this.result.tryEmitValue(whole);
 		}
 	}
@@ -179,7 +195,7 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 		}
 		release();
 		if (this.size > SMALL) {
-			this.inUse = PayloadMemory.OF_PROCESS.use(this.size);
+			this.inUse = PayloadMemory.OF_PROCESS.use(WEIGHT * this.size);
 		}
 		return (collected.length == this.size) ? collected : Arrays.copyOf(collected, this.size);
 	}

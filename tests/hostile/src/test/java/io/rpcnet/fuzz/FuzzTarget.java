@@ -13,6 +13,7 @@ import io.rpcnet.internal.codec.PayloadFuzzTarget;
 import io.rpcnet.internal.connection.ClientConnectionFuzzTarget;
 import io.rpcnet.internal.connection.ServerConnectionFuzzTarget;
 import io.rpcnet.internal.gossip.GossipFuzzTarget;
+import io.rpcnet.internal.http.NamedArgumentsFuzzTarget;
 import io.rpcnet.internal.wire.CallMetadataFuzzTarget;
 
 /**
@@ -44,6 +45,12 @@ public enum FuzzTarget {
 	 */
 	PAYLOAD(PayloadFuzzTarget.class, PayloadFuzzTarget::fuzzerTestOneInput, 4096,
 			"io.rpcnet.codec.**:tools.jackson.**"),
+
+	/**
+	 * The body of a call over HTTP.
+	 */
+	NAMED_ARGUMENTS(NamedArgumentsFuzzTarget.class, NamedArgumentsFuzzTarget::fuzzerTestOneInput, 4096,
+			"io.rpcnet.internal.http.**:tools.jackson.core.**"),
 
 	/**
 	 * What a member says.

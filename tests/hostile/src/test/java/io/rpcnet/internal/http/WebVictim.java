@@ -1,0 +1,102 @@
+package io.rpcnet.internal.http;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.awaitility.Awaitility;
+import org.springframework.util.Assert;
+
+import static io.rpcnet.Timeouts.SOON;
+
+/**
+ * A {@link WebVictimApplication} in another process, which has a small heap and exits if
+ * that is exhausted. Spring Security is not on its classpath.
+ */
+final class WebVictim implements AutoCloseable {
+
+	static final int MAX_PAYLOAD = 4 * 1024 * 1024;
+
+	private final Process process;
+
+	private final Path log;
+
+	WebVictim(Server server, Path directory) throws IOException {
+		this.log = directory.resolve(server + ".log");
+		List<String> command = new ArrayList<>(List.of(
+				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx96m", "-XX:+UseSerialGC",
+				"-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-Dio.netty.leakDetection.level=paranoid",
+				"-Dio.netty.leakDetection.targetRecords=0", "-cp", System.getProperty("java.class.path"),
+				WebVictimApplication.class.getName(), "--server.address=127.0.0.1", "--server.port=0",
+				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.server.ssl.enabled=false",
+				"--rpcnet.cluster.enabled=false", "--rpcnet.client.timeout=1m", "--rpcnet.http.contracts=f.*",
+				"--rpcnet.http.anonymous=f.Upload", "--rpcnet.server.max-payload-size=" + MAX_PAYLOAD + "B"));
+		command.addAll(server.arguments);
+		this.process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(this.log.toFile()).start();
+	}
+
+	/** Wait until the node has started, and return the port of its web server. */
+	int port() {
+		return Awaitility.await()
+			.pollDelay(Duration.ZERO)
+			.pollInterval(Duration.ofMillis(10))
+			.atMost(SOON.multipliedBy(5))
+			.until(() -> {
+				Assert.state(this.process.isAlive(), this::log);
+				return log().lines()
+					.filter((line) -> line.startsWith(WebVictimApplication.READY))
+					.map((line) -> Integer.valueOf(line.substring(WebVictimApplication.READY.length())))
+					.findFirst();
+			}, Optional::isPresent)
+			.orElseThrow();
+	}
+
+	String log() {
+		try {
+			return Files.readString(this.log);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/** Call a method of {@code f.Upload} that returns a number. */
+	long read(String method) throws IOException {
+		try (RawRequest request = new RawRequest(port(), "f.Upload/v1/" + method, "Content-Length: 0")) {
+			return Long.parseLong(request.response().body());
+		}
+	}
+
+	/** Send the head of a call to {@code f.Upload.store}. */
+	RawRequest store(String... headers) throws IOException {
+		return new RawRequest(port(), "f.Upload/v1/store", headers);
+	}
+
+	@Override
+	public void close() {
+		this.process.destroyForcibly().onExit().join();
+	}
+
+	enum Server {
+
+		TOMCAT("--spring.main.web-application-type=servlet"),
+
+		NETTY("--spring.main.web-application-type=reactive", "--spring.autoconfigure.exclude="
+				+ "org.springframework.boot.tomcat.autoconfigure.reactive.TomcatReactiveWebServerAutoConfiguration,"
+				+ "org.springframework.boot.tomcat.autoconfigure.actuate.web.server."
+				+ "TomcatReactiveManagementContextAutoConfiguration");
+
+		private final List<String> arguments;
+
+		Server(String... arguments) {
+			this.arguments = List.of(arguments);
+		}
+
+	}
+
+}

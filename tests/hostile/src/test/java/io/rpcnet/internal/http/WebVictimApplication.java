@@ -1,0 +1,65 @@
+package io.rpcnet.internal.http;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcService;
+import io.rpcnet.internal.frame.PayloadMemory;
+
+/**
+ * A node that offers a contract over HTTP, for a process with a small heap.
+ */
+@EnableAutoConfiguration
+@Import(WebVictimApplication.UploadService.class)
+public class WebVictimApplication {
+
+	static final String READY = "VICTIM PORT ";
+
+	/**
+	 * Start the node.
+	 * @param arguments the command line
+	 */
+	public static void main(String[] arguments) {
+		ConfigurableApplicationContext node = SpringApplication.run(WebVictimApplication.class, arguments);
+		System.out.println(READY + node.getEnvironment().getProperty("local.server.port"));
+	}
+
+	@RpcService
+	@RpcContract(name = "f.Upload")
+	public static class UploadService {
+
+		private final AtomicInteger calls = new AtomicInteger();
+
+		public int store(@Nullable Item item) {
+			this.calls.incrementAndGet();
+			return (item != null) ? item.name().length() : -1;
+		}
+
+		/** Return how often {@link #store} has run. */
+		public int calls() {
+			return this.calls.get();
+		}
+
+		/** Return how many bytes of the memory for payloads can still be reserved. */
+		public long freeMemory() {
+			long reserved = 0;
+			for (long size = 1L << 30; size > 0; size /= 2) {
+				reserved += PayloadMemory.OF_PROCESS.tryReserve(size) ? size : 0;
+			}
+			PayloadMemory.OF_PROCESS.release(reserved);
+			return reserved;
+		}
+
+	}
+
+	record Item(String name) {
+
+	}
+
+}
