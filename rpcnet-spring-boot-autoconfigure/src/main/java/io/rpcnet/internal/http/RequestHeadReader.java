@@ -84,8 +84,9 @@ public final class RequestHeadReader {
 
 	private static @Nullable TraceParent parse(@Nullable String header) {
 		Matcher parts = (header != null) ? TRACE_PARENT.matcher(header) : null;
-		return (parts != null && parts.matches())
+		TraceParent trace = (parts != null && parts.matches())
 				? TraceParent.of(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3), 16)) : null;
+		return (trace != null && trace.isValid()) ? trace : null;
 	}
 
 }
