@@ -14,6 +14,7 @@ import io.micrometer.tracing.Tracer;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class HttpTracingTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void directorWithoutTracerPassesTraceOn() throws Exception {
 		ConfigurableApplicationContext worker = this.nodes.start(Worker.class,
 				(builder) -> builder.web(WebApplicationType.NONE), "--rpcnet.http.contracts=");
@@ -120,7 +122,7 @@ class HttpTracingTests {
 
 	@RpcService
 	@RpcContract(name = "trace.Web")
-	static class WebService {
+	public static class WebService {
 
 		public String traceId() {
 			return MDC.get("traceId");

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("aot")
 class AheadOfTimeTests {
 
-	private static final String[] ARGUMENTS = { "--spring.main.web-application-type=none",
+	private static final String[] ARGUMENTS = { "--rpcnet.http.contracts=aot.Stock", "--rpcnet.http.anonymous=*",
 			"--spring.main.banner-mode=off", "--rpcnet.server.ssl.enabled=false",
 			"--rpcnet.cluster.ssl.enabled=false" };
 
@@ -51,6 +51,7 @@ class AheadOfTimeTests {
 					"orders: Page[content=[Order[customer=Ann, items=[Item[name=tea, amount=3]], state=PAID, payment=Card[number=42]]], total=7]")
 			.contains("items: [Item[name=tea, amount=4], Item[name=cup, amount=8]]")
 			.contains("count: 42")
+			.contains("over HTTP: 8")
 			.contains("tagged: 2, advised: true")
 			.contains("'rpcnet.access-log.slow' has no unit, so it is interpreted as 20 milliseconds.");
 	}
@@ -90,9 +91,9 @@ class AheadOfTimeTests {
 								this.directory.resolve("resources").toString(), System.getProperty("java.class.path")),
 						ShopApplication.class.getName()));
 		command.addAll(Arrays.asList(ARGUMENTS));
-		command.addAll(List.of("--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0",
-				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.access-log.slow=20",
-				"--rpcnet.node.tags.zone=a"));
+		command.addAll(List.of("--server.address=127.0.0.1", "--server.port=0", "--rpcnet.server.address=127.0.0.1",
+				"--rpcnet.server.port=0", "--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0",
+				"--rpcnet.access-log.slow=20", "--rpcnet.node.tags.zone=a"));
 		Path output = this.directory.resolve("output");
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
 		try {

@@ -11,7 +11,9 @@ import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.core.env.Environment;
 import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.web.client.RestClient;
 import reactor.core.publisher.Flux;
 
 import io.rpcnet.RpcService;
@@ -44,6 +46,17 @@ public class ShopApplication {
 	@Scope(scopeName = ConfigurableBeanFactory.SCOPE_PROTOTYPE, proxyMode = ScopedProxyMode.INTERFACES)
 	Stock stockService() {
 		return new StockService();
+	}
+
+	@Bean
+	CommandLineRunner callOverHttp(Environment environment) {
+		return (arguments) -> System.out.println("over HTTP: " + RestClient.create()
+			.post()
+			.uri("http://127.0.0.1:{port}/rpc/aot.Stock/v1/count", environment.getProperty("local.server.port"))
+			.header("Content-Type", "application/json")
+			.body("{\"item\":{\"name\":\"tea\",\"amount\":7}}")
+			.retrieve()
+			.body(String.class));
 	}
 
 	@Bean

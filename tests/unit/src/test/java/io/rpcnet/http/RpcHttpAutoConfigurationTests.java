@@ -1,0 +1,202 @@
+package io.rpcnet.http;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.servlet.function.RouterFunction;
+import reactor.core.publisher.Flux;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcService;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.http.HttpSettings;
+import io.rpcnet.internal.server.RouteTable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RpcHttpAutoConfiguration}.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class RpcHttpAutoConfigurationTests {
+
+	private static final String SHARED_PORT = "shares its port with the 'rpcnet' Actuator endpoint";
+
+	private static final String WRITABLE_ENDPOINT = "management.endpoints.web.exposure.include=rpcnet";
+
+	private final ApplicationContextRunner withoutServices = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(RpcHttpAutoConfiguration.class));
+
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.standalone().webServer();
+
+	@Test
+	void isOffByDefault() throws Exception {
+		ConfigurableApplicationContext node = this.nodes.start(Shop.class, "--rpcnet.http.anonymous=*");
+		assertThat(Stream.of(node.getBeanDefinitionNames()).map(node::getType))
+			.filteredOn((type) -> type != null && type.getPackageName().matches("io\\.rpcnet\\.(internal\\.)?http"))
+			.allMatch((type) -> type.getName().startsWith(getClass().getName()));
+		assertThat(node.getBeanNamesForType(RouterFunction.class)).isEmpty();
+		assertThat(post(node, "/rpc/shop.Stock/v1/count").statusCode()).isEqualTo(404);
+	}
+
+	@Test
+	void emptyListTurnsItOff() {
+		this.withoutServices.withPropertyValues("rpcnet.http.contracts=")
+			.run((context) -> assertThat(context).doesNotHaveBean(HttpSettings.class));
+	}
+
+	@Test
+	void offersContractsOfApplicationUnderConfiguredPath(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext node = this.nodes.start(Shop.class, "--rpcnet.http.contracts[0]=*",
+				"--rpcnet.http.anonymous=*", "--rpcnet.http.path=/api/calls/",
+				"--management.endpoints.web.exposure.include=rpcnet", "--management.endpoint.rpcnet.access=read-only");
+		assertThat(post(node, "/api/calls/shop.Stock/v1/count").body()).isEqualTo("3");
+		assertThat(post(node, "/rpc/shop.Stock/v1/count").statusCode()).isEqualTo(404);
+		assertThat(node.getBean(RouteTable.class).allContracts()).map(Contract::name)
+			.filteredOn(Contract::isBuiltIn)
+			.isNotEmpty()
+			.allSatisfy((name) -> assertThat(post(node, "/api/calls/" + name + "/v1/any").body())
+				.contains("does not exist, or 'rpcnet.http.contracts' does not list it"));
+		assertThat(output).contains("Offering [shop.Stock] over HTTP at /api/calls")
+			.containsOnlyOnce("Not offering [reserve, restock] of 'shop.Stock'")
+			.doesNotContain("matches no contract", "rejected with 401", "has no effect", SHARED_PORT);
+	}
+
+	@Test
+	void warnsAboutMistakesInConfiguration(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext node = this.nodes.start(Shop.class,
+				(builder) -> builder.properties(WRITABLE_ENDPOINT),
+				"--rpcnet.http.contracts=shop.Stock,shop.stock,rpcnet.*", "--rpcnet.http.anonymous=public.*");
+		assertThat(output).contains("/rpc " + SHARED_PORT, "'rpcnet.*' in 'rpcnet.http.contracts' matches no contract",
+				"'public.*' in 'rpcnet.http.anonymous' matches no contract",
+				"The most similar contract is 'shop.Stock'",
+				"HTTP calls will be rejected with 401, because this node cannot authenticate callers");
+		assertThat(post(node, "/rpc/shop.Stock/v1/count").statusCode()).isEqualTo(401);
+	}
+
+	@Test
+	void directorWithSeparateManagementPortWarnsOnlyAboutTokens(CapturedOutput output) {
+		try (NodesExtension cluster = NodesExtension.withGossip().webServer().properties(WRITABLE_ENDPOINT)) {
+			cluster.start(Bare.class, "--rpcnet.node.role=director", "--rpcnet.director.forward=shop.*",
+					"--rpcnet.http.contracts=shop.*", "--management.server.port=0",
+					"--management.server.address=127.0.0.1");
+		}
+		assertThat(output).contains("rejected with 401, because this director cannot verify tokens")
+			.doesNotContain(SHARED_PORT, "matches no contract");
+	}
+
+	@Test
+	void methodWithoutParameterNamesIsLeftOutWithWarning(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext node = this.nodes.start(Nameless.class, "--rpcnet.http.contracts=*",
+				"--rpcnet.http.anonymous=*");
+		assertThat(output).containsPattern("WARN.*Not offering \\[applyAsInt\\] of 'shop.Prices'.*'-parameters'");
+		assertThat(post(node, "/rpc/shop.Prices/v1/applyAsInt").body()).contains("404", "'-parameters'");
+	}
+
+	@Test
+	void whenThereIsNoWebServerThenWarnsAndStarts(CapturedOutput output) {
+		this.nodes.start(Shop.class, (builder) -> builder.web(WebApplicationType.NONE), "--rpcnet.http.contracts=*");
+		assertThat(output).contains("'rpcnet.http.contracts' has no effect", "Add spring-boot-starter-webmvc");
+	}
+
+	@Test
+	void whenThereIsNoContractThenWarnsAndStarts(CapturedOutput output) {
+		this.withoutServices.withClassLoader(new FilteredClassLoader("org.springframework.web", "jakarta.servlet"))
+			.withPropertyValues("rpcnet.http.contracts=*")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("has no effect, because this application neither exports nor forwards a contract");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "rpcnet.http.path,/", "rpcnet.http.path,''", "rpcnet.http.path,rpc", "rpcnet.http.path,/a//b",
+			"rpcnet.http.path,/rpc/**", "rpcnet.http.path,/{name}", "rpcnet.http.path,/a/..",
+			"rpcnet.http.read-timeout,0", "rpcnet.http.read-timeout,-1s", "rpcnet.http.heartbeat-interval,10us",
+			"rpcnet.client.timeout,0" })
+	void invalidPropertyIsNamed(String property, String value) {
+		this.withoutServices.withPropertyValues("rpcnet.http.contracts=*", property + "=" + value)
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.isInstanceOf(InvalidConfigurationPropertyValueException.class)
+				.hasMessageContaining(property));
+	}
+
+	private static HttpResponse<String> post(ConfigurableApplicationContext node, String path) throws Exception {
+		URI uri = URI.create("http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port") + path);
+		HttpRequest request = HttpRequest.newBuilder(uri)
+			.header("Content-Type", "application/json")
+			.POST(BodyPublishers.ofString("{\"item\":\"tea\"}"))
+			.build();
+		return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+	}
+
+	@EnableAutoConfiguration
+	static class Bare {
+
+	}
+
+	@EnableAutoConfiguration
+	@Import(StockService.class)
+	static class Shop {
+
+	}
+
+	@RpcService
+	@RpcContract(name = "shop.Stock")
+	public static class StockService {
+
+		public int count(String item) {
+			return item.length();
+		}
+
+		public Flux<String> reserve(Flux<String> items) {
+			return items;
+		}
+
+		public Flux<String> restock(Flux<String> items) {
+			return items;
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Nameless {
+
+		// Neither the JDK's methods nor those of a lambda have parameter names
+		@Bean
+		@RpcService
+		Prices prices() {
+			return String::length;
+		}
+
+	}
+
+	@RpcContract(name = "shop.Prices")
+	interface Prices extends ToIntFunction<String> {
+
+	}
+
+}
