@@ -11,7 +11,7 @@
 	<artifactId>rpcnet-benchmarks-class-paths</artifactId>
 	<packaging>pom</packaging>
 	<name>RpcNet Benchmarks: Class Paths</name>
-	<description>What the applications of benchmarks/start-up have on their class paths.</description>
+	<description>The classpaths of the applications that benchmarks/start-up and benchmarks/http run.</description>
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
@@ -22,6 +22,8 @@
 		<module>rpcnet</module>
 		<module>grpc</module>
 		<module>rsocket</module>
+		<module>webmvc</module>
+		<module>webflux</module>
 	</modules>
 	<build>
 		<plugins>

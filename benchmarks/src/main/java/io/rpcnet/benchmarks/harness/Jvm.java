@@ -88,6 +88,19 @@ public final class Jvm implements AutoCloseable {
 				List.of(contender.toString(), certificates.directory().toString()));
 	}
 
+	/**
+	 * Return the classpath of an application that has only its own starters.
+	 * @param classPaths the directory {@code benchmarks/class-paths}
+	 * @param name the module in that directory
+	 * @return the classes of the benchmarks, followed by the module's dependencies
+	 * @throws IOException if the module has not been built
+	 */
+	public static String classPath(Path classPaths, String name) throws IOException {
+		String classes = CLASS_PATH.substring(0, CLASS_PATH.indexOf(File.pathSeparator));
+		return classes + File.pathSeparator
+				+ Files.readString(classPaths.resolve(name).resolve("target/class-path")).strip();
+	}
+
 	public static List<String> options() {
 		return OPTIONS;
 	}

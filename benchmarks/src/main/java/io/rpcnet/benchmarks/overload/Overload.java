@@ -117,7 +117,8 @@ public final class Overload extends Tool {
 	}
 
 	private void print(Worker worker, Map<WorkContender, List<Round>> measured) {
-		System.out.printf("%s: %d places, %d ms each, so at most %.0f calls/s; a limited server admits %d; deadline %d ms%n",
+		System.out.printf(
+				"%s: %d places, %d ms each, so at most %.0f calls/s; a limited server admits %d; deadline %d ms%n",
 				worker, worker.places(), worker.millis(), worker.capacity(), worker.limit(),
 				worker.millis() * DEADLINE);
 		System.out.print(format("%-14s%12s%10s%12s%12s%22s%10s%10s%24s%9s%9s%9s%10s%10s%10s%n", "", "best", "offered",

@@ -1,8 +1,6 @@
 package io.rpcnet.benchmarks.startup;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,16 +90,10 @@ public final class StartUp extends Tool {
 		options.add("-D" + StartUpProcess.STEPS + "=" + this.steps);
 		List<String> arguments = new ArrayList<>(List.of(contender.name()));
 		arguments.addAll(contender.arguments(certificates.bundle()));
-		try (Jvm jvm = new Jvm("application of " + contender, options, classPath(contender), StartUpProcess.class,
-				arguments)) {
+		try (Jvm jvm = new Jvm("application of " + contender, options,
+				Jvm.classPath(this.classPaths, contender.classPath()), StartUpProcess.class, arguments)) {
 			return jvm.hear(Started.class, Duration.ofSeconds(60));
 		}
-	}
-
-	private String classPath(StartUpContender contender) throws IOException {
-		String classes = Jvm.CLASS_PATH.substring(0, Jvm.CLASS_PATH.indexOf(File.pathSeparator));
-		Path file = this.classPaths.resolve(contender.classPath()).resolve("target/class-path");
-		return classes + File.pathSeparator + Files.readString(file).strip();
 	}
 
 	private void print(Map<StartUpContender, List<Started>> measured) {
