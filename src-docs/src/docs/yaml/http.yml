@@ -1,0 +1,13 @@
+rpcnet:
+  http:
+    contracts: shop.* # '*' matches any characters
+spring:
+  security:
+    oauth2:
+      resourceserver:
+        jwt:
+          issuer-uri: https://id.example.com/shop
+          audiences: shop
+management:
+  server:
+    port: 9090 # keeps Actuator off the public port
