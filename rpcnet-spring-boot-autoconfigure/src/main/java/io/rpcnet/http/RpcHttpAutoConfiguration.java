@@ -6,6 +6,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -20,6 +21,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.reactive.DispatcherHandler;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.handler.AbstractHandlerMapping;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.client.RpcClientProperties;
@@ -40,7 +42,7 @@ import io.rpcnet.internal.http.OpenApiDocuments;
 import io.rpcnet.internal.http.OpenStreams;
 import io.rpcnet.internal.http.ReactiveRoutes;
 import io.rpcnet.internal.http.RequestHeadReader;
-import io.rpcnet.internal.http.ServletRoutes;
+import io.rpcnet.internal.http.ServletGatewayMapping;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.page.WebControl;
@@ -68,7 +70,7 @@ public final class RpcHttpAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcHttpAutoConfiguration.class);
 
-	private static final String MVC_ROUTES = "rpcHttpServletRoutes";
+	private static final String MVC_ROUTES = "rpcHttpHandlerMapping";
 
 	private static final String WEBFLUX_ROUTES = "rpcHttpReactiveRoutes";
 
@@ -153,9 +155,9 @@ public final class RpcHttpAutoConfiguration {
 	static class Mvc {
 
 		@Bean(MVC_ROUTES)
-		org.springframework.web.servlet.function.RouterFunction<?> rpcHttpServletRoutes(HttpSettings settings,
-				HttpGateway gateway, RequestHeadReader heads) {
-			return ServletRoutes.of(settings, gateway, heads);
+		ServletGatewayMapping rpcHttpHandlerMapping(HttpSettings settings, HttpGateway gateway, RequestHeadReader heads,
+				@Qualifier("routerFunctionMapping") ObjectProvider<AbstractHandlerMapping> configured) {
+			return new ServletGatewayMapping(settings, gateway, heads, configured.getIfAvailable());
 		}
 
 	}

@@ -29,9 +29,10 @@ public final class HttpCalls extends Tool {
 
 	private static final List<String> METHODS = List.of("blocking", "reactive");
 
-	private static final List<Integer> CONNECTIONS = List.of(1, 64);
+	/** The higher load comes first, because it warms up the JVM sooner. */
+	private static final List<Integer> CONNECTIONS = List.of(64, 1);
 
-	private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(90);
+	private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(3);
 
 	/** The compilers count as idle below this time in a pair of measurements. */
 	private static final int IDLE_COMPILE_MILLIS = 40;
@@ -57,8 +58,8 @@ public final class HttpCalls extends Tool {
 	private HttpCalls(Arguments given) {
 		super("http");
 		this.stacks = given.some("--only", Stack.values());
-		this.rounds = given.number("--rounds", 99, 7);
-		this.duration = Duration.ofSeconds(given.number("--seconds", 60, 2));
+		this.rounds = given.number("--rounds", 99, 11);
+		this.duration = Duration.ofSeconds(given.number("--seconds", 60, 1));
 		this.classPaths = Path.of(given.text("--class-paths", "benchmarks/class-paths"));
 		this.json = Path.of(given.text("--json", "http.json"));
 	}

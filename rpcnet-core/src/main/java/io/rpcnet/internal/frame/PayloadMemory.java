@@ -70,11 +70,19 @@ public final class PayloadMemory {
 	 */
 	public boolean tryReserve(long bytes) {
 		addPartial(bytes);
-		if (used() <= 5 * this.eighth) {
+		if (used() <= reservable()) {
 			return true;
 		}
 		release(bytes);
 		return false;
+	}
+
+	/**
+	 * Return the most that {@link #tryReserve} can ever grant.
+	 * @return the size in bytes
+	 */
+	public long reservable() {
+		return 5 * this.eighth;
 	}
 
 	/**

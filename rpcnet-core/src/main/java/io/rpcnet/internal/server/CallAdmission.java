@@ -1,5 +1,6 @@
 package io.rpcnet.internal.server;
 
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,7 @@ final class CallAdmission {
 
 	private final @Nullable CallIdentity connected;
 
-	/** The caller of methods that the gate does not check. */
-	private final Caller unchecked;
-
-	private final @Nullable Runnable confirmation;
+	private final CallOrigin origin;
 
 	/**
 	 * Create the admission of a connection's calls.
@@ -47,18 +45,16 @@ final class CallAdmission {
 	 * @param peer the other side of the connection
 	 * @param mimeType the format of payloads whose request names none
 	 * @param token the token in SETUP, or null
-	 * @param origin the HTTP request, or null for an RSocket connection
+	 * @param origin how the calls arrive
 	 */
 	CallAdmission(ServerRuntime runtime, RpcPeer peer, String mimeType, @Nullable BearerToken token,
-			@Nullable HttpOrigin origin) {
-		Caller authenticated = (origin != null) ? origin.caller() : null;
+			CallOrigin origin) {
 		CallGate callers = runtime.gate();
 		this.routes = runtime.routes();
 		this.label = runtime.label();
 		this.mimeType = mimeType;
-		this.gate = (callers != null) ? open(callers, peer, token, authenticated) : null;
-		this.unchecked = (authenticated != null) ? authenticated : Caller.NOBODY;
-		this.confirmation = (origin != null) ? origin.confirmation() : null;
+		this.gate = (callers != null) ? open(callers, peer, token, origin.caller()) : null;
+		this.origin = origin;
 		this.connected = (token != null) ? new UnverifiedCaller(token)
 				: (peer.certificate() != null) ? new CertifiedPeer(peer.certificate()) : null;
 	}
@@ -76,16 +72,8 @@ final class CallAdmission {
 		return this.gate != null && this.gate.isOfDirector();
 	}
 
-	/** Return whether the caller of a one-way call waits until the call is accepted. */
-	boolean confirmsOneWayCalls() {
-		return this.confirmation != null;
-	}
-
-	/** Notify such a caller that nothing stands between its call and the handler. */
-	void confirm() {
-		if (this.confirmation != null) {
-			this.confirmation.run();
-		}
+	CallOrigin origin() {
+		return this.origin;
 	}
 
 	/**
@@ -150,7 +138,8 @@ final class CallAdmission {
 	 */
 	@Nullable Caller admit(ServiceMethod method, CallMetadata request) {
 		AccessRule rule = method.rule();
-		return (this.gate != null && rule != null) ? this.gate.admit(request, rule) : this.unchecked;
+		return (this.gate != null && rule != null) ? this.gate.admit(request, rule)
+				: Objects.requireNonNullElse(this.origin.caller(), Caller.NOBODY);
 	}
 
 	/**

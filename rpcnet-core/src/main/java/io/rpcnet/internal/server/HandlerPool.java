@@ -66,16 +66,18 @@ final class HandlerPool implements Scheduler {
 
 	@Override
 	public Disposable schedule(Runnable task) {
-		return schedule(this.other, task, null);
+		return schedule(this.other, task, null, null);
 	}
 
 	/**
 	 * Schedule a handler.
 	 * @param call is rejected, now or later, if it would miss its deadline; null if the
 	 * handler must run however long it waits
+	 * @param lent a thread that may run the handler, or null
 	 * @throws RejectedExecutionException if the queue is full, or the pool is disposed
 	 */
-	Disposable schedule(ContractQueue.Method method, Runnable handler, PoolTask.@Nullable Sheddable call) {
+	Disposable schedule(ContractQueue.Method method, Runnable handler, PoolTask.@Nullable Sheddable call,
+			@Nullable LentThread lent) {
 		PoolTask task = new PoolTask(this, method, Schedulers.onSchedule(handler), call);
 		long now = System.nanoTime();
 		boolean admitted;
@@ -85,6 +87,10 @@ final class HandlerPool implements Scheduler {
 				throw Exceptions.failWithRejected();
 			}
 			admitted = this.queue.offer(task, now);
+			if (lent != null && lent.isAvailable() && this.queue.peek() == task) {
+				this.queue.start();
+				lent.assign(() -> runOnLentThread(task));
+			}
 			chosen = chooseThread();
 		}
 		wake(chosen);
@@ -92,6 +98,32 @@ final class HandlerPool implements Scheduler {
 			call.shed();
 		}
 		return task;
+	}
+
+	private void runOnLentThread(PoolTask task) {
+		long started = System.nanoTime();
+		runSafely(task::run);
+		long now = System.nanoTime();
+		List<PoolTask.Sheddable> late = new ArrayList<>();
+		synchronized (this) {
+			this.queue.finish(task, now - started, now, late);
+		}
+		late.forEach((call) -> runSafely(call::shed));
+		PoolThread chosen;
+		synchronized (this) {
+			this.queue.release(task);
+			chosen = this.disposed ? null : chooseThread();
+		}
+		wake(chosen);
+	}
+
+	private static void runSafely(Runnable step) {
+		try {
+			step.run();
+		}
+		catch (Throwable ex) {
+			UserCodeErrors.log("A task of a handler thread", ex);
+		}
 	}
 
 	synchronized void remove(PoolTask task) {
@@ -222,15 +254,6 @@ final class HandlerPool implements Scheduler {
 				HandlerPool.this.idle.addFirst(this);
 			}
 			return task;
-		}
-
-		private void runSafely(Runnable step) {
-			try {
-				step.run();
-			}
-			catch (Throwable ex) {
-				UserCodeErrors.log("A task of a handler thread", ex);
-			}
 		}
 
 		/** Wait until the thread is needed. Return false if it must exit. */

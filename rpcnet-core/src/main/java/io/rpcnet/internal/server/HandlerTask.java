@@ -55,7 +55,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		try {
 			// The caller of a one-way call would not learn of a rejection
 			return this.call.serviceMethod()
-				.schedule(this, (this.call.isLimited() && !this.call.isOneWay()) ? this : null);
+				.schedule(this, (this.call.isLimited() && !this.call.isOneWay()) ? this : null, this.call.lentThread());
 		}
 		catch (RejectedExecutionException ex) {
 			this.call.recordHandlerRejected();

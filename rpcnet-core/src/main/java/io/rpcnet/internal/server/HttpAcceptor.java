@@ -45,10 +45,12 @@ public final class HttpAcceptor {
 	/**
 	 * Make a call with at most one response.
 	 * @param caller the caller if it is already authenticated, or null
+	 * @param thread a thread that may run a blocking handler, or null
 	 * @return the response, or the error that RSocket would send
 	 */
-	public Mono<Payload> requestResponse(SocketAddress peer, @Nullable Caller caller, Payload request) {
-		return limited(peer, new HttpOrigin(caller, null)).requestResponse(request);
+	public Mono<Payload> requestResponse(SocketAddress peer, @Nullable Caller caller, Payload request,
+			@Nullable LentThread thread) {
+		return limited(peer, new CallOrigin(caller, null, thread)).requestResponse(request);
 	}
 
 	/**
@@ -58,7 +60,7 @@ public final class HttpAcceptor {
 	 * stream, the error may be signalled concurrently with an item
 	 */
 	public Flux<Payload> requestStream(SocketAddress peer, @Nullable Caller caller, Payload request) {
-		return limited(peer, new HttpOrigin(caller, null)).requestStream(request);
+		return limited(peer, new CallOrigin(caller, null, null)).requestStream(request);
 	}
 
 	/**
@@ -71,7 +73,7 @@ public final class HttpAcceptor {
 		return Mono.defer(() -> {
 			// The first signal wins
 			Sinks.Empty<Void> accepted = Sinks.empty();
-			limited(peer, new HttpOrigin(caller, accepted::tryEmitEmpty)).fireAndForget(request)
+			limited(peer, new CallOrigin(caller, accepted::tryEmitEmpty, null)).fireAndForget(request)
 				.subscribe(null, accepted::tryEmitError, accepted::tryEmitEmpty);
 			return accepted.asMono();
 		});
@@ -88,17 +90,17 @@ public final class HttpAcceptor {
 					failure.status(), String.valueOf(failure.getMessage()), true);
 			this.runtime.refusals().forEach((listener) -> listener.refused(rejected));
 		}
-		responder(peer, new HttpOrigin(null, null)).refuse(request, failure);
+		responder(peer, new CallOrigin(null, null, null)).refuse(request, failure);
 		request.release();
 	}
 
-	private RSocket limited(SocketAddress peer, HttpOrigin origin) {
+	private RSocket limited(SocketAddress peer, CallOrigin origin) {
 		RpcResponder responder = responder(peer, origin);
 		return new LimitedRSocket(responder, this.limits.own(), this.limits.shared(), this.calls, responder);
 	}
 
 	// A responder that serves one call needs no event loop to confine its state
-	private RpcResponder responder(SocketAddress address, HttpOrigin origin) {
+	private RpcResponder responder(SocketAddress address, CallOrigin origin) {
 		return new RpcResponder(this.runtime, new RpcPeer(address, null, Runnable::run), PayloadCodecs.JSON, null,
 				origin, this.counter, this.limits);
 	}

@@ -36,8 +36,8 @@ public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits)
 		}
 		String mimeType = setup.dataMimeType().toLowerCase(Locale.ROOT);
 		RequestLimits.Connection connection = this.limits.connect();
-		RpcResponder responder = new RpcResponder(this.runtime, peer, mimeType, token(setup), null, caller(setup, peer),
-				connection);
+		RpcResponder responder = new RpcResponder(this.runtime, peer, mimeType, token(setup), CallOrigin.RSOCKET,
+				caller(setup, peer), connection);
 		return Mono.just(connection.limit(responder, responder));
 	}
 

@@ -44,11 +44,11 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 	 * Create the responder of a connection.
 	 * @param mimeType the format of payloads whose request names none
 	 * @param token the token in SETUP, or null
-	 * @param origin the HTTP request that this responder serves, or null
+	 * @param origin how the calls arrive
 	 * @param caller counts the calls, or null if they need not be counted
 	 */
-	RpcResponder(ServerRuntime runtime, RpcPeer peer, String mimeType, @Nullable BearerToken token,
-			@Nullable HttpOrigin origin, Callers.@Nullable Connection caller, RequestLimits.Connection limits) {
+	RpcResponder(ServerRuntime runtime, RpcPeer peer, String mimeType, @Nullable BearerToken token, CallOrigin origin,
+			Callers.@Nullable Connection caller, RequestLimits.Connection limits) {
 		this.runtime = runtime;
 		this.peer = peer;
 		this.labels = new ConnectionLabels(peer, runtime.label());
@@ -86,7 +86,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 
 	@Override
 	public boolean reportsOneWayFailures() {
-		return this.admission.confirmsOneWayCalls();
+		return this.admission.origin().confirmation() != null;
 	}
 
 	@Override

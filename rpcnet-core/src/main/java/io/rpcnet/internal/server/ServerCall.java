@@ -300,7 +300,12 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 	/** Record that the arguments are read, so that the handler is invoked next. */
 	void acceptArguments() {
 		recordArgumentsRead();
-		this.admission.confirm();
+		this.admission.origin().confirm();
+	}
+
+	/** Return a thread that may run the blocking handler, or null. */
+	@Nullable LentThread lentThread() {
+		return this.admission.origin().thread();
 	}
 
 	boolean isIntercepted() {

@@ -136,10 +136,11 @@ final class ServiceMethod {
 	/**
 	 * Run a blocking handler on the handler scheduler.
 	 * @param call the call if it may be rejected because of its deadline, or null
+	 * @param lent a thread that may run the handler, or null
 	 * @throws RejectedExecutionException if the scheduler is at capacity
 	 */
-	Disposable schedule(Runnable handler, PoolTask.@Nullable Sheddable call) {
-		return (this.queue != null) ? ((HandlerPool) this.handlers).schedule(this.queue, handler, call)
+	Disposable schedule(Runnable handler, PoolTask.@Nullable Sheddable call, @Nullable LentThread lent) {
+		return (this.queue != null) ? ((HandlerPool) this.handlers).schedule(this.queue, handler, call, lent)
 				: this.handlers.schedule(handler);
 	}
 

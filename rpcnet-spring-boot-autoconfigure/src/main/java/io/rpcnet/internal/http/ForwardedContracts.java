@@ -89,12 +89,19 @@ public final class ForwardedContracts {
 			});
 	}
 
-	/** Return the contracts that have a worker or have had one recently. */
+	/**
+	 * Return the contracts that have a worker or have had one recently. One that its
+	 * workers fail to describe is logged and omitted, so that it does not hide the
+	 * others.
+	 */
 	Flux<OfferedContract> all(Predicate<String> offered) {
-		return Flux.defer(() -> Flux.fromStream(Stream
-			.concat(this.forwarder.contracts().stream(), this.contracts.keySet().stream().filter(this::isKept))
-			.distinct()
-			.filter(offered))).flatMap((name) -> describe(name, null)).flatMapIterable(Function.identity());
+		return Flux
+			.defer(() -> Flux.fromStream(Stream
+				.concat(this.forwarder.contracts().stream(), this.contracts.keySet().stream().filter(this::isKept))
+				.distinct()
+				.filter(offered)))
+			.flatMap((name) -> describe(name, null).onErrorComplete(RpcException.class))
+			.flatMapIterable(Function.identity());
 	}
 
 	// Any caller can name contracts that match a wildcard, so these leave no entry

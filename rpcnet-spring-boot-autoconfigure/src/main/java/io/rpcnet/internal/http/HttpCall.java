@@ -144,7 +144,7 @@ final class HttpCall {
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
 				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())
 					.then(Mono.fromSupplier(() -> HttpReply.empty(HttpStatus.ACCEPTED)))
-				: acceptor.requestResponse(this.head.peer(), this.caller, request.payload())
+				: acceptor.requestResponse(this.head.peer(), this.caller, request.payload(), this.exchange.lentThread())
 					.map(method::result)
 					.defaultIfEmpty(new byte[0])
 					.map(HttpCall::reply);

@@ -2,8 +2,11 @@ package io.rpcnet.internal.http;
 
 import java.security.Principal;
 
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+
+import io.rpcnet.internal.server.LentThread;
 
 /**
  * An HTTP request and its response, on either web stack. No method blocks.
@@ -17,6 +20,11 @@ interface HttpExchange {
 
 	/** Return the request body, which can be subscribed to once. */
 	Flux<byte[]> body();
+
+	/** Return a thread of the web server that may run a blocking handler, or null. */
+	default @Nullable LentThread lentThread() {
+		return null;
+	}
 
 	/**
 	 * Send the response. May be called once, on any thread.

@@ -10,9 +10,9 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.server.HttpAcceptor;
 
 /**
- * Handles the requests under the base path, on either web stack. {@link ServletRoutes} or
- * {@link ReactiveRoutes} passes each request here, and an {@link HttpCall} turns it into
- * a call. Thread-safe.
+ * Handles the requests under the base path, on either web stack.
+ * {@link ServletGatewayMapping} or {@link ReactiveRoutes} passes each request here, and
+ * an {@link HttpCall} turns it into a call. Thread-safe.
  */
 public final class HttpGateway {
 

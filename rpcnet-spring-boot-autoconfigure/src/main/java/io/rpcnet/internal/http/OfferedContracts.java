@@ -99,8 +99,7 @@ public final class OfferedContracts {
 	/**
 	 * Return all contracts that are offered now. A contract is the same object for as
 	 * long as its description does not change.
-	 * @return the contracts, sorted by name, then by version; an {@link RpcException} if
-	 * the workers of a contract do not describe it
+	 * @return the contracts, sorted by name, then by version
 	 */
 	Mono<List<OfferedContract>> all() {
 		Flux<OfferedContract> others = (this.forwarded != null) ? this.forwarded.all(this::isForwarded) : Flux.empty();

@@ -68,7 +68,9 @@ record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<Str
 			return "it uses protobuf messages, which cannot be sent as JSON";
 		}
 		return (entry.request() != null && names(entry).isEmpty())
-				? "its parameter names are unknown. Compile the contract or the service with '-parameters'" : null;
+				? "its parameter names are unknown. Compile the contract or the service with '-parameters', "
+						+ "or upgrade a worker whose catalog has no names"
+				: null;
 	}
 
 	static boolean isChannel(Catalog.MethodEntry entry) {

@@ -76,7 +76,7 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 	 * @return the body, or an {@link RpcException}
 	 */
 	Mono<byte[]> read() {
-		if (this.exchange.head().contentLength() > this.settings.maxPayload()) {
+		if (this.exchange.head().contentLength() > limit()) {
 			return Mono.error(tooLarge());
 		}
 		synchronized (this) {
@@ -133,7 +133,7 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 		if (collected == null) {
 			return null;
 		}
-		if (chunk.length > this.settings.maxPayload() - this.size) {
+		if (chunk.length > limit() - this.size) {
 			return tooLarge();
 		}
 		int needed = this.size + chunk.length;
@@ -158,7 +158,7 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 	// Memory follows what has arrived, because a client can declare any length
 	private int capacity(int needed, int present) {
 		long declared = this.exchange.head().contentLength();
-		long most = (declared >= 0) ? declared : this.settings.maxPayload();
+		long most = (declared >= 0) ? declared : limit();
 		return (int) Math.max(needed, Math.min(2L * present, most));
 	}
 
@@ -241,10 +241,16 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 		this.result.tryEmitError(failure);
 	}
 
+	// A body for which the heap can never have room must not be retried
+	private long limit() {
+		return Math.min(this.settings.maxPayload(), PayloadMemory.OF_PROCESS.reservable() / WEIGHT);
+	}
+
 	private HttpRejection tooLarge() {
 		return new HttpRejection(HttpStatus.CONTENT_TOO_LARGE,
-				"The request body has more than %d bytes: send less, or raise 'rpcnet.server.max-payload-size'."
-					.formatted(this.settings.maxPayload()));
+				"The request body has more than %d bytes: send less, or raise %s.".formatted(limit(),
+						(limit() < this.settings.maxPayload()) ? "the heap size of the node"
+								: "'rpcnet.server.max-payload-size'"));
 	}
 
 	/** Free the memory of the body, and ignore what else arrives. */

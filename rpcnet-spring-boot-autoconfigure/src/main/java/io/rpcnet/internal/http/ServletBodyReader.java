@@ -32,6 +32,8 @@ final class ServletBodyReader implements ReadListener {
 
 	private volatile @Nullable FluxSink<byte[]> sink;
 
+	private Executor callbacks = Runnable::run;
+
 	private boolean finished;
 
 	/**
@@ -60,8 +62,12 @@ final class ServletBodyReader implements ReadListener {
 		}
 	}
 
-	/** Switch to non-blocking reads, on the thread of the container. */
-	void listen() {
+	/**
+	 * Switch to non-blocking reads, on the thread of the container.
+	 * @param callbacks runs the reads that the container starts, on the same thread
+	 */
+	void listen(Executor callbacks) {
+		this.callbacks = callbacks;
 		// Few wrappers support non-blocking reads, and reading a copy does not block
 		if (!this.replayed) {
 			this.input.setReadListener(this);
@@ -72,14 +78,14 @@ final class ServletBodyReader implements ReadListener {
 	Flux<byte[]> chunks() {
 		return Flux.create((created) -> {
 			this.sink = created;
-			onDataAvailable();
+			this.task.request();
 		}, FluxSink.OverflowStrategy.IGNORE);
 	}
 
 	@Override
 	public void onDataAvailable() {
 		if (this.sink != null) {
-			this.task.request();
+			this.callbacks.execute(this.task::request);
 		}
 	}
 

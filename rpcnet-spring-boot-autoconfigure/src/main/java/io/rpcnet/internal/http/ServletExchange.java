@@ -18,9 +18,11 @@ import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.server.LentThread;
+
 /**
- * An exchange with non-blocking servlet I/O, so that no call occupies a thread of the
- * container.
+ * An exchange with non-blocking servlet I/O, so that a call occupies a thread of the
+ * container only while that thread runs its handler.
  * <p>
  * The call starts in the container's first callback. By then the filters have returned:
  * they no longer write headers, and have removed their thread-locals. The request is
@@ -48,19 +50,23 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 
 	private final Completion completion = new Completion();
 
+	private final boolean http1;
+
 	private boolean started;
+
+	private volatile @Nullable LentThread lent;
 
 	private ServletExchange(HttpServletRequest request, RequestHead head, HttpGateway gateway) throws IOException {
 		this.head = head;
 		this.principal = request.getUserPrincipal();
 		this.gateway = gateway;
 		this.async = request.startAsync();
-		boolean http1 = request.getProtocol().startsWith("HTTP/1");
+		this.http1 = request.getProtocol().startsWith("HTTP/1");
 		// With HTTP/2, Tomcat blocks while the socket is full, even in non-blocking mode
-		Executor executor = http1 ? Runnable::run : this.async::start;
+		Executor executor = this.http1 ? Runnable::run : this.async::start;
 		this.reader = new ServletBodyReader(request, this.async.getRequest(), this.guard, executor);
 		// Not the wrappers of filters, which may buffer the response until they return
-		this.writer = new ServletReplyWriter((HttpServletResponse) this.async.getResponse(), http1, this.guard,
+		this.writer = new ServletReplyWriter((HttpServletResponse) this.async.getResponse(), this.http1, this.guard,
 				executor);
 	}
 
@@ -77,7 +83,7 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 		// Calls have deadlines of their own, and streams may have none
 		exchange.async.setTimeout(0);
 		exchange.async.addListener(exchange);
-		exchange.reader.listen();
+		exchange.reader.listen(exchange::lendThread);
 		exchange.async.getResponse().getOutputStream().setWriteListener(exchange);
 	}
 
@@ -98,7 +104,32 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 
 	@Override
 	public Mono<Void> respond(HttpReply reply) {
-		return this.writer.write(reply);
+		// After a deadline or a drain, the container cannot finish this request, or read
+		// the next one, until the handler returns
+		LentThread thread = this.lent;
+		return this.writer
+			.write((thread != null && thread.isHeldUp()) ? reply.closing().endingAfter(Mono.empty()) : reply);
+	}
+
+	@Override
+	public @Nullable LentThread lentThread() {
+		return this.lent;
+	}
+
+	// With HTTP/2, the response is written by a later task of the container
+	private void lendThread(Runnable callback) {
+		if (!this.http1) {
+			callback.run();
+			return;
+		}
+		LentThread thread = new LentThread();
+		this.lent = thread;
+		try {
+			callback.run();
+		}
+		finally {
+			thread.runHandler();
+		}
 	}
 
 	@Override
@@ -108,7 +139,7 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 			return;
 		}
 		this.started = true;
-		this.gateway.handle(this).subscribe(this.completion);
+		lendThread(() -> this.gateway.handle(this).subscribe(this.completion));
 	}
 
 	// To complete a request, Tomcat first waits until the client has read everything. A

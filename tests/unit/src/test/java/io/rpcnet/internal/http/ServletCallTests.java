@@ -1,0 +1,160 @@
+package io.rpcnet.internal.http;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.server.OpenCalls;
+
+import static io.rpcnet.Timeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests calls on Spring MVC, whose request thread may run a blocking handler. The node
+ * allows one such handler at a time.
+ */
+class ServletCallTests {
+
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone().webServer();
+
+	private static final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+	private static ConfigurableApplicationContext node;
+
+	private static ThreadsService service;
+
+	@BeforeAll
+	static void startNode() {
+		node = nodes.start(Application.class, "--rpcnet.http.contracts=t.*", "--rpcnet.http.anonymous=t.*",
+				"--rpcnet.server.handlers.max-threads=1", "--rpcnet.client.timeout=5m");
+		service = node.getBean(ThreadsService.class);
+	}
+
+	@Test
+	void whenPoolHasAFreeThreadThenRequestThreadRunsTheHandler() {
+		// An earlier handler may not have freed its place yet
+		Awaitility.await()
+			.atMost(SOON)
+			.untilAsserted(() -> assertThat(send("thread").join().body()).startsWith("\"http-nio-"));
+	}
+
+	@Test
+	void requestThreadCountsTowardsMaxThreads() {
+		CompletableFuture<HttpResponse<String>> held = hold();
+		CompletableFuture<HttpResponse<String>> queued = send("thread");
+		Awaitility.await().atMost(SOON).until(() -> node.getBean(OpenCalls.class).requests() == 2);
+		service.release.release();
+		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(204);
+		assertThat(queued).succeedsWithin(SOON).extracting(HttpResponse::body).asString().contains("rpcnet-handler");
+	}
+
+	@Test
+	void whenCallIsCutThenResponseDoesNotWaitForTheHandler() {
+		whenPoolHasAFreeThreadThenRequestThreadRunsTheHandler();
+		CompletableFuture<HttpResponse<String>> held = hold();
+		node.getBean(OpenCalls.class).cutRequests(new RpcException(RpcStatus.DEADLINE_EXCEEDED, "Too late"));
+		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(504);
+		// The client's next request must not queue behind the handler on that connection
+		assertThat(send("unknown")).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(404);
+		service.release.release();
+		assertThat(send("thread")).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(200);
+	}
+
+	@Test
+	void wildcardContentTypeIs415() {
+		assertThat(send("thread", "*/*").join().statusCode()).isEqualTo(415);
+	}
+
+	@Test
+	void handlerInterceptorsOfTheApplicationApplyOnce() {
+		assertThat(send("thread").join().headers().allValues("Intercepted")).containsExactly("yes");
+	}
+
+	private static CompletableFuture<HttpResponse<String>> hold() {
+		CompletableFuture<HttpResponse<String>> held = send("hold");
+		Awaitility.await().atMost(SOON).until(service.release::hasQueuedThreads);
+		return held;
+	}
+
+	private static CompletableFuture<HttpResponse<String>> send(String method) {
+		return send(method, "application/json");
+	}
+
+	private static CompletableFuture<HttpResponse<String>> send(String method, String contentType) {
+		URI uri = URI.create("http://127.0.0.1:%s/rpc/t.Threads/v1/%s"
+			.formatted(node.getEnvironment().getProperty("local.server.port"), method));
+		return client.sendAsync(HttpRequest.newBuilder(uri)
+			.timeout(SOON)
+			.header("Content-Type", contentType)
+			.POST(HttpRequest.BodyPublishers.ofString("{}"))
+			.build(), HttpResponse.BodyHandlers.ofString());
+	}
+
+	@RpcContract(name = "t.Threads")
+	interface Threads {
+
+		String thread();
+
+		void hold();
+
+	}
+
+	@RpcService
+	static class ThreadsService implements Threads {
+
+		private final Semaphore release = new Semaphore(0);
+
+		@Override
+		public String thread() {
+			return Thread.currentThread().getName();
+		}
+
+		@Override
+		public void hold() {
+			this.release.acquireUninterruptibly();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@Import(ThreadsService.class)
+	static class Application implements WebMvcConfigurer, HandlerInterceptor {
+
+		@Override
+		public void addInterceptors(InterceptorRegistry registry) {
+			registry.addInterceptor(this).addPathPatterns("/rpc/**");
+		}
+
+		@Override
+		public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+			response.addHeader("Intercepted", "yes");
+			return true;
+		}
+
+	}
+
+}
