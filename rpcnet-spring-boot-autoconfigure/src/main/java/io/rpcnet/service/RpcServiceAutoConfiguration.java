@@ -3,7 +3,6 @@ package io.rpcnet.service;
 import java.time.Duration;
 
 import io.micrometer.context.ContextRegistry;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -155,13 +154,8 @@ public final class RpcServiceAutoConfiguration {
 				new FailureMapper(mappers.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),
 				CallGateResolver.resolve(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
-				refusals.orderedStream().toList(), forwarder.getIfAvailable(),
-				() -> label(membership.getIfAvailable(), node), callers,
+				refusals.orderedStream().toList(), forwarder.getIfAvailable(), new NodeLabel(membership, node), callers,
 				new DroppedOneWayCalls(Side.SERVER, routes.monitor()), new StreamValidation(routes, beans));
-	}
-
-	private static @Nullable String label(@Nullable ClusterMembership membership, NodeProperties node) {
-		return (membership != null) ? membership.self().label() : node.label();
 	}
 
 	@Bean
