@@ -65,6 +65,9 @@ class HttpShutdownTests {
 			traffic.holdCallsOn(worker, Map.of());
 			CompletableFuture<Void> shutdown = TestNode.shutDown(node);
 			await().until(() -> http.post("behaviour.Jobs/v1/request", "{\"id\":\"probe\"}").status() == 503);
+			// A connection that arrives while a web server closes may stay open until its
+			// JVM exits
+			traffic.stop();
 			traffic.release();
 			assertThat(shutdown).succeedsWithin(SOON);
 			traffic.assertExecutedOnceUnlessFailed();

@@ -97,6 +97,12 @@ final class Traffic implements AutoCloseable {
 		return call;
 	}
 
+	/** Start no more calls, and wait until only the held calls are in flight. */
+	void stop() {
+		this.stop.tryEmitEmpty();
+		assertThat(this.flow).succeedsWithin(SOON);
+	}
+
 	void release() {
 		this.release.tryEmitEmpty();
 	}
