@@ -3,6 +3,8 @@ package io.rpcnet.internal.http;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ final class EventStream {
 	/** Until then, a failure can still be sent as an HTTP status. */
 	private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(1);
 
+	/** Longer than a director waits for a worker by default. */
+	private static final Duration PATIENT_HEARTBEAT = Duration.ofSeconds(10);
+
 	/** How many items are requested before the client has read them. */
 	private static final int PREFETCH = 16;
 
@@ -39,22 +44,21 @@ final class EventStream {
 	/**
 	 * Send a stream.
 	 * @param items the items as JSON, or an {@link RpcException}
+	 * @param patient whether to delay the first heartbeat
 	 * @param problem describes a failure as JSON
 	 * @param writer sends the events
 	 * @return the writer's result, or the failure if it comes before the first event
 	 */
-	static Mono<Void> send(Flux<byte[]> items, Duration heartbeat, Function<RpcException, byte[]> problem,
-			Function<Flux<byte[]>, Mono<Void>> writer) {
+	static Mono<Void> send(Flux<byte[]> items, Duration heartbeat, boolean patient,
+			Function<RpcException, byte[]> problem, Function<Flux<byte[]>, Mono<Void>> writer) {
 		// A failure becomes an event first, so that it does not overtake queued items
 		Flux<Event> events = items.map((json) -> new Event(encode(DATA, json), null, false))
 			.concatWithValues(COMPLETE)
 			.onErrorResume(RpcException.class, (failure) -> Mono.just(new Event(ERROR, failure, true)));
-		Flux<Event> heartbeats = Flux
-			.interval((heartbeat.compareTo(FIRST_HEARTBEAT) < 0) ? heartbeat : FIRST_HEARTBEAT, heartbeat)
-			.onBackpressureDrop()
-			.map((tick) -> HEARTBEAT);
-		return Flux.merge(PREFETCH, heartbeats, events).takeUntil(Event::last).switchOnFirst((first, all) -> {
-			Event event = first.get();
+		Duration first = patient ? PATIENT_HEARTBEAT : Collections.min(List.of(heartbeat, FIRST_HEARTBEAT));
+		Flux<Event> heartbeats = Flux.interval(first, heartbeat).onBackpressureDrop().map((tick) -> HEARTBEAT);
+		return Flux.merge(PREFETCH, heartbeats, events).takeUntil(Event::last).switchOnFirst((signal, all) -> {
+			Event event = signal.get();
 			return (event != null && event.failure() != null) ? Mono.<Void>error(event.failure())
 					: writer.apply(all.map((next) -> next.bytes(problem)));
 		}).then();

@@ -15,6 +15,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.NodeRegistry;
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.forward.ForwardingClient;
@@ -54,6 +55,12 @@ public final class ForwardedContracts {
 	/** Return whether {@code rpcnet.director.forward} matches a contract. */
 	boolean covers(String contract) {
 		return this.forwarder.isForwarded(contract);
+	}
+
+	/** Return whether a responsive worker of this region has a contract. */
+	boolean isServed(String contract) {
+		LoadBalancingSelector workers = this.client.workers(contract);
+		return workers != null && workers.isServed();
 	}
 
 	/**

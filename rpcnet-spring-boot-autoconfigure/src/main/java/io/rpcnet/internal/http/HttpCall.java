@@ -139,7 +139,7 @@ final class HttpCall {
 				.map(method::result)
 				.transform(Operators.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
 				.contextWrite(HttpCall::emptyContext)
-				.onErrorMap(decoder));
+				.onErrorMap(decoder), this.parts.contracts().lacksWorker(this.path.contract()));
 		}
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
 				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())

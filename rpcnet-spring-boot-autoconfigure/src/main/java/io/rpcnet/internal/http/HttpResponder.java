@@ -79,11 +79,14 @@ final class HttpResponder {
 		return this.exchange.respond(reply);
 	}
 
-	/** Send a stream, or fail if it does so before its first event. */
-	Mono<Void> sendEvents(Flux<byte[]> items) {
+	/**
+	 * Send a stream, or fail if it does so before its first event.
+	 * @param patient whether to delay the first heartbeat, because a failure is likely
+	 */
+	Mono<Void> sendEvents(Flux<byte[]> items, boolean patient) {
 		return this.parts.streams()
 			.track(this.exchange,
-					EventStream.send(items, this.parts.settings().properties().heartbeatInterval(),
+					EventStream.send(items, this.parts.settings().properties().heartbeatInterval(), patient,
 							(failure) -> this.parts.problems().json(failure, target()),
 							(events) -> send(HttpReply.events(events))));
 	}

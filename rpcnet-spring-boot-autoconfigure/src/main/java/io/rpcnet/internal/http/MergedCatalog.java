@@ -1,10 +1,13 @@
 package io.rpcnet.internal.http;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.export.Catalog;
 
@@ -28,6 +31,32 @@ final class MergedCatalog {
 		SortedMap<Integer, Catalog.ContractEntry> versions = byVersion(ofAttached);
 		versions.putAll(byVersion(ofMembers));
 		return List.copyOf(versions.values());
+	}
+
+	/**
+	 * Return two parameter lists of one method that cannot share a payload, as text.
+	 * @return null if the workers differ at most by appended parameters
+	 */
+	static @Nullable String conflict(List<Catalog.ContractEntry> entries) {
+		Map<String, List<String>> longest = new HashMap<>();
+		for (Catalog.ContractEntry contract : entries) {
+			for (Catalog.MethodEntry method : contract.methods()) {
+				String key = "'%s' in version %d".formatted(method.name(), contract.version());
+				List<String> names = OfferedMethod.names(method);
+				List<String> known = longest.getOrDefault(key, List.of());
+				boolean longer = names.size() > known.size();
+				if (!(longer ? isExtension(names, known) : isExtension(known, names))) {
+					return "%s takes %s on one worker, and %s on another".formatted(key, known, names);
+				}
+				longest.put(key, longer ? names : known);
+			}
+		}
+		return null;
+	}
+
+	// A single argument is not sent as an array, so nothing can be appended to it
+	private static boolean isExtension(List<String> longer, List<String> shorter) {
+		return longer.subList(0, shorter.size()).equals(shorter) && (shorter.size() != 1 || longer.size() == 1);
 	}
 
 	private static SortedMap<Integer, Catalog.ContractEntry> byVersion(List<Catalog.ContractEntry> entries) {

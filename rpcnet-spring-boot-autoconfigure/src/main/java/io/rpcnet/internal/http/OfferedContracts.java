@@ -74,6 +74,11 @@ public final class OfferedContracts {
 				&& this.forwarded.covers(contract);
 	}
 
+	/** Return whether calls to a contract must wait for a worker, or fail over. */
+	boolean lacksWorker(String contract) {
+		return this.forwarded != null && isForwarded(contract) && !this.forwarded.isServed(contract);
+	}
+
 	/**
 	 * Find the method that a request calls.
 	 * @param timeout how long to wait for the description of a forwarded contract

@@ -43,6 +43,8 @@ final class WorkerCatalogs {
 
 	private final WarningThrottle warnings = new WarningThrottle(logger);
 
+	private final WarningThrottle conflicts = new WarningThrottle(logger);
+
 	/** The sources by node id, the newest last. */
 	private final Map<String, CatalogSource> sources = new LinkedHashMap<>();
 
@@ -174,6 +176,16 @@ final class WorkerCatalogs {
 					"'%s' from %s, which HTTP calls need".formatted(this.name, source.label()), failure);
 		}
 		merge();
+		warnAboutConflict();
+	}
+
+	private synchronized void warnAboutConflict() {
+		String conflict = MergedCatalog
+			.conflict(this.sources.values().stream().flatMap((source) -> source.entries().stream()).toList());
+		if (conflict != null) {
+			this.conflicts.warn("HTTP calls to {} may fail or get the wrong arguments: {}", "'" + this.name + "'",
+					conflict + ". Give an incompatible contract a new version");
+		}
 	}
 
 	private synchronized void merge() {

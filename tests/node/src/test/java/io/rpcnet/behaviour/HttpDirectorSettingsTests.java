@@ -52,6 +52,18 @@ class HttpDirectorSettingsTests {
 	}
 
 	@Test
+	void whenLastWorkerHasLeftThenCallsAndStreamsGetARetryable503() {
+		Node worker = this.east.join(this.east.start(HttpShutdownTests.Application.class, "worker"), "behaviour.Jobs");
+		HttpCaller http = new HttpCaller(this.east.startDirector(WebStack.MVC));
+		assertThat(http.post("behaviour.Jobs/v1/request", "{\"id\":\"first\"}").status()).isEqualTo(200);
+		this.east.leave(worker);
+		await().until(() -> http.post("behaviour.Jobs/v1/request", "{\"id\":\"probe\"}").status() == 503);
+		Response stream = http.post("behaviour.Jobs/v1/stream", "{\"id\":\"late\"}");
+		assertThat(stream.status()).isEqualTo(503);
+		assertThat(stream.json().path("retryable").asBoolean()).isTrue();
+	}
+
+	@Test
 	void whenCatalogIsDeniedThenCallsAre503EvenIfTheCallerMayReadIt(CapturedOutput output) {
 		try (TestIssuer issuer = new TestIssuer()) {
 			this.east.join(this.east.start(Stock.OldApplication.class, "strict", issuer.settings()[0],
