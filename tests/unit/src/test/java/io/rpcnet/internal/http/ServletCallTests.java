@@ -6,6 +6,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -15,11 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
@@ -27,6 +30,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.service.RpcServerInterceptor;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,7 +68,10 @@ class ServletCallTests {
 	@Test
 	void requestThreadCountsTowardsMaxThreads() {
 		CompletableFuture<HttpResponse<String>> held = hold();
+		int before = node.getBean(Application.class).scheduled.get();
 		CompletableFuture<HttpResponse<String>> queued = send("thread");
+		// A call is open shortly before it is queued
+		Awaitility.await().atMost(SOON).until(() -> node.getBean(Application.class).scheduled.get() > before);
 		Awaitility.await().atMost(SOON).until(() -> node.getBean(OpenCalls.class).requests() == 2);
 		service.release.release();
 		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(204);
@@ -143,6 +150,15 @@ class ServletCallTests {
 	@EnableAutoConfiguration
 	@Import(ThreadsService.class)
 	static class Application implements WebMvcConfigurer, HandlerInterceptor {
+
+		/** The calls of {@code thread} that the handler pool has received. */
+		private final AtomicInteger scheduled = new AtomicInteger();
+
+		@Bean
+		RpcServerInterceptor countScheduledCalls() {
+			return (call, chain) -> call.route().endsWith(".thread")
+					? chain.proceed().mergeWith(Mono.fromRunnable(this.scheduled::incrementAndGet)) : chain.proceed();
+		}
 
 		@Override
 		public void addInterceptors(InterceptorRegistry registry) {
