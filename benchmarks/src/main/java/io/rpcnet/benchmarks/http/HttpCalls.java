@@ -16,6 +16,7 @@ import io.rpcnet.benchmarks.harness.Certificates;
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Ratio;
+import io.rpcnet.benchmarks.harness.Sample;
 import io.rpcnet.benchmarks.harness.Surroundings;
 import io.rpcnet.benchmarks.harness.Tool;
 
@@ -108,10 +109,10 @@ public final class HttpCalls extends Tool {
 	private void warmUp(Jvm server, Load controller, Load gateway) throws Exception {
 		long end = System.nanoTime() + LONGEST_WARM_UP.toNanos();
 		while (System.nanoTime() - end < 0) {
-			long before = server.ask("usage", WebProcess.Usage.class).compileMillis();
+			long before = server.ask("sample", Sample.class).compileMillis();
 			controller.run(Duration.ofSeconds(1));
 			gateway.run(Duration.ofSeconds(1));
-			if (server.ask("usage", WebProcess.Usage.class).compileMillis() - before < IDLE_COMPILE_MILLIS) {
+			if (server.ask("sample", Sample.class).compileMillis() - before < IDLE_COMPILE_MILLIS) {
 				return;
 			}
 		}

@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 import io.rpcnet.benchmarks.harness.Jvm;
+import io.rpcnet.benchmarks.harness.Sample;
 
 /**
  * A closed loop of requests to one path.
@@ -39,7 +40,7 @@ record Load(Jvm server, int port, String path, int connections) {
 	}
 
 	private long cpuNanos() throws IOException {
-		return this.server.ask("usage", WebProcess.Usage.class).cpuNanos();
+		return this.server.ask("sample", Sample.class).cpuNanos();
 	}
 
 	private long callUntil(long end) throws IOException {

@@ -1,9 +1,7 @@
 package io.rpcnet.benchmarks.http;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 
-import com.sun.management.OperatingSystemMXBean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -18,6 +16,7 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.benchmarks.harness.Pipe;
+import io.rpcnet.benchmarks.harness.Sample;
 
 /**
  * The JVM of a web application that offers one service twice: through the HTTP gateway,
@@ -38,23 +37,8 @@ public final class WebProcess {
 	public static void main(String[] arguments) throws IOException {
 		try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, arguments)) {
 			int port = context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
-			Pipe.serve((command) -> command.get(0).equals("port") ? port : Usage.now());
+			Pipe.serve((command) -> command.get(0).equals("port") ? port : Sample.take(0));
 		}
-	}
-
-	/**
-	 * What the JVM has used since its start.
-	 *
-	 * @param cpuNanos the CPU time of the process
-	 * @param compileMillis the time that its compilers have worked
-	 */
-	record Usage(long cpuNanos, long compileMillis) {
-
-		static Usage now() {
-			return new Usage(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime(),
-					ManagementFactory.getCompilationMXBean().getTotalCompilationTime());
-		}
-
 	}
 
 	@Configuration(proxyBeanMethods = false)

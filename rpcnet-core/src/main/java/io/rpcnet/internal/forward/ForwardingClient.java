@@ -31,6 +31,7 @@ import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.TraceParent;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -47,8 +48,6 @@ public final class ForwardingClient {
 
 	/** The most combinations of version, format and interaction kept for a route. */
 	private static final int MAX_VARIANTS = 16;
-
-	private static final int MAX_ROUTE_BYTES = 255;
 
 	/** Stands for all contracts that no member has exported. */
 	private static final String UNKNOWN = LoadBalancingSelector.NO_CONTRACT;
@@ -195,7 +194,7 @@ public final class ForwardingClient {
 		int version = request.metadata().version();
 		String dataMimeType = request.dataMimeType();
 		if (!MIME_TYPE.matcher(dataMimeType).matches()
-				|| route.getBytes(StandardCharsets.UTF_8).length > MAX_ROUTE_BYTES) {
+				|| route.getBytes(StandardCharsets.UTF_8).length > RouteMetadata.MAX_ROUTE_BYTES) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
 					"The route or the data MIME type of the request is malformed.");
 		}

@@ -188,7 +188,7 @@ public final class PayloadMemory {
 	 */
 	boolean hasRoomFor(@Nullable Reassembly unfinished) {
 		long used = used();
-		return used <= 4 * this.eighth || used <= 5 * this.eighth && tryGoOn(unfinished);
+		return used <= 4 * this.eighth || used <= reservable() && tryGoOn(unfinished);
 	}
 
 	/**

@@ -17,9 +17,11 @@ public record HttpTokens(boolean reactive, boolean decodesBySettings, boolean se
 
 	private static final String MODULE = "security.oauth2.";
 
-	private static final String CHAIN = "org.springframework.security.web.SecurityFilterChain";
+	/** The type of a filter chain for servlet applications. */
+	public static final String CHAIN = "org.springframework.security.web.SecurityFilterChain";
 
-	private static final String REACTIVE_CHAIN = "org.springframework.security.web.server.SecurityWebFilterChain";
+	/** The type of a filter chain for reactive applications. */
+	public static final String REACTIVE_CHAIN = "org.springframework.security.web.server.SecurityWebFilterChain";
 
 	/** For applications without HTTP endpoints. */
 	public static final HttpTokens NONE = new HttpTokens(false, false, false);

@@ -74,7 +74,8 @@ public final class Keywords {
 	 */
 	static final String GROUPS = "groups";
 
-	static final String DEFINITIONS = "#/$defs/";
+	/** The beginning of each reference to a definition. */
+	public static final String DEFINITIONS = "#/$defs/";
 
 	private Keywords() {
 	}

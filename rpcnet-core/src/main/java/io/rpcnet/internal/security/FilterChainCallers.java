@@ -33,7 +33,7 @@ public record FilterChainCallers(@Nullable String authorityPrefix) {
 		if (!(principal instanceof Authentication authentication) || !trust.isAuthenticated(authentication)) {
 			return null;
 		}
-		String prefix = (this.authorityPrefix != null) ? this.authorityPrefix : Permissions.SCOPE;
+		String prefix = Permissions.prefix(this.authorityPrefix);
 		return new VerifiedCaller(authentication, Permissions.of(authentication.getAuthorities(), prefix),
 				(token != null && Credentials.are(token, authentication)) ? token : null, null);
 	}

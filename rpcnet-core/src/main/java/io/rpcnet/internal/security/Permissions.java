@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.GrantedAuthority;
 
 /**
@@ -24,6 +25,13 @@ final class Permissions {
 	private static final String FACTOR = "FACTOR_";
 
 	private Permissions() {
+	}
+
+	/**
+	 * Return the prefix of authorities, which is that of scopes unless one is configured.
+	 */
+	static String prefix(@Nullable String configured) {
+		return (configured != null) ? configured : SCOPE;
 	}
 
 	/**

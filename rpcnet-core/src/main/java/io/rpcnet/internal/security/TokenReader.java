@@ -65,7 +65,7 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 	}
 
 	private String prefix() {
-		return (this.properties.authorityPrefix() != null) ? this.properties.authorityPrefix() : Permissions.SCOPE;
+		return Permissions.prefix(this.properties.authorityPrefix());
 	}
 
 	// Adds each permission with and without the prefix of scopes, as expressions and

@@ -26,6 +26,11 @@ public final class RouteMetadata {
 	 */
 	public static final long ANY_TIME = -1;
 
+	/**
+	 * The maximum length of a route in UTF-8, which RSocket's routing metadata sets.
+	 */
+	public static final int MAX_ROUTE_BYTES = 255;
+
 	private static final int ITEM_HEADER_BYTES = 2;
 
 	private static final int MAX_ITEM_BYTES = 255;

@@ -7,6 +7,8 @@ import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
+import io.rpcnet.internal.wire.RouteMetadata;
+
 /**
  * The method that a request calls, as {@code {contract}/v{version}/{method}}.
  *
@@ -18,9 +20,6 @@ record CallPath(String contract, int version, String method) {
 
 	private static final Pattern VERSION = Pattern.compile("v[1-9][0-9]{0,8}");
 
-	/** The limit of RSocket's routing metadata. */
-	private static final int MAX_ROUTE_BYTES = 255;
-
 	/**
 	 * Parse the segments after the base path.
 	 * @return the path, or null if the segments name no method
@@ -31,7 +30,7 @@ record CallPath(String contract, int version, String method) {
 			return null;
 		}
 		CallPath path = new CallPath(segments.get(0), Integer.parseInt(segments.get(1).substring(1)), segments.get(2));
-		return (ByteBufUtil.utf8Bytes(path.route()) <= MAX_ROUTE_BYTES) ? path : null;
+		return (ByteBufUtil.utf8Bytes(path.route()) <= RouteMetadata.MAX_ROUTE_BYTES) ? path : null;
 	}
 
 	String route() {

@@ -14,6 +14,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.export.Catalog;
+import io.rpcnet.internal.export.CatalogRoutes;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
@@ -35,8 +36,6 @@ record CatalogReader(RegionCatalogs regions) {
 	/** Attached workers are not trusted, and a parsed schema is much larger. */
 	private static final int MAX_BYTES = 4 * 1024 * 1024;
 
-	private static final RouteMetadata CONTRACT = new RouteMetadata("rpcnet.Catalog.contract", 0, PayloadCodecs.JSON);
-
 	private static final RouteMetadata SERVICES = new RouteMetadata("rpcnet.Catalog.services", 0, PayloadCodecs.JSON);
 
 	ObjectMapper json() {
@@ -49,7 +48,7 @@ record CatalogReader(RegionCatalogs regions) {
 	 * @return the versions of the contract that the worker exports
 	 */
 	Mono<List<Catalog.ContractEntry>> read(NodeConnection worker, String contract) {
-		InternalRequest request = new InternalRequest(CONTRACT, json().writeValueAsBytes(contract),
+		InternalRequest request = new InternalRequest(CatalogRoutes.CONTRACT, json().writeValueAsBytes(contract),
 				CallMetadata.newRequestId(), TIMEOUT, Map.of(), null);
 		Mono<byte[]> response = worker.send(request)
 			.onErrorResume((ex) -> WireErrors.hasStatus(ex, RpcStatus.UNIMPLEMENTED),
@@ -92,7 +91,7 @@ record CatalogReader(RegionCatalogs regions) {
 			Assert.state(CallPath.parse(List.of(contract.name(), "v" + contract.version(), method.name())) != null,
 					"The description has a method with an invalid name.");
 		}
-		OfferedContract.of(contract.name(), contract.version(), contract.methods(), json());
+		OfferedContract.of(contract, json());
 	}
 
 }

@@ -11,6 +11,7 @@ import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.http.HttpProperties;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.settings.RelaxedName;
 
@@ -28,8 +29,7 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
-	private static final List<String> CHAINS = List.of("org.springframework.security.web.SecurityFilterChain",
-			"org.springframework.security.web.server.SecurityWebFilterChain");
+	private static final List<String> CHAINS = List.of(HttpTokens.CHAIN, HttpTokens.REACTIVE_CHAIN);
 
 	private static final String ISSUER = "'" + JwtProperties.PREFIX + ".issuer-uri'";
 

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.http;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,15 +30,16 @@ record OfferedContract(String name, int version, SortedMap<String, OfferedMethod
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
-	static OfferedContract of(String name, int version, Collection<Catalog.MethodEntry> entries, ObjectMapper json) {
-		OfferedContract contract = new OfferedContract(name, version, new TreeMap<>(), new TreeMap<>());
-		for (Catalog.MethodEntry entry : entries) {
+	static OfferedContract of(Catalog.ContractEntry described, ObjectMapper json) {
+		OfferedContract contract = new OfferedContract(described.name(), described.version(), new TreeMap<>(),
+				new TreeMap<>());
+		for (Catalog.MethodEntry entry : described.methods()) {
 			String obstacle = OfferedMethod.obstacle(entry);
 			if (obstacle != null) {
 				contract.omitted.put(entry.name(), obstacle);
 			}
 			else {
-				contract.methods.put(entry.name(), OfferedMethod.of(name, version, entry, json));
+				contract.methods.put(entry.name(), OfferedMethod.of(contract.name, contract.version, entry, json));
 			}
 		}
 		return contract;

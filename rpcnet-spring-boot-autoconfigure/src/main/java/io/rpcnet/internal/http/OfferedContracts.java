@@ -47,7 +47,7 @@ public final class OfferedContracts {
 				Catalog.ContractEntry entry = CatalogService.entry(contract,
 						schemas.describe(contract, routes.serviceType(contract)));
 				OfferedContract.logOmitted(entry);
-				versions.add(OfferedContract.of(entry.name(), entry.version(), entry.methods(), schemas.mapper()));
+				versions.add(OfferedContract.of(entry, schemas.mapper()));
 				routes.prepareFormat(contract, PayloadCodecs.JSON);
 			}
 		}
@@ -70,13 +70,19 @@ public final class OfferedContracts {
 
 	/** Return whether calls to a contract go to another node, if any has it. */
 	boolean isForwarded(String contract) {
-		return this.forwarded != null && !this.own.containsKey(contract) && this.settings.offers(contract)
-				&& this.forwarded.covers(contract);
+		return forwarding(contract) != null;
+	}
+
+	/** Return the forwarded contracts if a contract belongs to them, or else null. */
+	private @Nullable ForwardedContracts forwarding(String contract) {
+		return (this.forwarded != null && !this.own.containsKey(contract) && this.settings.offers(contract)
+				&& this.forwarded.covers(contract)) ? this.forwarded : null;
 	}
 
 	/** Return whether calls to a contract must wait for a worker, or fail over. */
 	boolean lacksWorker(String contract) {
-		return this.forwarded != null && isForwarded(contract) && !this.forwarded.isServed(contract);
+		ForwardedContracts others = forwarding(contract);
+		return others != null && !others.isServed(contract);
 	}
 
 	/**
@@ -85,8 +91,9 @@ public final class OfferedContracts {
 	 * @return the method, or an {@link RpcException}
 	 */
 	Mono<OfferedMethod> find(CallPath path, Duration timeout) {
-		if (this.forwarded != null && isForwarded(path.contract())) {
-			return this.forwarded.find(path, timeout);
+		ForwardedContracts others = forwarding(path.contract());
+		if (others != null) {
+			return others.find(path, timeout);
 		}
 		return Mono.fromSupplier(() -> OfferedContract.find(this.own.getOrDefault(path.contract(), List.of()), path));
 	}
@@ -97,8 +104,8 @@ public final class OfferedContracts {
 	 * forwarded
 	 */
 	Mono<OfferedMethod> findLatest(CallPath path, Duration timeout) {
-		return (this.forwarded != null && isForwarded(path.contract())) ? this.forwarded.findLatest(path, timeout)
-				: Mono.empty();
+		ForwardedContracts others = forwarding(path.contract());
+		return (others != null) ? others.findLatest(path, timeout) : Mono.empty();
 	}
 
 	/**

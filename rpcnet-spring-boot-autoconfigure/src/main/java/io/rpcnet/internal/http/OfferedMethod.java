@@ -31,9 +31,10 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * point into the {@code request} of the entry
  * @param arguments creates the payloads of its calls
  * @param route creates the metadata of its calls
+ * @param rawResult whether its result or each item is raw bytes
  */
 record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<String, JsonNode> parameters,
-		NamedArguments arguments, RouteMetadata route) {
+		NamedArguments arguments, RouteMetadata route, boolean rawResult) {
 
 	private static final String CHANNEL = Interaction.REQUEST_CHANNEL.toString();
 
@@ -53,7 +54,8 @@ record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<Str
 		}
 		return new OfferedMethod(entry, Objects.requireNonNull(interaction(entry)), schemas,
 				new NamedArguments(parameters, json), new RouteMetadata(contract + "." + entry.name(), version, null,
-						Boolean.TRUE.equals(entry.idempotent())));
+						Boolean.TRUE.equals(entry.idempotent())),
+				isRaw(entry.response()));
 	}
 
 	/** Return why a method cannot be called over HTTP, or null if it can. */
@@ -89,7 +91,7 @@ record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<Str
 	}
 
 	/** Return whether a payload is bytes, which HTTP has as a string in Base64. */
-	static boolean isRaw(@Nullable JsonNode schema) {
+	private static boolean isRaw(@Nullable JsonNode schema) {
 		return schema != null && schema.path("contentEncoding").asString("").equals("binary");
 	}
 
@@ -113,7 +115,7 @@ record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<Str
 	byte[] result(Payload response) {
 		try {
 			byte[] data = ByteBufUtil.getBytes(response.data());
-			return isRaw(this.entry.response()) ? quoted(Base64.getEncoder().encode(data)) : data;
+			return this.rawResult ? quoted(Base64.getEncoder().encode(data)) : data;
 		}
 		finally {
 			response.release();

@@ -50,7 +50,7 @@ record OpenApiResponses(OfferedMethod method, String name, OpenApiComponents com
 					this.components.add(OpenApiTypes.ofResponse(result, this.name + "Result")));
 		}
 		if (result == null || result.has(Keywords.OPTIONAL) || OfferedMethod.allowsNull(result)
-				|| OfferedMethod.isRaw(result)) {
+				|| this.method.rawResult()) {
 			responses.putObject("204").put("description", "The call succeeded without a result.");
 		}
 	}

@@ -12,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.rpcnet.internal.schema.Keywords;
 import io.rpcnet.internal.schema.Nullability;
 
 /**
@@ -23,8 +24,6 @@ import io.rpcnet.internal.schema.Nullability;
  * not understood becomes the empty schema, which accepts anything.
  */
 final class OpenApiTypes {
-
-	private static final String DEFINITIONS = "#/$defs/";
 
 	/** The limit for lists and maps that are nested directly in each other. */
 	private static final int MAX_DEPTH = 32;
@@ -200,7 +199,7 @@ final class OpenApiTypes {
 
 	private static String definitionName(JsonNode reference) {
 		String location = reference.asString("");
-		return location.startsWith(DEFINITIONS) ? location.substring(DEFINITIONS.length()) : "";
+		return location.startsWith(Keywords.DEFINITIONS) ? location.substring(Keywords.DEFINITIONS.length()) : "";
 	}
 
 	private static boolean isNamed(JsonNode schema) {

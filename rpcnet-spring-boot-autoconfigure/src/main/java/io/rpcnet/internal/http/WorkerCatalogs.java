@@ -193,9 +193,7 @@ final class WorkerCatalogs {
 		if (!now.isEmpty() && !now.equals(this.merged)) {
 			now.stream().filter((entry) -> !this.merged.contains(entry)).forEach(OfferedContract::logOmitted);
 			this.merged = now;
-			this.versions = now.stream()
-				.map((entry) -> OfferedContract.of(entry.name(), entry.version(), entry.methods(), this.reader.json()))
-				.toList();
+			this.versions = now.stream().map((entry) -> OfferedContract.of(entry, this.reader.json())).toList();
 		}
 		this.fresh = !now.isEmpty();
 	}

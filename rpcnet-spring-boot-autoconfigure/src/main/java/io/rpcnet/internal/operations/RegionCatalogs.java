@@ -11,12 +11,11 @@ import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.cluster.OtherRegions;
-import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.export.CatalogRoutes;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
-import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
  * Requests the description of a contract from other regions.
@@ -28,8 +27,6 @@ public record RegionCatalogs(OtherRegions regions, ObjectMapper json) {
 
 	/** Marks a request from another region, which must not go on to a third region. */
 	private static final String FROM_REGION = "text/x.rpcnet.from-region";
-
-	private static final RouteMetadata ROUTE = new RouteMetadata("rpcnet.Catalog.contract", 0, PayloadCodecs.JSON);
 
 	/** Includes the time in which the other director queries its workers. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -61,7 +58,7 @@ public record RegionCatalogs(OtherRegions regions, ObjectMapper json) {
 		if (!this.regions.mayTake(contract)) {
 			return Mono.empty();
 		}
-		InternalRequest request = new InternalRequest(ROUTE, this.json.writeValueAsBytes(contract),
+		InternalRequest request = new InternalRequest(CatalogRoutes.CONTRACT, this.json.writeValueAsBytes(contract),
 				CallMetadata.newRequestId(), TIMEOUT, entries, token);
 		return this.regions.query(request)
 			.publishOn(Schedulers.boundedElastic())

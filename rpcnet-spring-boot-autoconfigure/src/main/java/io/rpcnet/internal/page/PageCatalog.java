@@ -11,10 +11,9 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.ClusterCatalog;
-import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.export.CatalogRoutes;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
-import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
  * Describes the contracts of the cluster. Every description is requested over RPC with
@@ -25,8 +24,6 @@ final class PageCatalog {
 
 	/** A node creates its schemas on the first request. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-	private static final RouteMetadata ROUTE = new RouteMetadata("rpcnet.Catalog.contract", 0, PayloadCodecs.JSON);
 
 	private final AllNodes nodes;
 
@@ -60,7 +57,7 @@ final class PageCatalog {
 
 	private Json request(Json node, String contract) {
 		byte[] name = Json.of(contract).toString().getBytes(StandardCharsets.UTF_8);
-		return Flux.defer(() -> this.nodes.others().get().call(member(node), ROUTE, name, false))
+		return Flux.defer(() -> this.nodes.others().get().call(member(node), CatalogRoutes.CONTRACT, name, false))
 			.next()
 			.map((response) -> JsonReader.read(new String(response, StandardCharsets.UTF_8)))
 			.timeout(TIMEOUT,

@@ -179,7 +179,7 @@ class OpenApiDocumentTests {
 	}
 
 	private static OfferedContract contract(String name, int version, Catalog.MethodEntry... methods) {
-		return OfferedContract.of(name, version, List.of(methods), JsonMapper.shared());
+		return OfferedContract.of(new Catalog.ContractEntry(name, version, List.of(methods)), JsonMapper.shared());
 	}
 
 	private static Catalog.MethodEntry returning(String name, String schema) {
