@@ -3,7 +3,6 @@ package io.rpcnet.behaviour;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
@@ -77,12 +76,11 @@ interface CallBehaviour extends Fixture {
 
 	@Test
 	default void whenStreamIsCancelledThenHandlerIsCancelled() {
-		CompletableFuture<Void> cancellation = new CompletableFuture<>();
-		String id = newEndlessId(cancellation);
+		String id = newEndlessId();
 		Disposable stream = cluster().client(Jobs.class).stream(id).subscribe();
 		ledger().awaitStart(id);
 		stream.dispose();
-		assertThat(cancellation).succeedsWithin(SOON);
+		await().until(() -> ledger().isCancelled(id));
 	}
 
 	@Test

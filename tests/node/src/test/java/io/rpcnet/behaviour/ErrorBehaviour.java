@@ -95,13 +95,12 @@ interface ErrorBehaviour extends Fixture {
 	@ParameterizedTest
 	@EnumSource(names = { "REQUEST_RESPONSE", "STREAM" })
 	default void whenDeadlinePassesThenCallFailsAndHandlerIsCancelled(Model model) {
-		CompletableFuture<Void> cancellation = new CompletableFuture<>();
-		String id = newEndlessId(cancellation);
+		String id = newEndlessId();
 		Mono<Void> call = model.call(cluster().client(Jobs.class), id, Mono.empty())
 			.contextWrite(RpcContext.ofDeadlineAfter(Duration.ofMillis(200))::putInto);
 		assertThat(failureOfReactive(call).status()).isEqualTo(RpcStatus.DEADLINE_EXCEEDED);
 		// On a busy machine, the deadline may pass before the handler starts
-		await().until(() -> cancellation.isDone() || ledger().executions(id).isEmpty());
+		await().until(() -> ledger().isCancelled(id) || ledger().executions(id).isEmpty());
 	}
 
 }

@@ -1,7 +1,5 @@
 package io.rpcnet.behaviour;
 
-import java.util.concurrent.CompletableFuture;
-
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -36,9 +34,9 @@ interface Fixture {
 	}
 
 	/** Return the id of a call that never ends, unless it is cancelled. */
-	default String newEndlessId(CompletableFuture<Void> cancellation) {
+	default String newEndlessId() {
 		String id = newId();
-		ledger().holdUntil(id, Mono.<Void>never().doOnCancel(() -> cancellation.complete(null)));
+		ledger().holdUntil(id, Mono.never());
 		return id;
 	}
 

@@ -10,6 +10,7 @@ import io.rpcnet.behaviour.HttpCaller.Response;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * How an HTTP client is authenticated, and what a handler learns about it.
@@ -43,8 +44,11 @@ interface HttpCallerBehaviour extends HttpFixture {
 
 	@Test
 	default void missingTokenIsAudited(CapturedOutput output) {
-		cluster().http().post("behaviour.Vault/v1/audited", "{}");
-		assertThat(output).containsPattern("io.rpcnet.audit.*Refused a call to 'behaviour.Vault.audited'.*127.0.0.1");
+		// The audit trail omits rejections above ten a second
+		await().untilAsserted(() -> {
+			cluster().http().post("behaviour.Vault/v1/audited", "{}");
+			assertThat(output).containsPattern("io.rpcnet.audit.*Refused a call to 'behaviour.Vault.audited'.*127.0.0.1");
+		});
 	}
 
 	@Test

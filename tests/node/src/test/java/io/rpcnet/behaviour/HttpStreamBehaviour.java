@@ -2,7 +2,6 @@ package io.rpcnet.behaviour;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
@@ -45,7 +44,7 @@ interface HttpStreamBehaviour extends HttpFixture {
 
 	@Test
 	default void idleStreamHasHeartbeats() {
-		String id = newEndlessId(new CompletableFuture<>());
+		String id = newEndlessId();
 		Flux<EventParser.Event> events = cluster().http().events("behaviour.Jobs/v1/stream", withId(id));
 		assertThat(events.skipWhile(EventParser.Event.HEARTBEAT::equals).take(2).collectList().block(SOON))
 			.containsExactly(new EventParser.Event(null, '"' + id + '"'), EventParser.Event.HEARTBEAT);
@@ -53,13 +52,12 @@ interface HttpStreamBehaviour extends HttpFixture {
 
 	@Test
 	default void whenClientOfIdleStreamDisconnectsThenHandlerIsCancelled() throws IOException {
-		CompletableFuture<Void> cancellation = new CompletableFuture<>();
-		String id = newEndlessId(cancellation);
+		String id = newEndlessId();
 		try (Socket client = cluster().http().open("behaviour.Jobs/v1/stream", withId(id))) {
 			assertThat(client.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
 			ledger().awaitStart(id);
 		}
-		assertThat(cancellation).succeedsWithin(SOON);
+		await().until(() -> ledger().isCancelled(id));
 	}
 
 	@Test

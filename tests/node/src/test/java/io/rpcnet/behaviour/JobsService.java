@@ -23,7 +23,7 @@ class JobsService implements Jobs {
 
 	@Override
 	public Mono<String> request(String id) {
-		return execute(id).thenReturn(id);
+		return execute(id).thenReturn(id).doOnCancel(() -> this.ledger.cancelled(id));
 	}
 
 	@Override
@@ -33,7 +33,7 @@ class JobsService implements Jobs {
 
 	@Override
 	public Flux<String> stream(String id) {
-		return Flux.just(id).concatWith(execute(id).thenReturn("end"));
+		return Flux.just(id).concatWith(execute(id).thenReturn("end")).doOnCancel(() -> this.ledger.cancelled(id));
 	}
 
 	@Override

@@ -26,6 +26,8 @@ final class Ledger {
 
 	private final Set<String> finished = ConcurrentHashMap.newKeySet();
 
+	private final Set<String> cancelled = ConcurrentHashMap.newKeySet();
+
 	private final Map<String, Mono<Void>> releases = new ConcurrentHashMap<>();
 
 	String newId(Model model) {
@@ -47,6 +49,10 @@ final class Ledger {
 
 	void finished(String id) {
 		this.finished.add(id);
+	}
+
+	void cancelled(String id) {
+		this.cancelled.add(id);
 	}
 
 	/** Return the name of the worker for each execution of a call. */
@@ -73,6 +79,10 @@ final class Ledger {
 
 	boolean isFinished(String id) {
 		return this.finished.contains(id);
+	}
+
+	boolean isCancelled(String id) {
+		return this.cancelled.contains(id);
 	}
 
 }

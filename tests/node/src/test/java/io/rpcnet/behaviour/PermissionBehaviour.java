@@ -46,8 +46,11 @@ interface PermissionBehaviour extends Fixture {
 	default void oneWayCallWithoutPermissionIsNotExecuted(CapturedOutput output) {
 		String id = newId();
 		String token = issuer().token((claims) -> claims.subject("locksmith"));
-		vault().lock(id).contextWrite(withToken(token)).onErrorComplete(RpcException.class).block(SOON);
-		await().untilAsserted(() -> assertThat(output).containsPattern("Refused.*behaviour.Vault.lock.*locksmith"));
+		// The audit trail omits rejections above ten a second
+		await().untilAsserted(() -> {
+			vault().lock(id).contextWrite(withToken(token)).onErrorComplete(RpcException.class).block(SOON);
+			assertThat(output).containsPattern("Refused.*behaviour.Vault.lock.*locksmith");
+		});
 		assertThat(ledger().executions(id)).isEmpty();
 	}
 
