@@ -47,6 +47,7 @@ import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.schema.ContractSchemas;
+import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.FilterChainCallers;
 import io.rpcnet.internal.server.HttpAcceptor;
 import io.rpcnet.internal.server.OpenCalls;
@@ -139,8 +140,8 @@ public final class RpcHttpAutoConfiguration {
 
 		@Bean
 		HttpStartupReport rpcHttpStartupReport(HttpSettings settings, OfferedContracts contracts,
-				HttpAuthenticator authenticator, ListableBeanFactory beans) {
-			return new HttpStartupReport(settings, contracts, authenticator, beans);
+				HttpAuthenticator authenticator, ObjectProvider<AccessRules> rules, ListableBeanFactory beans) {
+			return new HttpStartupReport(settings, contracts, authenticator, rules.getIfAvailable(), beans);
 		}
 
 	}

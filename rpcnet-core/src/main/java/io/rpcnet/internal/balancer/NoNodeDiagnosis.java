@@ -66,7 +66,8 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 					exporting.size(), unfit(exporting, connections.identities())));
 		}
 		if (alone != null) {
-			return unavailable("No node for '%s': this node has not joined the cluster. %s".formatted(name, alone));
+			return unavailable("No node for '%s': this node has not joined the cluster, or is its last member. %s"
+				.formatted(name, alone));
 		}
 		return new RpcException(RpcStatus.UNIMPLEMENTED,
 				"No member of the cluster exports '%s'%s.%s%s".formatted(name, version(), advice(nodes),

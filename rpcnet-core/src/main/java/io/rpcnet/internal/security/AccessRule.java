@@ -94,7 +94,8 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 		}
 		if (caller.principal() == null) {
 			return new RpcException(RpcStatus.UNAUTHENTICATED,
-					"'%s' requires authentication: send a bearer token with the request or in SETUP.".formatted(route));
+					"'%s' requires authentication: send a bearer token with the request or, over RSocket, in SETUP."
+						.formatted(route));
 		}
 		return isMetBy(caller) ? null
 				: new RpcException(RpcStatus.PERMISSION_DENIED, "'%s' requires %s, which %s does not have."

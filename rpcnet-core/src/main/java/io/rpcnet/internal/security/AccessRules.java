@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.slf4j.Logger;
@@ -146,6 +147,26 @@ public final class AccessRules {
 
 		AccessRule of(Contract contract, ContractMethod method) {
 			return this.explicit.getOrDefault(contract, Map.of()).getOrDefault(method, this.otherwise);
+		}
+
+		/**
+		 * Return the methods that only the default rule closes to anonymous callers.
+		 * @param contracts selects contracts by name
+		 * @return the routes of the methods, sorted
+		 */
+		public List<String> closedByDefault(Predicate<String> contracts) {
+			return this.otherwise.isOpen() ? List.of()
+					: this.explicit.entrySet()
+						.stream()
+						.filter((rules) -> contracts.test(rules.getKey().name()))
+						.flatMap((rules) -> rules.getKey()
+							.methods()
+							.stream()
+							.filter((method) -> !rules.getValue().containsKey(method)))
+						.map(ContractMethod::route)
+						.sorted()
+						.distinct()
+						.toList();
 		}
 
 		int count(Contract contract) {

@@ -2,6 +2,7 @@ package io.rpcnet.internal.http;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -12,6 +13,7 @@ import org.springframework.util.PatternMatchUtils;
 import io.rpcnet.http.HttpProperties;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.jwt.HttpTokens;
+import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.settings.RelaxedName;
 
@@ -22,10 +24,11 @@ import io.rpcnet.internal.settings.RelaxedName;
  * @param settings the configuration
  * @param contracts the offered contracts
  * @param authenticator identifies callers
+ * @param rules the access rules, or null if the node has none
  * @param beans the beans of the application
  */
 public record HttpStartupReport(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-		ListableBeanFactory beans) implements SmartInitializingSingleton {
+		@Nullable AccessRules rules, ListableBeanFactory beans) implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
@@ -42,6 +45,20 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 		properties.anonymous().forEach((pattern) -> warnIfUnused(pattern, "rpcnet.http.anonymous"));
 		if (!this.authenticator.verifiesTokens()) {
 			warnAboutAuthentication();
+		}
+		warnAboutDefaultRule();
+	}
+
+	private void warnAboutDefaultRule() {
+		List<String> closed = (this.rules != null)
+				? this.rules.now()
+					.closedByDefault((name) -> this.settings.offers(name) && this.settings.isAnonymous(name))
+				: List.of();
+		if (!closed.isEmpty()) {
+			logger
+				.warn("Anonymous HTTP callers cannot call {}, because the default access rule applies to these methods. "
+						+ "To make all methods without a rule public, set 'rpcnet.security.default-rule' to 'permit'",
+						closed);
 		}
 	}
 

@@ -133,7 +133,7 @@ class RefusedTokensTests {
 		try (RawCaller caller = RawCaller.connect(server, null)) {
 			assertThat(caller.callAll("work.Work", null, UNREADABLE)).containsOnly("UNAUTHENTICATED");
 			assertThat(caller.refusal("work.Work.one", null)).isEqualTo(
-					"'work.Work.one' requires authentication: send a bearer token with the request or in SETUP.");
+					"'work.Work.one' requires authentication: send a bearer token with the request or, over RSocket, in SETUP.");
 		}
 	}
 

@@ -91,11 +91,21 @@ class RpcHttpAutoConfigurationTests {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class,
 				(builder) -> builder.properties(WRITABLE_ENDPOINT),
 				"--rpcnet.http.contracts=shop.Stock,shop.stock,rpcnet.*", "--rpcnet.http.anonymous=public.*");
-		assertThat(output).contains("/rpc " + SHARED_PORT, "'rpcnet.*' in 'rpcnet.http.contracts' matches no contract",
-				"'public.*' in 'rpcnet.http.anonymous' matches no contract",
-				"The most similar contract is 'shop.Stock'",
-				"HTTP calls will be rejected with 401, because this node cannot authenticate callers");
+		assertThat(output)
+			.contains("/rpc " + SHARED_PORT, "'rpcnet.*' in 'rpcnet.http.contracts' matches no contract",
+					"'public.*' in 'rpcnet.http.anonymous' matches no contract",
+					"The most similar contract is 'shop.Stock'",
+					"HTTP calls will be rejected with 401, because this node cannot authenticate callers")
+			.doesNotContain("Anonymous HTTP callers");
 		assertThat(post(node, "/rpc/shop.Stock/v1/count").statusCode()).isEqualTo(401);
+	}
+
+	@Test
+	void whenDefaultRuleClosesAnAnonymousContractThenWarns(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext node = this.nodes.start(Shop.class, "--rpcnet.http.contracts=*",
+				"--rpcnet.http.anonymous=*", "--rpcnet.security.default-rule=deny");
+		assertThat(output).contains("Anonymous HTTP callers cannot call [shop.Stock.count, ");
+		assertThat(post(node, "/rpc/shop.Stock/v1/count").statusCode()).isEqualTo(403);
 	}
 
 	@Test
