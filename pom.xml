@@ -117,7 +117,8 @@
 	spring-security-oauth2-jose  tokens of callers, with the starter
 	spring-security-oauth2-resource-server (optional)  its converters and authentications, when a user adds it
 	spring-security-oauth2-client (optional)  tokens by client credentials, when a user adds it
-	spring-webmvc, spring-webflux, jakarta.servlet-api (optional)  the HTTP status of failed calls, in web applications
+	spring-webmvc, spring-webflux, jakarta.servlet-api (optional)  calls over HTTP, and the HTTP status of failed calls, in web applications
+	reactor-netty-core (optional)  closes the connections of stalled HTTP streams, on WebFlux
 	spring-cloud-commons, -loadbalancer (optional)  members as services, when a user adds them
 	protobuf-java (optional)   a payload format, when a user adds it
 	kotlinx-coroutines-reactor (optional)  suspend functions and Flow, when a user adds it

@@ -90,9 +90,14 @@ final class HttpCall {
 		return remaining.isNegative() ? Duration.ZERO : remaining;
 	}
 
+	private boolean hasDeadline(OfferedMethod method) {
+		return this.timeout != null || method.interaction() != Interaction.REQUEST_STREAM;
+	}
+
 	private Mono<Request> readRequest(OfferedMethod method) {
+		this.head.requireNoArgumentInQuery(method.parameters().keySet());
 		return this.responder.body()
-			.read()
+			.read(hasDeadline(method) ? remaining() : null)
 			.flatMap((body) -> parse(method, body).onErrorResume(HttpRejection.class,
 					(rejection) -> parseAsLatest(method, body).switchIfEmpty(Mono.error(rejection))));
 	}
@@ -112,10 +117,9 @@ final class HttpCall {
 	}
 
 	private Request request(OfferedMethod method, byte[] body) {
-		boolean unlimited = this.timeout == null && method.interaction() == Interaction.REQUEST_STREAM;
 		ByteBuf data = method.arguments().payload(body);
 		ByteBuf metadata = method.route()
-			.encode(this.responder.requestId(), unlimited ? RouteMetadata.ANY_TIME : remaining().toMillis(),
+			.encode(this.responder.requestId(), hasDeadline(method) ? remaining().toMillis() : RouteMetadata.ANY_TIME,
 					this.head.trace(), Map.of(), Map.of(), (this.caller == null) ? this.head.token() : null,
 					RouteMetadata.Destination.THIS_REGION);
 		return new Request(method, OwnedPayload.of(data, metadata));

@@ -9,11 +9,14 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.internal.server.LentThread;
 
 /**
- * An HTTP request and its response, on either web stack. No method blocks.
+ * An HTTP request and its response, on either web stack. Only {@link #abort} may block.
  */
 interface HttpExchange {
 
 	RequestHead head();
+
+	/** Return whether the exchange can end without affecting its connection (HTTP/2). */
+	boolean isMultiplexed();
 
 	/** Return the principal of the request, or none. */
 	Mono<Principal> principal();

@@ -104,7 +104,10 @@ final class HttpResponder {
 		if (!this.body.isShort()) {
 			reply.closing();
 		}
-		return send(this.body.isFinished() ? reply : reply.endingAfter(this.body.discard()));
+		// HTTP/2 needs no wait. Tomcat would never end a request that the client cuts
+		// short meanwhile
+		return send((this.body.isFinished() || this.exchange.isMultiplexed()) ? reply
+				: reply.endingAfter(this.body.discard()));
 	}
 
 	private String target() {

@@ -51,7 +51,8 @@ public final class OpenStreams implements SmartLifecycle {
 		this.running = false;
 		List<HttpExchange> left = List.copyOf(this.exchanges);
 		if (!left.isEmpty()) {
-			Schedulers.parallel()
+			// With HTTP/2 on Tomcat, aborting waits for a blocked write
+			Schedulers.boundedElastic()
 				.schedule(() -> left.stream().filter(this.exchanges::contains).forEach(HttpExchange::abort),
 						GRACE.toMillis(), TimeUnit.MILLISECONDS);
 		}

@@ -3,24 +3,22 @@ package io.rpcnet.internal.http;
 import java.io.EOFException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
 import java.security.Principal;
 import java.util.Objects;
 
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
-import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.web.reactive.function.server.RequestPredicates;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.server.ServerWebExchange;
-import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
@@ -53,12 +51,17 @@ public final class ReactiveRoutes {
 	private static RequestHead head(ServerWebExchange exchange, ContextView reactor, RequestHeadReader heads) {
 		ServerHttpRequest request = exchange.getRequest();
 		HttpHeaders headers = request.getHeaders();
-		return heads.read(request.getMethod().name(), request.getPath(),
+		return heads.read(request.getMethod().name(), request.getPath(), request.getURI().getRawQuery(),
 				Objects.requireNonNullElse(request.getRemoteAddress(), UNKNOWN_PEER), headers.getContentLength(),
 				headers::getFirst, reactor.getOrDefault(ObservationThreadLocalAccessor.KEY, null));
 	}
 
 	private record Exchange(ServerWebExchange exchange, RequestHead head) implements HttpExchange {
+
+		@Override
+		public boolean isMultiplexed() {
+			return ReactorNettyExchanges.isMultiplexed(this.exchange.getResponse());
+		}
 
 		@Override
 		public Mono<Principal> principal() {
@@ -90,34 +93,19 @@ public final class ReactiveRoutes {
 			}
 			reply.headers().forEach(response.getHeaders()::set);
 			Flux<DataBuffer> content = reply.content().map(response.bufferFactory()::wrap);
-			return reply.flushed() ? response.writeAndFlushWith(content.map(Mono::just))
+			Mono<Void> written = reply.flushed() ? response.writeAndFlushWith(content.map(Mono::just))
 					: response.writeWith(content.singleOrEmpty());
+			// WebFlux would log an error for a closed HTTP/2 stream
+			return written.onErrorComplete(ClosedChannelException.class);
 		}
 
-		// Reactor Netty would queue the end of the response behind what is unsent
 		@Override
 		public void abort() {
-			Disposable connection = connection();
-			if (connection != null) {
-				connection.dispose();
-			}
+			ReactorNettyExchanges.abort(this.exchange.getResponse());
 		}
 
 		private boolean hasEnded() {
-			Disposable connection = connection();
-			return connection != null && connection.isDisposed();
-		}
-
-		/** Return the exchange of Reactor Netty, or null on another server. */
-		private @Nullable Disposable connection() {
-			try {
-				Object response = ServerHttpResponseDecorator.getNativeResponse(this.exchange.getResponse());
-				return (response instanceof Disposable connection) ? connection : null;
-			}
-			catch (IllegalArgumentException | IllegalStateException ex) {
-				// A mock response has no native one
-				return null;
-			}
+			return ReactorNettyExchanges.hasEnded(this.exchange.getResponse());
 		}
 
 	}

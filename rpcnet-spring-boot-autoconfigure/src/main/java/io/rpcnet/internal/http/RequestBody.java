@@ -11,6 +11,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.frame.PayloadMemory;
 import io.rpcnet.internal.wire.NotExecutedException;
 
@@ -65,6 +66,8 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 
 	private long lastStep;
 
+	private volatile @Nullable Long deadline;
+
 	RequestBody(HttpExchange exchange, HttpSettings settings, SlowBodyWatch watch) {
 		this.exchange = exchange;
 		this.settings = settings;
@@ -73,14 +76,16 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 
 	/**
 	 * Start to read the body.
+	 * @param remaining the time until the deadline of the call, or null if it has none
 	 * @return the body, or an {@link RpcException}
 	 */
-	Mono<byte[]> read() {
+	Mono<byte[]> read(@Nullable Duration remaining) {
 		if (this.exchange.head().contentLength() > limit()) {
 			return Mono.error(tooLarge());
 		}
 		synchronized (this) {
 			this.lastStep = System.nanoTime();
+			this.deadline = (remaining != null) ? this.lastStep + remaining.toNanos() : null;
 		}
 		subscribeOnce();
 		if (!this.finished) {
@@ -212,14 +217,19 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 		this.end.tryEmitEmpty();
 	}
 
-	/** Reject the request if its body arrives too slowly. */
+	/** Reject the request if its body arrives too slowly, or misses the deadline. */
 	void checkProgress() {
 		Duration timeout = this.settings.properties().readTimeout();
+		Long end = this.deadline;
 		if (isStalled(timeout)) {
 			fail(new HttpRejection(HttpStatus.REQUEST_TIMEOUT,
 					("The request body arrives too slowly: send at least %d bytes, or the rest of the body, "
 							+ "every %d ms ('rpcnet.http.read-timeout').")
 						.formatted(STEP, timeout.toMillis())));
+		}
+		else if (end != null && System.nanoTime() - end > 0) {
+			fail(new RpcException(RpcStatus.DEADLINE_EXCEEDED,
+					"The deadline passed while the request body was being received."));
 		}
 	}
 

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.util.StringUtils;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.wire.BearerToken;
@@ -20,6 +21,7 @@ import io.rpcnet.internal.wire.TraceParent;
  * @param method the HTTP method
  * @param contextPath the part of the path before the application's own
  * @param segments the decoded path segments after the base path
+ * @param query the undecoded query string, or null
  * @param peer the address of the client
  * @param contentLength the declared size of the body, or -1 if it is unknown
  * @param contentType the {@code Content-Type} header, or null
@@ -28,8 +30,8 @@ import io.rpcnet.internal.wire.TraceParent;
  * @param token the bearer token, or null
  * @param trace the span of the request, or null if it is not traced
  */
-record RequestHead(String method, String contextPath, List<String> segments, SocketAddress peer, long contentLength,
-		@Nullable String contentType, @Nullable String contentEncoding, @Nullable String timeout,
+record RequestHead(String method, String contextPath, List<String> segments, @Nullable String query, SocketAddress peer,
+		long contentLength, @Nullable String contentType, @Nullable String contentEncoding, @Nullable String timeout,
 		@Nullable BearerToken token, @Nullable TraceParent trace) {
 
 	static final String TIMEOUT_HEADER = "Rpcnet-Timeout";
@@ -60,6 +62,22 @@ record RequestHead(String method, String contextPath, List<String> segments, Soc
 		catch (IllegalArgumentException ex) {
 			// The charset is not UTF-8
 			return false;
+		}
+	}
+
+	/**
+	 * Check that the query string has no argument, which would be lost. Other query
+	 * parameters may be meant for a proxy or a filter.
+	 * @param names the names of the method's parameters
+	 * @throws HttpRejection if it has one
+	 */
+	void requireNoArgumentInQuery(Set<String> names) {
+		for (String parameter : StringUtils.delimitedListToStringArray(this.query, "&")) {
+			String name = parameter.split("=", 2)[0];
+			if (names.contains(name)) {
+				throw new HttpRejection(HttpStatus.BAD_REQUEST,
+						"The argument '%s' must be in the JSON body, not in the query string.".formatted(name));
+			}
 		}
 	}
 

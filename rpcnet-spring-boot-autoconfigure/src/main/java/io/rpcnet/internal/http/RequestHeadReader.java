@@ -44,12 +44,13 @@ public final class RequestHeadReader {
 
 	/**
 	 * Read a request.
+	 * @param query the undecoded query string, or null
 	 * @param headers returns the first value of a header, or null
 	 * @param observation the observation of the request, or null
 	 */
-	RequestHead read(String method, RequestPath path, SocketAddress peer, long contentLength,
+	RequestHead read(String method, RequestPath path, @Nullable String query, SocketAddress peer, long contentLength,
 			Function<String, @Nullable String> headers, @Nullable Observation observation) {
-		return new RequestHead(method, path.contextPath().value(), segments(path), peer, contentLength,
+		return new RequestHead(method, path.contextPath().value(), segments(path), query, peer, contentLength,
 				headers.apply(HttpHeaders.CONTENT_TYPE), headers.apply(HttpHeaders.CONTENT_ENCODING),
 				headers.apply(RequestHead.TIMEOUT_HEADER), token(headers.apply(HttpHeaders.AUTHORIZATION)),
 				trace(observation, headers));

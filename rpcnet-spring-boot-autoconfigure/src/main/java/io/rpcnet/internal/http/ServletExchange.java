@@ -93,6 +93,11 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 	}
 
 	@Override
+	public boolean isMultiplexed() {
+		return !this.http1;
+	}
+
+	@Override
 	public Mono<Principal> principal() {
 		return Mono.justOrEmpty(this.principal);
 	}

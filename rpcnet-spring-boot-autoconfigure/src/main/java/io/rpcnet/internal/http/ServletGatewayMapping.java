@@ -76,7 +76,7 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 	private void handle(HttpServletRequest request) throws IOException {
 		// The tracer finds the span of the request on this thread
 		RequestHead head = this.heads.read(request.getMethod(), ServletRequestPathUtils.getParsedRequestPath(request),
-				peer(request), request.getContentLengthLong(), request::getHeader, null);
+				request.getQueryString(), peer(request), request.getContentLengthLong(), request::getHeader, null);
 		ServletExchange.start(request, head, this.gateway);
 	}
 

@@ -17,6 +17,8 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.rpcnet.internal.http.Http2Call;
+
 import static io.rpcnet.Timeouts.SOON;
 
 /**
@@ -75,6 +77,14 @@ final class HttpCaller implements Clients {
 
 	/** Send a request on a new connection, whose client reads only when the test does. */
 	Socket open(String path, String json) throws IOException {
+		return open(path, json, "Content-Length: " + json.length());
+	}
+
+	/**
+	 * Send the beginning of a request on a new connection.
+	 * @param headers whole header lines
+	 */
+	Socket open(String path, String json, String... headers) throws IOException {
 		Socket socket = new Socket();
 		socket.setReceiveBufferSize(64 * 1024);
 		socket.setSoTimeout((int) SOON.toMillis());
@@ -83,11 +93,16 @@ final class HttpCaller implements Clients {
 				POST /rpc/%s HTTP/1.1\r
 				Host: localhost\r
 				Content-Type: application/json\r
-				Content-Length: %d\r
+				%s\r
 				\r
-				%s""".formatted(path, json.length(), json);
+				%s""".formatted(path, String.join("\r\n", headers), json);
 		socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
 		return socket;
+	}
+
+	/** Send the head of a request on a new HTTP/2 connection. */
+	Http2Call openHttp2(String path, int window, String... headers) throws IOException {
+		return new Http2Call(this.port, path, window, headers);
 	}
 
 	private HttpRequest request(String path, String json, String... headers) {

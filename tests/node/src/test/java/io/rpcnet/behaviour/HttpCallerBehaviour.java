@@ -47,7 +47,8 @@ interface HttpCallerBehaviour extends HttpFixture {
 		// The audit trail omits rejections above ten a second
 		await().untilAsserted(() -> {
 			cluster().http().post("behaviour.Vault/v1/audited", "{}");
-			assertThat(output).containsPattern("io.rpcnet.audit.*Refused a call to 'behaviour.Vault.audited'.*127.0.0.1");
+			assertThat(output)
+				.containsPattern("io.rpcnet.audit.*Refused a call to 'behaviour.Vault.audited'.*127.0.0.1");
 		});
 	}
 

@@ -1,5 +1,7 @@
 package io.rpcnet.behaviour;
 
+import java.io.IOException;
+import java.net.Socket;
 import java.util.List;
 
 import io.micrometer.core.instrument.Counter;
@@ -38,6 +40,19 @@ interface HttpResponseBehaviour extends HttpFixture {
 	@Test
 	default void argumentsMayBeMissingOrInAnyOrder() {
 		assertThat(post("repeat", "{\"times\":2,\"text\":\"a\"}").body()).isEqualTo("\"aa\"");
+	}
+
+	@Test
+	default void queryParameterForAProxyIsIgnored() {
+		assertThat(post("order?key=amount&", "{\"amount\":1}").status()).isLessThan(300);
+	}
+
+	@Test
+	default void uploadEndsAtTheDeadline() throws IOException {
+		try (Socket client = cluster().http()
+			.open("behaviour.Shop/v1/order", "{", "Content-Length: 2", "Rpcnet-Timeout: 100")) {
+			assertThat(client.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 504");
+		}
 	}
 
 	@Test
@@ -107,6 +122,7 @@ interface HttpResponseBehaviour extends HttpFixture {
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 			behaviour.Shop/v1/order    | {"amount":"many"}   | 400 | not a valid int
 			behaviour.Shop/v1/order    | {"count":1}         | 400 | The parameters are 'amount'
+			behaviour.Shop/v1/order?amount=1 | {}            | 400 | 'amount' must be in the JSON body
 			behaviour.Shop/v1/ordr     | {}                  | 404 | The most similar method is 'order'
 			behaviour.Shop/v2/order    | {}                  | 404 | Its versions are [1]
 			behaviour.Jobs/v1/channel  | {}                  | 404 | only RSocket supports

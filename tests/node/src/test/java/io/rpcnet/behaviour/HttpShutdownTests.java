@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.behaviour.HttpCaller.Response;
+import io.rpcnet.internal.http.Http2Call;
 import io.rpcnet.lifecycle.RpcDrain;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -121,6 +123,41 @@ class HttpShutdownTests {
 		}
 		assertThat(output).contains("Graceful shutdown complete");
 		assertThat(last).succeedsWithin(SOON).extracting(EventParser.Event::name).isEqualTo("error");
+	}
+
+	// With the small window, the server waits for the client instead of the socket
+	@ParameterizedTest
+	@CsvSource({ "MVC, 65535", "MVC, 1000000000", "WEBFLUX, 65535", "WEBFLUX, 1000000000" })
+	@Tag("whole")
+	void stalledHttp2StreamDoesNotDelayTheShutdown(WebStack stack, int window, CapturedOutput output)
+			throws IOException {
+		ConfigurableApplicationContext node = start(stack, false, "--rpcnet.lifecycle.stream-drain-timeout=100ms",
+				"--server.http2.enabled=true");
+		try (Http2Call stalled = new HttpCaller(node).openHttp2("behaviour.Feed/v1/flood", window)) {
+			stalled.sendBody("{\"id\":\"stalled\"}");
+			this.ledger.awaitPause("stalled");
+			assertThat(TestNode.shutDown(node)).succeedsWithin(SOON);
+		}
+		assertThat(output).contains("Graceful shutdown complete");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	@Tag("whole")
+	void rejectedHttp2UploadDoesNotDelayTheShutdown(WebStack stack, CapturedOutput output) throws IOException {
+		ConfigurableApplicationContext node = start(stack, false, "--rpcnet.http.read-timeout=100ms",
+				"--server.http2.enabled=true");
+		HttpCaller http = new HttpCaller(node);
+		try (Http2Call slow = http.openHttp2("behaviour.Jobs/v1/request", 65535, "content-length", "2");
+				Http2Call large = http.openHttp2("behaviour.Jobs/v1/request", 65535, "content-length", "1000000000")) {
+			assertThat(slow.readData()).contains("\"status\":408");
+			assertThat(large.readData()).contains("\"status\":413");
+			// As curl does, end the requests before their declared length
+			slow.sendBody("");
+			large.sendBody("");
+			assertThat(TestNode.shutDown(node)).succeedsWithin(SOON);
+		}
+		assertThat(output).contains("Graceful shutdown complete");
 	}
 
 	private ConfigurableApplicationContext start(WebStack stack, boolean director, String... more) {

@@ -124,7 +124,7 @@ class RequestHeadTests {
 	}
 
 	private RequestHead head(String path, Map<String, String> headers) {
-		return this.reader.read("POST", RequestPath.parse("/shop/api/rpc" + path, "/shop"),
+		return this.reader.read("POST", RequestPath.parse("/shop/api/rpc" + path, "/shop"), null,
 				InetSocketAddress.createUnresolved("client", 1), 0, headers::get, null);
 	}
 

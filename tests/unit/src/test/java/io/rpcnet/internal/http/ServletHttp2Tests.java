@@ -1,12 +1,5 @@
 package io.rpcnet.internal.http;
 
-import java.io.BufferedOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,18 +27,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ServletHttp2Tests {
 
-	private static final int HEADERS = 1;
-
-	private static final int SETTINGS = 4;
-
-	private static final int WINDOW_UPDATE = 8;
-
-	private static final int END_STREAM_AND_HEADERS = 5;
-
-	private static final short INITIAL_WINDOW_SIZE = 4;
-
-	private static final int WINDOW = 1 << 30;
-
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone().webServer();
 
@@ -55,33 +36,10 @@ class ServletHttp2Tests {
 		ConfigurableApplicationContext node = this.nodes.start(Application.class, "--rpcnet.http.contracts=*",
 				"--rpcnet.http.anonymous=*");
 		int port = node.getEnvironment().getRequiredProperty("local.server.port", int.class);
-		try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-			call(new DataOutputStream(new BufferedOutputStream(socket.getOutputStream())), "/rpc/h2.Feed/v1/items");
+		try (Http2Call call = new Http2Call(port, "h2.Feed/v1/items", Http2Call.LARGE_WINDOW)) {
+			call.sendBody("{}");
 			assertThat(node.getBean(FeedService.class).end).succeedsWithin(SOON).isEqualTo(SignalType.CANCEL);
 		}
-	}
-
-	private static void call(DataOutputStream output, String path) throws IOException {
-		output.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
-		send(output, SETTINGS, 0, 0, ByteBuffer.allocate(6).putShort(INITIAL_WINDOW_SIZE).putInt(WINDOW).array());
-		send(output, WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(WINDOW).array());
-		String headers = header(":method", "POST") + header(":scheme", "http") + header(":authority", "localhost")
-				+ header(":path", path) + header("content-type", "application/json");
-		send(output, HEADERS, END_STREAM_AND_HEADERS, 1, headers.getBytes(StandardCharsets.US_ASCII));
-		output.flush();
-	}
-
-	// RFC 7541, section 6.2.2: a literal header field without indexing
-	private static String header(String name, String value) {
-		return "\0" + (char) name.length() + name + (char) value.length() + value;
-	}
-
-	private static void send(DataOutputStream output, int type, int flags, int stream, byte[] payload)
-			throws IOException {
-		output.writeInt(payload.length << 8 | type);
-		output.writeByte(flags);
-		output.writeInt(stream);
-		output.write(payload);
 	}
 
 	@EnableAutoConfiguration
