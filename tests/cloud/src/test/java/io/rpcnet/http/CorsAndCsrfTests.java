@@ -65,6 +65,13 @@ class CorsAndCsrfTests {
 	}
 
 	@Test
+	void callWithoutCredentialsGetsAProblem() {
+		HttpResponse<String> response = node.post(WHO, "");
+		assertThat(response.statusCode()).isEqualTo(401);
+		assertThat(response.body()).contains("Authentication is required");
+	}
+
+	@Test
 	void callNeedsNoCsrfTokenButOtherPathsDo() {
 		assertThat(node.post(WHO, "", Users.password()).body()).isEqualTo("\"bob\"");
 		assertThat(WebNode.of(application, "").post("other", "", Users.password()).statusCode()).isIn(401, 403);
@@ -86,7 +93,8 @@ class CorsAndCsrfTests {
 		// tag::csrf[]
 		@Bean
 		SecurityFilterChain security(HttpSecurity http) {
-			http.authorizeHttpRequests((requests) -> requests.anyRequest().authenticated());
+			http.authorizeHttpRequests(
+					(requests) -> requests.requestMatchers("/rpc/**").permitAll().anyRequest().authenticated());
 			http.oauth2ResourceServer((server) -> server.jwt(Customizer.withDefaults()));
 			http.httpBasic(Customizer.withDefaults());
 			http.cors(Customizer.withDefaults());
