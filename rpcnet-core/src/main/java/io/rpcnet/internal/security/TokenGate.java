@@ -95,7 +95,9 @@ public final class TokenGate implements CallGate {
 			return Mono.error(withoutIssuer());
 		}
 		KnownCaller known = this.tokens.known(token, null);
-		return (known != null) ? Mono.just(known.caller()) : this.tokens.verify(token, null).map(KnownCaller::caller);
+		// A handler must not continue on one of the few threads that verify tokens
+		return (known != null) ? Mono.just(known.caller())
+				: this.tokens.verify(token, null).publishOn(Schedulers.parallel()).map(KnownCaller::caller);
 	}
 
 	private static RpcException withoutIssuer() {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -99,9 +100,11 @@ public final class HttpAcceptor {
 		return new LimitedRSocket(responder, this.limits.own(), this.limits.shared(), this.calls, responder);
 	}
 
-	// A responder that serves one call needs no event loop to confine its state
+	// A responder that serves one call needs no event loop to confine its state, but its
+	// handler must not run on the thread that has verified a token
 	private RpcResponder responder(SocketAddress address, CallOrigin origin) {
-		return new RpcResponder(this.runtime, new RpcPeer(address, null, Runnable::run), PayloadCodecs.JSON, null,
+		return new RpcResponder(this.runtime,
+				new RpcPeer(address, null, (task) -> Schedulers.parallel().schedule(task)), PayloadCodecs.JSON, null,
 				origin, this.counter, this.limits);
 	}
 

@@ -31,6 +31,14 @@ interface PermissionBehaviour extends Fixture {
 	}
 
 	@Test
+	default void handlerDoesNotRunOnTheThreadThatVerifiedANewToken() {
+		Context newcomer = withToken(issuer().token((claims) -> claims.subject(newId())));
+		assertThat(shop().inspect().contextWrite(newcomer).block(SOON).thread()).doesNotContain("rpcnet-tokens");
+		newcomer = withToken(issuer().token((claims) -> claims.subject(newId())));
+		assertThat(vault().thread().contextWrite(newcomer).block(SOON)).doesNotContain("rpcnet-tokens");
+	}
+
+	@Test
 	default void oneWayCallWithPermissionIsExecuted() {
 		String id = newId();
 		vault().lock(id).contextWrite(withToken(issuer().token("vault:open"))).block(SOON);

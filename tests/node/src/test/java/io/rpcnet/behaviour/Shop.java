@@ -67,7 +67,7 @@ interface Shop {
 	 * The context of a call, as the handler sees it.
 	 */
 	record Seen(String requestId, Duration remaining, Map<String, String> metadata, Map<String, String> tags,
-			String caller) {
+			String thread, String caller) {
 
 	}
 

@@ -104,7 +104,7 @@ class ShopService implements Shop {
 	public Mono<Shop.Seen> inspect() {
 		return Mono.deferContextual((reactor) -> Mono.just(RpcContext.from(reactor)))
 			.map((call) -> new Shop.Seen(call.requestId(), call.remaining(), call.metadata(), call.tags(),
-					(call.principal() != null) ? call.principal().getName() : null));
+					Thread.currentThread().getName(), (call.principal() != null) ? call.principal().getName() : null));
 	}
 
 	@Override

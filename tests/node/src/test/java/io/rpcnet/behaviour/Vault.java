@@ -21,6 +21,9 @@ interface Vault {
 	/** Has no access rule. */
 	Mono<String> look(String id);
 
+	/** Return the name of the handler's thread. */
+	Mono<String> thread();
+
 	Mono<String> open(String id);
 
 	Flux<String> watch(String id);
@@ -42,6 +45,11 @@ interface Vault {
 			this.ledger.started(id, "vault");
 			return Mono.deferContextual((reactor) -> Mono.justOrEmpty(RpcContext.from(reactor).principal()))
 				.map(Principal::getName);
+		}
+
+		@Override
+		public Mono<String> thread() {
+			return Mono.just(Thread.currentThread().getName());
 		}
 
 		@Override
