@@ -145,6 +145,7 @@
 	spring-security-config (tests)  @PreAuthorize on services
 	spring-messaging (tests)   listeners of messages, which are no methods for callers
 	spring-jdbc, h2 (tests)    a real transaction, which a cancelled call must not damage
+	jakarta.transaction-api (tests)  its @Transactional, which contradicts @RpcNonBlocking
 	kubernetes-client-api (tests)  Kubernetes' types, which manifests must fit
 	awaitility (tests)         waiting for conditions, never for time
 	opensearch, transport-netty4-client (tests, profile logs)  a server that takes the log lines of nodes

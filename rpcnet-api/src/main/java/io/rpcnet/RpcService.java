@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
  * <p>
  * The RPC listener starts if there is at least one such bean. A method that returns
  * {@code Mono} or {@code Flux} is called on an event loop and must not block. Any other
- * method is called on a thread that may block.
+ * method is called on a thread that may block, unless it has {@link RpcNonBlocking}.
  * <p>
  * Place the annotation on the class or on a {@code @Bean} method. It must be on the
  * {@code @Bean} method if that method declares a different return type and does not

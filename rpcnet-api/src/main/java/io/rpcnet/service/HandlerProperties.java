@@ -9,7 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * Configuration properties for handlers, bound to {@code rpcnet.server.handlers}. Only
- * the concurrency limits affect reactive handlers, which run on event loops.
+ * the concurrency limits affect reactive and non-blocking handlers, which run on event
+ * loops.
  *
  * @param maxThreads Maximum number of threads that run blocking handlers. When all
  * threads are busy, additional calls wait in a queue. Has no effect if

@@ -1,6 +1,7 @@
 package io.rpcnet.service;
 
 import java.time.Duration;
+import java.util.List;
 
 import io.micrometer.context.ContextRegistry;
 import org.springframework.beans.factory.ObjectProvider;
@@ -36,7 +37,9 @@ import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
 import io.rpcnet.internal.export.CatalogService;
 import io.rpcnet.internal.export.HealthService;
+import io.rpcnet.internal.export.NonServiceBeans;
 import io.rpcnet.internal.export.RetryableContracts;
+import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.export.UnannotatedExceptions;
 import io.rpcnet.internal.log.MdcAccessor;
@@ -99,7 +102,9 @@ public final class RpcServiceAutoConfiguration {
 		if (server.ssl().enabled()) {
 			tlsContexts.ifAvailable(TlsContexts::openAhead);
 		}
-		RouteTable routes = new RouteTable(ServiceBeans.in(beans),
+		List<ServiceBean> services = ServiceBeans.in(beans);
+		NonServiceBeans.check(beans, services);
+		RouteTable routes = new RouteTable(services,
 				PayloadCodecs.with(codecs.orderedStream().toList(), () -> modules.orderedStream().toList()), handlers,
 				CallMonitor.of(monitors.orderedStream().toList()));
 		routes.addBuiltIn(new HealthService(application.getEnvironment().getProperty("spring.application.version"),
@@ -148,8 +153,8 @@ public final class RpcServiceAutoConfiguration {
 			ObjectProvider<RouteForwarder> forwarder, Environment environment, ConfigurableListableBeanFactory beans,
 			Callers callers, HandlerProperties handlers) {
 		rules.ifAvailable(routes::protect);
-		HandlerSettings settings = HandlerSettings.read(environment, routes.contracts());
-		routes.apply(InterruptPolicy.read(handlers, settings, beans, routes.contracts()), new HandlerLimits(settings));
+		HandlerSettings settings = HandlerSettings.read(environment, routes);
+		routes.apply(InterruptPolicy.read(handlers, settings, beans, routes), new HandlerLimits(settings));
 		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
 				new FailureMapper(mappers.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),

@@ -93,7 +93,8 @@ public final class ClientInvoker {
 		if (Schedulers.isInNonBlockingThread()) {
 			throw new IllegalStateException(
 					("'%s' returns a plain value, so calling it blocks, but the thread %s must not block. "
-							+ "Return a Mono from the contract's method, or call it on another thread.")
+							+ "Return a Mono from the contract's method, or call it on another thread. "
+							+ "If the caller has @RpcNonBlocking, you can also remove that annotation.")
 						.formatted(method.contractMethod().route(), Thread.currentThread().getName()));
 		}
 		Object value = block(method, result);

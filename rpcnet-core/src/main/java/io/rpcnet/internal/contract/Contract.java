@@ -67,7 +67,12 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 			.toList();
 	}
 
-	static boolean isOfFramework(Class<?> type) {
+	/**
+	 * Return whether a type belongs to the JDK or a framework.
+	 * @param type the type
+	 * @return false for the types of an application
+	 */
+	public static boolean isOfFramework(Class<?> type) {
 		return FOREIGN_PACKAGES.stream().anyMatch(type.getName()::startsWith);
 	}
 
@@ -95,6 +100,7 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 					"The contract '%s' of %s has the invalid version %d.".formatted(name, type.getName(), version),
 					"Versions start at 1: correct @RpcContract(version = …).");
 		}
+		NonBlockingMethods.requireNoneOnInterfaces(type);
 		Map<String, Method> methods = methods(type, name);
 		if (methods.isEmpty()) {
 			throw new FailureAnalyzedException(

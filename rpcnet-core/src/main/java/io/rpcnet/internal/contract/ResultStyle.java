@@ -1,7 +1,8 @@
 package io.rpcnet.internal.contract;
 
 /**
- * How a method returns its result. This decides on which thread it is called.
+ * How a method returns its result. This decides on which thread it is called, unless the
+ * service declares that it never blocks.
  */
 public enum ResultStyle {
 
@@ -24,6 +25,14 @@ public enum ResultStyle {
 	FUTURE,
 
 	/** The value itself, or void. Called on a thread that may block. */
-	PLAIN
+	PLAIN;
+
+	/**
+	 * Return whether the signature itself promises that the method does not block.
+	 * @return false for plain values and futures
+	 */
+	public boolean isReactive() {
+		return this == REACTIVE || this == SUSPENDING;
+	}
 
 }

@@ -43,7 +43,7 @@ public final class ServiceBeans {
 				: new ServiceBean(name, bean, () -> new ServiceTypes(beans).of(name, bean), factory(name, beans));
 	}
 
-	private static @Nullable Method factory(String name, ConfigurableListableBeanFactory beans) {
+	static @Nullable Method factory(String name, ConfigurableListableBeanFactory beans) {
 		String target = ScopedProxyUtils.getTargetBeanName(name);
 		String made = beans.containsBeanDefinition(target) ? target : name;
 		return (beans.containsBeanDefinition(made)

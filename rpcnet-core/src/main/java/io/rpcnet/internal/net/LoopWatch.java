@@ -99,7 +99,8 @@ final class LoopWatch {
 		if (this.warned.add(route)) {
 			logger.warn(
 					"'{}' has blocked the event loop {} for more than a second, at {}, which delays "
-							+ "all calls on its connections. Change the method to return a plain value, or run "
+							+ "all calls on its connections. If @RpcNonBlocking applies to the method, remove the "
+							+ "annotation. Otherwise, change the method to return a plain value, or run "
 							+ "the blocking code on Schedulers.boundedElastic()",
 					route, loop.thread.getName(), loop.place());
 		}

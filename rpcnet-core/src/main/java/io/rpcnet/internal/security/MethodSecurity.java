@@ -9,7 +9,6 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.ResultStyle;
 
 /**
  * Checks how Spring Security's method security treats services. Refers to its types by
@@ -40,16 +39,11 @@ final class MethodSecurity {
 					.flatMap((service) -> service.contract()
 						.methods()
 						.stream()
-						.filter(MethodSecurity::isBlocking)
+						.filter((method) -> !method.result().style().isReactive())
 						.filter((method) -> isChecked(method, service.service())))
 					.map(ContractMethod::route)
 					.sorted()
 					.toList();
-	}
-
-	private static boolean isBlocking(ContractMethod method) {
-		ResultStyle style = method.result().style();
-		return style == ResultStyle.PLAIN || style == ResultStyle.FUTURE;
 	}
 
 	/**

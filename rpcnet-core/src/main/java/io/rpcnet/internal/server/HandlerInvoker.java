@@ -1,7 +1,6 @@
 package io.rpcnet.internal.server;
 
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import io.micrometer.context.ContextSnapshot;
@@ -23,22 +22,16 @@ import io.rpcnet.internal.wire.BorrowedPayload;
 /**
  * Invokes the handler of a call on the right thread, with the context of the call.
  * <p>
- * Reactive and suspending methods run on the event loop, or on one of Reactor's parallel
- * threads if the payload is large. All other methods run on the handler scheduler, each
- * as a {@link HandlerTask}. Both kinds see the thread-locals that belong to the Reactor
- * context.
+ * Reactive and suspending methods, and those that are declared not to block, run on the
+ * event loop, or on one of Reactor's parallel threads if the payload is large. All other
+ * methods run on the handler scheduler, each as a {@link HandlerTask}. Both kinds see the
+ * thread-locals that belong to the Reactor context.
  */
 final class HandlerInvoker {
 
 	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().build();
 
 	private HandlerInvoker() {
-	}
-
-	/** Return whether the handler of a method runs on the handler scheduler. */
-	static boolean mayBlock(ContractMethod method) {
-		ResultStyle style = method.result().style();
-		return style == ResultStyle.FUTURE || style == ResultStyle.PLAIN;
 	}
 
 	/**
@@ -57,13 +50,13 @@ final class HandlerInvoker {
 			return;
 		}
 		ContractMethod.Result result = call.serviceMethod().contractMethod().result();
-		if (result.style() == ResultStyle.REACTIVE && !result.optional()) {
-			invokeReactive(call, CallArguments.read(call, payload), subscriber);
-			return;
-		}
-		if (mayBlock(call.serviceMethod().contractMethod())) {
+		if (call.serviceMethod().mayBlock()) {
 			// Another thread reads the arguments, when the buffer may hold another frame
 			BorrowedPayload.keep(payload);
+		}
+		else if (result.style() != ResultStyle.SUSPENDING && !result.optional()) {
+			invokeReactive(call, CallArguments.read(call, payload), subscriber);
+			return;
 		}
 		result(call, () -> CallArguments.read(call, payload)).subscribe(subscriber);
 	}
@@ -116,20 +109,20 @@ final class HandlerInvoker {
 		ServiceMethod method = call.serviceMethod();
 		ContractMethod.Result declared = method.contractMethod().result();
 		Mono<Object> result = switch (declared.style()) {
-			case REACTIVE -> Mono.fromDirect(reactiveResults(call, arguments));
+			case REACTIVE -> reactiveResult(call, arguments);
 			// Kotlin's Unit is not a result
 			case SUSPENDING -> (declared.type() != null) ? method.invokeSuspending(arguments)
 					: method.invokeSuspending(arguments).ignoreElement();
-			case FUTURE -> blockingResult(call, arguments).flatMap((future) -> await(method, future));
-			case PLAIN -> blockingResult(call, arguments);
+			case FUTURE -> method.mayBlock()
+					? blockingResult(call, arguments).flatMap((future) -> Mono.fromDirect(method.publisher(future)))
+					: reactiveResult(call, arguments);
+			case PLAIN -> method.mayBlock() ? blockingResult(call, arguments) : reactiveResult(call, arguments);
 		};
 		return declared.optional() ? result.mapNotNull(HandlerInvoker::unwrap) : result;
 	}
 
-	// Cancelling a future skips its remaining stages, and hides their failure
-	private static Mono<Object> await(ServiceMethod method, Object future) {
-		return (!method.isInterruptedOnCancel() && future instanceof CompletionStage<?> stage)
-				? Mono.fromFuture(stage.toCompletableFuture(), true) : Mono.fromDirect(method.publisher(future));
+	private static Mono<Object> reactiveResult(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		return Mono.fromDirect(reactiveResults(call, arguments));
 	}
 
 	private static Flux<Object> reactiveResults(ServerCall call, Supplier<@Nullable Object[]> arguments) {

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.server;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -31,17 +30,16 @@ public final class HandlerSettings {
 
 	/**
 	 * Read the properties.
-	 * @param exported the contracts of the application's services
 	 * @throws RuntimeException if a property names an unknown contract or method, or has
 	 * an invalid value
 	 */
-	public static HandlerSettings read(Environment environment, List<Contract> exported) {
+	public static HandlerSettings read(Environment environment, RouteTable routes) {
 		Map<String, Object> keys = RelaxedNameSource.keys(environment, CONTRACTS);
 		if (keys.isEmpty()) {
 			return new HandlerSettings(Map.of());
 		}
 		ConfigurableNames names = new ConfigurableNames(CONTRACTS, "exported contracts",
-				exported.stream().map(Contract::name).distinct().sorted().toList(),
+				routes.contracts().stream().map(Contract::name).distinct().sorted().toList(),
 				"In YAML, write a name with dots as \"[text.WordCount]\". In an "
 						+ "environment variable, write it as TEXTWORDCOUNT.");
 		Map<String, String> namesByKey = names.namesByKey(keys.keySet());
@@ -50,18 +48,18 @@ public final class HandlerSettings {
 					ConfigurableNames.key(CONTRACTS, key), "a contract"));
 		HandlerSettings settings = new HandlerSettings(
 				RelaxedNameSource.bind(environment, CONTRACTS, HandlerProperties.Contract.class));
-		namesByKey.forEach(
-				(key, name) -> settings.check(ConfigurableNames.key(CONTRACTS, key), keys.get(key), name, exported));
+		namesByKey
+			.forEach((key, name) -> settings.check(ConfigurableNames.key(CONTRACTS, key), keys.get(key), name, routes));
 		return settings;
 	}
 
-	private void check(String path, @Nullable Object keys, String name, List<Contract> exported) {
+	private void check(String path, @Nullable Object keys, String name, RouteTable routes) {
 		requirePositive(contract(name).maxConcurrentRequests(), path + ".max-concurrent-requests");
 		Map<String, Boolean> blocking = new TreeMap<>();
-		exported.stream()
-			.filter((contract) -> contract.name().equals(name))
-			.flatMap((contract) -> contract.methods().stream())
-			.forEach((method) -> blocking.merge(method.name(), HandlerInvoker.mayBlock(method), Boolean::logicalOr));
+		routes.applicationMethods()
+			.filter((method) -> method.contractMethod().service().equals(name))
+			.forEach((method) -> blocking.merge(method.contractMethod().name(), method.isInterruptible(),
+					Boolean::logicalOr));
 		Map<String, Object> methods = RelaxedNameSource.methodKeys(keys);
 		new ConfigurableNames(path + ".methods", "methods of '%s'".formatted(name), blocking.keySet(), "")
 			.namesByKey(methods.keySet())
@@ -73,8 +71,8 @@ public final class HandlerSettings {
 				requirePositive(own.maxConcurrentRequests(), methodPath + ".max-concurrent-requests");
 				if (own.interruptOnCancel() != null && !blocking.getOrDefault(method, false)) {
 					throw new InvalidConfigurationPropertyValueException(methodPath, methods.get(key),
-							("'%s.%s' is reactive or suspending, so it has no thread to interrupt, and is always "
-									+ "cancelled with its call. Remove the property.")
+							("'%s.%s' is reactive, suspending or @RpcNonBlocking, so it has no thread to interrupt, and is "
+									+ "always cancelled with its call. Remove the property.")
 								.formatted(name, method));
 				}
 			});

@@ -11,7 +11,6 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
-import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.service.HandlerProperties;
 
@@ -40,16 +39,14 @@ public final class InterruptPolicy {
 
 	/**
 	 * Read the policy, and log it if the default applies because of a database.
-	 * @param exported the contracts of the application's services
 	 */
 	public static InterruptPolicy read(HandlerProperties properties, HandlerSettings settings,
-			ConfigurableListableBeanFactory beans, List<Contract> exported) {
+			ConfigurableListableBeanFactory beans, RouteTable routes) {
 		Boolean configured = properties.interruptOnCancel();
 		String database = (configured != null) ? null : findDatabaseBean(beans);
 		InterruptPolicy policy = new InterruptPolicy((configured != null) ? configured : (database == null), settings);
-		if (database != null && exported.stream()
-			.flatMap((contract) -> contract.methods().stream())
-			.anyMatch((method) -> HandlerInvoker.mayBlock(method) && policy.configured(method) == null)) {
+		if (database != null && routes.applicationMethods()
+			.anyMatch((method) -> method.mayBlock() && policy.configured(method.contractMethod()) == null)) {
 			logger.info("Blocking handlers are not interrupted when their call is cancelled, because the application "
 					+ "has a DataSource or a transaction manager (bean '{}'). To interrupt them, set "
 					+ "'rpcnet.server.handlers.interrupt-on-cancel' to true", database);

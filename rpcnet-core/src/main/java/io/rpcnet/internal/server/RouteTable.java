@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.NonBlockingMethods;
 import io.rpcnet.internal.export.Health;
 import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.security.AccessRule;
@@ -77,9 +79,11 @@ public final class RouteTable {
 				Interaction.REQUEST_RESPONSE);
 		for (ServiceBean service : services) {
 			List<Contract> exported = service.contracts();
+			Set<ContractMethod> nonBlocking = NonBlockingMethods.find(service.type().get(), service.factory(),
+					exported);
 			for (Contract contract : exported) {
 				requireNotReserved(contract);
-				add(contract, service.bean());
+				add(contract, service.bean(), nonBlocking);
 				this.ruled.add(new Ruled(contract, () -> service.export(contract, exported)));
 			}
 		}
@@ -102,7 +106,7 @@ public final class RouteTable {
 	public void addBuiltIn(Object service) {
 		List<Contract> contracts = Contract.exportedBy(service.getClass());
 		contracts.forEach((contract) -> {
-			add(contract, service);
+			add(contract, service, Set.of());
 			// Any peer that can connect may ask for the health of this node
 			if (contract.type() != Health.class) {
 				this.ruled
@@ -120,17 +124,17 @@ public final class RouteTable {
 	 */
 	public void addBuiltIn(Object service, Map<String, AccessRule> rules) {
 		Contract.exportedBy(service.getClass()).forEach((contract) -> {
-			add(contract, service);
+			add(contract, service, Set.of());
 			protect(contract, (method) -> Objects.requireNonNull(rules.get(method.name()), method::route));
 		});
 		this.names = new RouteNames(this.routes.keySet());
 	}
 
-	private void add(Contract contract, Object service) {
+	private void add(Contract contract, Object service, Set<ContractMethod> nonBlocking) {
 		this.contracts.add(contract);
 		contract.methods()
-			.forEach((method) -> add(contract,
-					new ServiceMethod(method, contract.version(), service, this.formats, this.handlers, this.monitor)));
+			.forEach((method) -> add(contract, new ServiceMethod(method, contract.version(), service,
+					nonBlocking.contains(method), this.formats, this.handlers, this.monitor)));
 	}
 
 	private void add(Contract contract, ServiceMethod added) {
@@ -239,6 +243,11 @@ public final class RouteTable {
 
 	Stream<ServiceMethod> methods() {
 		return this.routes.values().stream().flatMap(List::stream);
+	}
+
+	/** Return the methods of the application's services. */
+	Stream<ServiceMethod> applicationMethods() {
+		return methods().filter((method) -> !Contract.isBuiltIn(method.contractMethod().route()));
 	}
 
 	/**

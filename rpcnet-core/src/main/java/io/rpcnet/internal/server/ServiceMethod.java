@@ -6,6 +6,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
@@ -30,6 +31,7 @@ import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.security.AccessRule;
 
 /**
@@ -43,6 +45,8 @@ final class ServiceMethod {
 	private final int version;
 
 	private final Object service;
+
+	private final boolean mayBlock;
 
 	private final MethodHandle handle;
 
@@ -65,17 +69,17 @@ final class ServiceMethod {
 
 	private volatile HandlerLimits.@Nullable Limit limit;
 
-	ServiceMethod(ContractMethod method, int version, Object service, List<PayloadCodec> formats, Scheduler handlers,
-			CallMonitor monitor) {
+	ServiceMethod(ContractMethod method, int version, Object service, boolean nonBlocking, List<PayloadCodec> formats,
+			Scheduler handlers, CallMonitor monitor) {
 		this.method = method;
 		this.version = version;
 		this.service = service;
+		this.mayBlock = !nonBlocking && !method.result().style().isReactive();
 		this.handle = handle(method.javaMethod(), service);
 		this.codecs = new MethodCodecs(method, formats);
 		this.codecs.check(method);
 		this.handlers = handlers;
-		this.queue = (handlers instanceof HandlerPool pool && HandlerInvoker.mayBlock(method))
-				? pool.addMethod(method.service()) : null;
+		this.queue = (handlers instanceof HandlerPool pool && this.mayBlock) ? pool.addMethod(method.service()) : null;
 		this.monitor = monitor.monitor(Side.SERVER, method);
 		this.contract = method.service();
 		this.name = method.name();
@@ -109,6 +113,16 @@ final class ServiceMethod {
 
 	Object service() {
 		return this.service;
+	}
+
+	/** Return whether the handler runs on the handler scheduler. */
+	boolean mayBlock() {
+		return this.mayBlock;
+	}
+
+	/** Return whether a cancellation could interrupt a thread, or cancel a future. */
+	boolean isInterruptible() {
+		return this.mayBlock || this.method.result().style() == ResultStyle.FUTURE;
 	}
 
 	Interaction interaction() {
@@ -198,8 +212,16 @@ final class ServiceMethod {
 		}
 	}
 
-	/** Adapt the return value of a method that is reactive or returns a future. */
+	/** Adapt the return value of the Java method. */
 	Publisher<Object> publisher(@Nullable Object result) {
+		ResultStyle style = this.method.result().style();
+		if (style == ResultStyle.PLAIN || (style == ResultStyle.FUTURE && result == null)) {
+			return Mono.justOrEmpty(result);
+		}
+		// Cancelling a future skips its remaining stages, and hides their failure
+		if (style == ResultStyle.FUTURE && !this.interruptedOnCancel && result instanceof CompletionStage<?> stage) {
+			return Mono.fromFuture(stage.toCompletableFuture(), true);
+		}
 		ReactiveAdapter adapter = this.method.result().adapter();
 		if (result == null || adapter == null) {
 			throw new IllegalStateException(

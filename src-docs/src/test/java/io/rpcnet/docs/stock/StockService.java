@@ -11,6 +11,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContext;
+import io.rpcnet.RpcNonBlocking;
 import io.rpcnet.RpcService;
 
 @RpcService
@@ -27,10 +28,13 @@ class StockService implements Stock {
 		return counted;
 	}
 
+	// tag::nonblocking[]
 	@Override
+	@RpcNonBlocking
 	public Optional<Shelf> shelfOf(String article) {
 		return this.pieces.containsKey(article) ? Optional.of(new Shelf(3, "b")) : Optional.empty();
 	}
+	// end::nonblocking[]
 
 	@Override
 	public CompletableFuture<Integer> reserve(String article, int pieces) {

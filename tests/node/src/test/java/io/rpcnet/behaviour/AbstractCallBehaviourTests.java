@@ -16,7 +16,8 @@ import io.rpcnet.security.TestIssuer;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(OutputCaptureExtension.class)
-abstract class AbstractCallBehaviourTests implements CallBehaviour, ErrorBehaviour, PermissionBehaviour {
+abstract class AbstractCallBehaviourTests
+		implements CallBehaviour, ErrorBehaviour, PermissionBehaviour, NonBlockingBehaviour {
 
 	private final TestCluster cluster;
 
@@ -41,8 +42,9 @@ abstract class AbstractCallBehaviourTests implements CallBehaviour, ErrorBehavio
 				"rpcnet.security.identities.[director.example.com]=*",
 				"rpcnet.security.identities.[worker-1.example.com]=*", "rpcnet.access-log.info=true",
 				"rpcnet.access-log.slow=0s");
-		this.cluster
-			.start("--rpcnet.server.handlers.contracts.[behaviour.Shop].methods.exclusive.max-concurrent-requests=1");
+		this.cluster.start(
+				"--rpcnet.server.handlers.contracts.[behaviour.Shop].methods.exclusive.max-concurrent-requests=1",
+				"--rpcnet.server.handlers.contracts.[behaviour.Prices].methods.quote.max-concurrent-requests=1");
 	}
 
 	@AfterAll

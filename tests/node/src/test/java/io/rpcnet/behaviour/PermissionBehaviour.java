@@ -99,7 +99,7 @@ interface PermissionBehaviour extends Fixture {
 		return cluster().client(Vault.class);
 	}
 
-	private static Context withToken(String token) {
+	static Context withToken(String token) {
 		Jwt unverified = Jwt.withTokenValue(token).header("alg", "none").subject("unverified").build();
 		return ReactiveSecurityContextHolder.withAuthentication(new JwtAuthenticationToken(unverified));
 	}

@@ -120,15 +120,18 @@ class ShopService implements Shop {
 	}
 
 	/**
-	 * Changes the result of one method, and rejects another.
+	 * Changes the results of two methods, and rejects another.
 	 */
 	static class Interceptor implements RpcServerInterceptor {
+
+		static final int FEE = 100;
 
 		@Override
 		public Flux<Object> intercept(Call call, Chain chain) {
 			return switch (call.route()) {
 				case "behaviour.Shop.intercepted" -> chain.proceed().map((result) -> result + " and interceptor");
 				case "behaviour.Shop.blocked" -> Flux.error(new RpcException(RpcStatus.PERMISSION_DENIED, "Closed"));
+				case "behaviour.Prices.total" -> chain.proceed().map((total) -> (int) total + FEE);
 				default -> chain.proceed();
 			};
 		}

@@ -3,6 +3,7 @@ package io.rpcnet.behaviour;
 import java.nio.file.Path;
 import java.util.List;
 
+import jakarta.validation.Validation;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -62,7 +63,8 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	@EnableAutoConfiguration
-	@ImportRpcClients(types = { Jobs.class, Reports.class, Reports.Neighbour.class, Shop.class, Vault.class })
+	@ImportRpcClients(
+			types = { Jobs.class, Reports.class, Reports.Neighbour.class, Shop.class, Vault.class, Prices.class })
 	static class CallerApplication {
 
 	}
@@ -79,7 +81,7 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	@EnableAutoConfiguration
-	@Import({ JobsService.class, ShopService.class, Vault.Service.class, Feed.Service.class,
+	@Import({ JobsService.class, ShopService.class, Vault.Service.class, Feed.Service.class, Prices.Service.class,
 			ShopService.Interceptor.class })
 	static class ShopApplication {
 
@@ -87,6 +89,8 @@ final class TestNodes implements AutoCloseable {
 		static MethodValidationPostProcessor methodValidation() {
 			MethodValidationPostProcessor validation = new MethodValidationPostProcessor();
 			validation.setProxyTargetClass(true);
+			// By default, the first call creates it, and reads files on its event loop
+			validation.setValidatorFactory(Validation.buildDefaultValidatorFactory());
 			return validation;
 		}
 

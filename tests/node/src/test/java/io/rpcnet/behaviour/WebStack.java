@@ -33,11 +33,10 @@ enum WebStack {
 	 */
 	List<String> arguments() {
 		List<String> arguments = new ArrayList<>(this.selection);
-		arguments
-			.addAll(List.of("--server.address=127.0.0.1", "--server.port=0", "--rpcnet.http.contracts=behaviour.*",
-					"--rpcnet.http.anonymous=behaviour.Jobs,behaviour.Reports,behaviour.Neighbour,"
-							+ "behaviour.Shop,behaviour.Stock,behaviour.Feed",
-					"--rpcnet.http.heartbeat-interval=500ms"));
+		arguments.addAll(List.of("--server.address=127.0.0.1", "--server.port=0", "--rpcnet.http.contracts=behaviour.*",
+				"--rpcnet.http.anonymous=behaviour.Jobs,behaviour.Reports,behaviour.Neighbour,"
+						+ "behaviour.Shop,behaviour.Stock,behaviour.Feed,behaviour.Prices",
+				"--rpcnet.http.heartbeat-interval=500ms"));
 		return arguments;
 	}
 

@@ -20,6 +20,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcNonBlocking;
 import io.rpcnet.RpcService;
 import io.rpcnet.service.RpcServerInterceptor;
 
@@ -31,7 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SecurityContextTests {
 
-	private static final List<String> SHAPES = List.of("value", "future", "mono", "optional", "many", "channel");
+	private static final List<String> SHAPES = List.of("value", "quick", "future", "mono", "optional", "many",
+			"channel");
 
 	// All calls share one handler thread and the event loop of their connection
 	@RegisterExtension
@@ -49,8 +51,9 @@ class SecurityContextTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "false,value", "false,future", "false,mono", "false,optional", "false,many", "false,channel",
-			"true,value", "true,future", "true,mono", "true,optional", "true,many", "true,channel" })
+	@CsvSource({ "false,value", "false,quick", "false,future", "false,mono", "false,optional", "false,many",
+			"false,channel", "true,value", "true,quick", "true,future", "true,mono", "true,optional", "true,many",
+			"true,channel" })
 	void whenAHandlerBecomesSomebodyThenNoOtherCallDoes(boolean isIntercepted, String shape) {
 		try (RawCaller caller = RawCaller.connect(isIntercepted ? intercepted : plain, null)) {
 			assertThat(call(caller, shape, "true")).isEqualTo("\"system\"");
@@ -71,6 +74,8 @@ class SecurityContextTests {
 	interface Names {
 
 		String value(boolean becomes);
+
+		String quick(boolean becomes);
 
 		CompletableFuture<String> future(boolean becomes);
 
@@ -98,6 +103,12 @@ class SecurityContextTests {
 
 		@Override
 		public String value(boolean becomes) {
+			return name(becomes);
+		}
+
+		@Override
+		@RpcNonBlocking
+		public String quick(boolean becomes) {
 			return name(becomes);
 		}
 

@@ -1,0 +1,145 @@
+package io.rpcnet.internal.contract;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+import io.rpcnet.RpcNonBlocking;
+
+/**
+ * Finds the methods of a service to which {@link RpcNonBlocking} applies, and rejects
+ * annotations that would have no effect.
+ */
+public final class NonBlockingMethods {
+
+	private final Class<?> service;
+
+	/** The method of the service's class for each exported method. */
+	private final Map<ContractMethod, Method> handlers = new LinkedHashMap<>();
+
+	private NonBlockingMethods(Class<?> service, List<Contract> contracts) {
+		this.service = service;
+		contracts.forEach((contract) -> contract.methods()
+			.forEach((method) -> this.handlers.put(method,
+					AopUtils.getMostSpecificMethod(method.javaMethod(), service))));
+	}
+
+	/**
+	 * Return the methods that run on an event loop only because of the annotation.
+	 * @param service the class of the service, not of a proxy
+	 * @param factory the {@code @Bean} method that creates the service, or null
+	 * @param contracts all contracts of the service
+	 * @throws FailureAnalyzedException if an annotation has no effect, or is wrong
+	 */
+	public static Set<ContractMethod> find(Class<?> service, @Nullable Method factory, List<Contract> contracts) {
+		requireNoneOnInterfaces(service);
+		List<AnnotatedElement> places = Stream
+			.concat(annotatedIn(service), Stream.ofNullable(factory).filter(NonBlockingMethods::isAnnotated))
+			.toList();
+		if (places.isEmpty()) {
+			return Set.of();
+		}
+		NonBlockingMethods methods = new NonBlockingMethods(service, contracts);
+		return places.stream()
+			.flatMap((place) -> methods.affectedBy(place, place.equals(factory)).stream())
+			.collect(Collectors.toSet());
+	}
+
+	static void requireNoneOnInterfaces(Class<?> type) {
+		for (Class<?> implemented : ClassUtils.getAllInterfacesForClassAsSet(type)) {
+			annotatedIn(implemented).findFirst().ifPresent((place) -> {
+				throw new FailureAnalyzedException(
+						"@RpcNonBlocking on %s has no effect, because it describes an implementation, not an interface."
+							.formatted(describe(place)),
+						"Move the annotation to the class of the service, or to its method.");
+			});
+			Arrays.stream(implemented.getInterfaces()).forEach(NonBlockingMethods::requireNoneOnInterfaces);
+		}
+	}
+
+	/**
+	 * Return the annotated classes and methods among a type and its superclasses, except
+	 * for {@code @Bean} methods, whose annotation belongs to the bean that they create.
+	 */
+	public static Stream<AnnotatedElement> annotatedIn(Class<?> type) {
+		return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+			.filter((each) -> !Contract.isOfFramework(each))
+			.flatMap((each) -> Stream.<AnnotatedElement>concat(Stream.of(each),
+					Arrays.stream(ReflectionUtils.getDeclaredMethods(each))
+						.filter((method) -> !method.isSynthetic() && method.getDeclaringClass() == each)))
+			.filter((place) -> isAnnotated(place) && !MergedAnnotations.from(place).isPresent(Bean.class));
+	}
+
+	/** Return whether a class or method itself has the annotation. */
+	public static boolean isAnnotated(AnnotatedElement place) {
+		return MergedAnnotations.from(place).isPresent(RpcNonBlocking.class);
+	}
+
+	/** Return the name of a class or method, for messages. */
+	public static String describe(AnnotatedElement place) {
+		return (place instanceof Method method) ? ClassUtils.getQualifiedMethodName(method)
+				: ((Class<?>) place).getName();
+	}
+
+	private List<ContractMethod> affectedBy(AnnotatedElement place, boolean isFactory) {
+		List<ContractMethod> exported = isFactory ? List.copyOf(this.handlers.keySet()) : exportedOf(place);
+		if (exported.isEmpty()) {
+			throw new FailureAnalyzedException(
+					"@RpcNonBlocking on %s has no effect, because it applies to no exported method of %s."
+						.formatted(describe(place), this.service.getName()),
+					"Move the annotation to the method that implements the contract or to its class, or remove it.");
+		}
+		List<ContractMethod> plain = exported.stream()
+			.filter((method) -> !method.result().style().isReactive())
+			.toList();
+		if (plain.isEmpty()) {
+			throw new FailureAnalyzedException(
+					"@RpcNonBlocking on %s has no effect, because reactive and suspending methods always run on an event loop."
+						.formatted(describe(place)),
+					"Remove the annotation.");
+		}
+		List<ContractMethod> affected = plain.stream()
+			.filter((method) -> isFactory || isImplementedBy(place, handler(method)))
+			.toList();
+		affected.forEach(
+				(method) -> BlockingDeclarations.requireNone(method, handler(method), this.service, describe(place)));
+		return affected;
+	}
+
+	// Includes overridden methods, because other services may inherit their
+	// implementation
+	private List<ContractMethod> exportedOf(AnnotatedElement place) {
+		Set<Method> implemented = ((place instanceof Method method) ? Stream.of(method)
+				: Arrays.stream(((Class<?>) place).getMethods()))
+			.filter((method) -> !Modifier.isAbstract(method.getModifiers()))
+			.map((method) -> AopUtils.getMostSpecificMethod(method, this.service))
+			.collect(Collectors.toSet());
+		return this.handlers.keySet().stream().filter((method) -> implemented.contains(handler(method))).toList();
+	}
+
+	private static boolean isImplementedBy(AnnotatedElement place, Method handler) {
+		return (place instanceof Class<?> type) ? handler.getDeclaringClass().isAssignableFrom(type)
+				: place.equals(handler);
+	}
+
+	private Method handler(ContractMethod method) {
+		return Objects.requireNonNull(this.handlers.get(method));
+	}
+
+}

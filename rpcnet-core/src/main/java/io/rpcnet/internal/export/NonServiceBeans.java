@@ -1,0 +1,64 @@
+package io.rpcnet.internal.export;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+
+import io.rpcnet.RpcNonBlocking;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.NonBlockingMethods;
+
+/**
+ * Rejects {@link RpcNonBlocking} on beans that are not services, such as a bean to which
+ * a service delegates.
+ */
+public final class NonServiceBeans {
+
+	private NonServiceBeans() {
+	}
+
+	/**
+	 * Check all beans but the services, without creating any.
+	 * @throws FailureAnalyzedException if one has an annotation that no service shares
+	 */
+	public static void check(ConfigurableListableBeanFactory beans, List<ServiceBean> services) {
+		for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+			annotated(name, beans).filter((place) -> services.stream().noneMatch((service) -> has(service, place)))
+				.findFirst()
+				.ifPresent((place) -> {
+					throw new FailureAnalyzedException(
+							"@RpcNonBlocking on %s has no effect, because the bean '%s' is not a service."
+								.formatted(NonBlockingMethods.describe(place), name),
+							"Move the annotation to the @RpcService that calls this bean, or remove it.");
+				});
+		}
+	}
+
+	private static Stream<AnnotatedElement> annotated(String name, ConfigurableListableBeanFactory beans) {
+		Class<?> type = beans.getType(name, false);
+		Method factory = ServiceBeans.factory(name, beans);
+		try {
+			return Stream
+				.concat(Stream.ofNullable(type).flatMap(NonBlockingMethods::annotatedIn),
+						Stream.ofNullable(factory)
+							.filter((method) -> !Contract.isOfFramework(method.getDeclaringClass())
+									&& NonBlockingMethods.isAnnotated(method)))
+				.toList()
+				.stream();
+		}
+		catch (IllegalStateException ex) {
+			// The methods of a lazy bean may refer to classes that are absent
+			return Stream.empty();
+		}
+	}
+
+	private static boolean has(ServiceBean service, AnnotatedElement place) {
+		return place.equals(service.factory())
+				|| NonBlockingMethods.annotatedIn(service.type().get()).anyMatch(place::equals);
+	}
+
+}
