@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.RpcNonBlocking;
 import io.rpcnet.RpcService;
 import io.rpcnet.benchmarks.harness.BootApplications;
 import io.rpcnet.benchmarks.harness.CallerThreads;
@@ -23,8 +25,19 @@ public final class RpcNetServer implements EchoServer {
 
 	private final Observing observing;
 
+	private final Class<?> application;
+
 	public RpcNetServer(Observing observing) {
+		this(observing, Application.class);
+	}
+
+	private RpcNetServer(Observing observing, Class<?> application) {
 		this.observing = observing;
+		this.application = application;
+	}
+
+	public static RpcNetServer nonBlocking() {
+		return new RpcNetServer(Observing.METERS, NonBlockingApplication.class);
 	}
 
 	@Override
@@ -36,7 +49,7 @@ public final class RpcNetServer implements EchoServer {
 			settings.addAll(certificates.token().ofServer());
 		}
 		String address = BootApplications
-			.start(Application.class, certificates, this.observing, settings.toArray(String[]::new))
+			.start(this.application, certificates, this.observing, settings.toArray(String[]::new))
 			.getBean(RpcServer.class)
 			.advertisedAddress();
 		return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
@@ -46,6 +59,20 @@ public final class RpcNetServer implements EchoServer {
 	@EnableAutoConfiguration
 	@Import({ ReactiveEcho.class, BlockingEcho.class })
 	static class Application {
+
+	}
+
+	// Separate, because earlier commits lack the annotation
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class NonBlockingApplication {
+
+		@Bean
+		@RpcService
+		@RpcNonBlocking
+		EchoBlocking echo() {
+			return new BlockingEcho();
+		}
 
 	}
 

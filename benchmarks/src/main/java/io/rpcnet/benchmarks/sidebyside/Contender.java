@@ -43,12 +43,6 @@ enum Contender {
 	RPCNET("rpcnet", () -> new RpcNetServer(Observing.METERS), () -> new RpcNetClient(Observing.METERS),
 			EnumSet.allOf(Payload.class)),
 
-	/**
-	 * This starter as it was at other commits, each an {@link Entrant}.
-	 */
-	RPCNET_BEFORE("rpcnet-before", () -> new RpcNetServer(Observing.METERS), () -> new RpcNetClient(Observing.METERS),
-			EnumSet.allOf(Payload.class)),
-
 	RPCNET_UNOBSERVED("rpcnet-unobserved", () -> new RpcNetServer(Observing.NOTHING),
 			() -> new RpcNetClient(Observing.NOTHING), EnumSet.allOf(Payload.class)),
 
@@ -71,6 +65,9 @@ enum Contender {
 			() -> new RpcNetClient(Observing.METERS), EnumSet.allOf(Payload.class)),
 
 	RPCNET_BLOCKING("rpcnet-blocking", () -> new RpcNetServer(Observing.METERS), RpcNetBlockingClient::new,
+			EnumSet.of(Payload.RECORD)),
+
+	RPCNET_NONBLOCKING("rpcnet-nonblocking", RpcNetServer::nonBlocking, RpcNetBlockingClient::new,
 			EnumSet.of(Payload.RECORD)),
 
 	SPRING("spring", SpringServer::new, SpringClient::new, EnumSet.allOf(Payload.class)),

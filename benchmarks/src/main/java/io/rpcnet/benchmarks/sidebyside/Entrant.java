@@ -1,7 +1,7 @@
 package io.rpcnet.benchmarks.sidebyside;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.Library;
@@ -23,17 +23,28 @@ record Entrant(String label, Contender contender, String classPath) {
 	/**
 	 * Return who takes part.
 	 * @param asked the contenders that were asked for
-	 * @return these, and this starter as of each other commit, in the order of the table
+	 * @return these, and this starter as of each other commit, in the order of the table.
+	 * Other commits run the blocking contender if one with blocking callers is asked for,
+	 * and otherwise, or if asked for, the reactive one
 	 */
 	static List<Entrant> of(List<Contender> asked) {
-		List<Entrant> before = Library.before()
-			.stream()
-			.map((library) -> new Entrant(library.label(), Contender.RPCNET_BEFORE, library.classPath()))
-			.toList();
-		return Stream.of(Contender.values())
-			.flatMap((contender) -> (contender == Contender.RPCNET_BEFORE) ? before.stream()
-					: asked.stream().filter(contender::equals).map(Entrant::of))
-			.toList();
+		boolean blocking = asked.contains(Contender.RPCNET_BLOCKING) || asked.contains(Contender.RPCNET_NONBLOCKING);
+		List<Entrant> entrants = new ArrayList<>();
+		for (Contender contender : Contender.values()) {
+			if (asked.contains(contender)) {
+				entrants.add(of(contender));
+			}
+			if ((contender == Contender.RPCNET && (!blocking || asked.contains(contender)))
+					|| (contender == Contender.RPCNET_BLOCKING && blocking)) {
+				Library.before().forEach((library) -> entrants.add(of(contender, library)));
+			}
+		}
+		return entrants;
+	}
+
+	private static Entrant of(Contender contender, Library library) {
+		return new Entrant(library.label().replace(Library.CURRENT.label(), contender.toString()), contender,
+				library.classPath());
 	}
 
 	@Override

@@ -47,10 +47,10 @@ final class Report {
 	String add(Shape shape, Map<Entrant, List<Measurement>> measured) {
 		StringBuilder table = new StringBuilder(
 				Tool.format("%s, %d outstanding%n", shape.payload(), shape.outstanding()));
-		table.append(Tool.format("%-16s%10s%9s%9s%9s%9s%25s%9s%8s%10s%8s%10s%10s%10s%n", "", "calls/s", "p50 us",
+		table.append(Tool.format("%-25s%10s%9s%9s%9s%9s%25s%9s%8s%10s%8s%10s%10s%10s%n", "", "calls/s", "p50 us",
 				"p99 us", "p99.9", "CPU s", "CPU / bare", "/ gRPC-", "/ gRPC", "/ gRPC-", "p99 /", "client", "server",
 				"segments"));
-		table.append(Tool.format("%-16s%10s%9s%9s%9s%9s%25s%9s%8s%10s%8s%10s%10s%10s%n", "", "", "", "", "", "/ 100k",
+		table.append(Tool.format("%-25s%10s%9s%9s%9s%9s%25s%9s%8s%10s%8s%10s%10s%10s%n", "", "", "", "", "", "/ 100k",
 				"", "direct", "", "blocking", "bare", "B/call", "B/call", "/ call"));
 		measured.forEach((entrant, rounds) -> table.append(row(shape, entrant, rounds, measured)));
 		return table.toString();
@@ -75,7 +75,7 @@ final class Report {
 		result.put("p99RatioToBare", (p99 != null) ? p99 : "");
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return Tool.format("%-16s%10.0f%9.0f%9.0f%9.0f%9.3f%25s%9s%8s%10s%8s%10.0f%10.0f%10.3f%n", entrant,
+		return Tool.format("%-25s%10.0f%9.0f%9.0f%9.0f%9.3f%25s%9s%8s%10s%8s%10.0f%10.0f%10.3f%n", entrant,
 				median.callsPerSecond(), median.p50Micros(), median.p99Micros(), median.p999Micros(),
 				median.cpuSecondsPer100k(), spread(cpu.get("bare")), middle(cpu.get("grpc-direct")),
 				middle(cpu.get("grpc")), middle(cpu.get("grpc-blocking")), middle(p99), median.clientBytesPerCall(),
