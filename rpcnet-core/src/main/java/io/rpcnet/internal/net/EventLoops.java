@@ -238,11 +238,38 @@ public class EventLoops implements Suspendable, AutoCloseable {
 	}
 
 	/**
-	 * Forget the time recorded by {@link #beginRead()}.
+	 * Forget the time recorded by {@link #beginRead()}, and run the deferred step.
 	 */
 	public static void endRead() {
 		if (Thread.currentThread() instanceof EventLoopThread loop) {
 			loop.readMillis = 0;
+			loop.runDeferred();
+		}
+	}
+
+	/**
+	 * Defer a step until this thread has handled its current read. The step runs once,
+	 * however often it is deferred until then.
+	 * @param step a short step that does not throw
+	 * @return false if the caller must run the step itself, because this thread handles
+	 * no read or has deferred another step
+	 */
+	public static boolean deferToEndOfRead(Runnable step) {
+		if (Thread.currentThread() instanceof EventLoopThread loop && loop.readMillis != 0
+				&& (loop.deferred == null || loop.deferred == step)) {
+			loop.deferred = step;
+			return true;
+		}
+		return false;
+	}
+
+	/**
+	 * Run the deferred step of this thread now, because the rest of the read may take
+	 * long.
+	 */
+	public static void runDeferred() {
+		if (Thread.currentThread() instanceof EventLoopThread loop) {
+			loop.runDeferred();
 		}
 	}
 
@@ -326,9 +353,19 @@ public class EventLoops implements Suspendable, AutoCloseable {
 		/** When the current read began, like {@code System.nanoTime()}. */
 		private long readNanos;
 
+		private @Nullable Runnable deferred;
+
 		private EventLoopThread(Runnable task, String name) {
 			super(task, name);
 			setDaemon(true);
+		}
+
+		private void runDeferred() {
+			Runnable step = this.deferred;
+			if (step != null) {
+				this.deferred = null;
+				step.run();
+			}
 		}
 
 	}

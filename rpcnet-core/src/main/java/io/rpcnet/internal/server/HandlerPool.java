@@ -19,13 +19,15 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.net.EventLoops;
 
 /**
  * The platform threads of blocking handlers. {@link HandlerQueue} decides which call runs
  * next. Disposing the pool interrupts no task, and starts no further one.
  * <p>
  * Waking a thread costs more than a small call. So only one thread is being woken at any
- * time, the one that has been idle the shortest. It wakes the next if calls are left.
+ * time, the one that has been idle the shortest. It wakes the next if calls are left. An
+ * event loop first queues all calls of its current read, so that one thread can run many.
  * <p>
  * Thread-safe. The lock is never held while application code runs or a thread is woken.
  */
@@ -47,6 +49,8 @@ final class HandlerPool implements Scheduler {
 
 	/** The idle threads, the most recent first. */
 	private final Deque<PoolThread> idle = new ArrayDeque<>();
+
+	private final Runnable wakeOne = this::wakeOne;
 
 	private boolean waking;
 
@@ -91,13 +95,21 @@ final class HandlerPool implements Scheduler {
 				this.queue.start();
 				lent.assign(() -> runOnLentThread(task));
 			}
-			chosen = chooseThread();
+			chosen = (this.queue.isShort() && EventLoops.deferToEndOfRead(this.wakeOne)) ? null : chooseThread();
 		}
 		wake(chosen);
 		if (!admitted && call != null) {
 			call.shed();
 		}
 		return task;
+	}
+
+	private void wakeOne() {
+		PoolThread chosen;
+		synchronized (this) {
+			chosen = this.disposed ? null : chooseThread();
+		}
+		wake(chosen);
 	}
 
 	private void runOnLentThread(PoolTask task) {

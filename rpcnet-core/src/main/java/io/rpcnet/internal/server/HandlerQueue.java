@@ -21,6 +21,8 @@ import reactor.core.Exceptions;
  */
 final class HandlerQueue {
 
+	private static final int SHORT = 64;
+
 	private final int threads;
 
 	private final int reserve;
@@ -80,6 +82,13 @@ final class HandlerQueue {
 		contract.add(task);
 		this.queued++;
 		return true;
+	}
+
+	/**
+	 * Return whether a few more tasks can wait, without any risk of filling the queue.
+	 */
+	boolean isShort() {
+		return this.queued < SHORT && this.capacity - this.queued > SHORT;
 	}
 
 	private boolean mayUseReserve(ContractQueue contract) {

@@ -26,6 +26,7 @@ import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -98,6 +99,10 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 		CallMetadata read = read(payload);
 		ServiceMethod found = this.admission.method(read);
 		this.method = found;
+		if (!found.mayBlock()) {
+			// The blocking handlers of this read must not wait for this one
+			EventLoops.runDeferred();
+		}
 		CallLabels named = this.connection.of(found);
 		this.labels = named;
 		this.codec = this.admission.codec(found, read, interaction);

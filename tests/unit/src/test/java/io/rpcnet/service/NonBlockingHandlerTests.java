@@ -54,7 +54,7 @@ class NonBlockingHandlerTests {
 		shared.join("one",
 				shared.start(Server.class,
 						"--rpcnet.server.handlers.contracts.quick.methods.kept.interrupt-on-cancel=false"),
-				Map.of(), "quick", "lambda");
+				Map.of(), "quick", "lambda", "waiting");
 		client = shared.start(Client.class);
 		remote = client.getBean(Remote.class);
 	}
@@ -106,6 +106,19 @@ class NonBlockingHandlerTests {
 	}
 
 	@Test
+	void slowHandlerDoesNotHoldBackABlockingHandlerOfTheSameRead() {
+		Waiting waiting = client.getBean(Waiting.class);
+		waiting.ping().block(SOON);
+		CompletableFuture<Void> calls;
+		synchronized (Service.gate) {
+			// Calls that start on the client's event loop are sent together
+			calls = waiting.ping().then(Mono.defer(() -> Mono.when(waiting.start(), waiting.stall()))).toFuture();
+			await().until(WaitingService.started::isDone);
+		}
+		assertThat(calls).succeedsWithin(SOON);
+	}
+
+	@Test
 	void whenInterruptsAreConfiguredThenApplicationFailsToStart() {
 		assertThatException()
 			.isThrownBy(() -> this.nodes.start(Server.class,
@@ -152,6 +165,37 @@ class NonBlockingHandlerTests {
 
 	}
 
+	@RpcContract(name = "waiting")
+	interface Waiting {
+
+		Mono<Void> ping();
+
+		Mono<Void> start();
+
+		Mono<Void> stall();
+
+	}
+
+	@RpcService
+	@RpcContract(name = "waiting")
+	public static class WaitingService {
+
+		static final CompletableFuture<Void> started = new CompletableFuture<>();
+
+		public void ping() {
+		}
+
+		public void start() {
+			started.complete(null);
+		}
+
+		@RpcNonBlocking
+		public void stall() {
+			Service.gate.pass();
+		}
+
+	}
+
 	@RpcError(type = "closed")
 	static class ClosedException extends Exception {
 
@@ -162,7 +206,7 @@ class NonBlockingHandlerTests {
 	@RpcService
 	@RpcNonBlocking
 	@RpcContract(name = "quick")
-	static class Service {
+	public static class Service {
 
 		static final CompletableFuture<Void> kept = new CompletableFuture<>();
 
@@ -209,7 +253,7 @@ class NonBlockingHandlerTests {
 	}
 
 	@EnableAutoConfiguration
-	@Import(Service.class)
+	@Import({ Service.class, WaitingService.class })
 	static class Server {
 
 		@Bean
@@ -222,7 +266,7 @@ class NonBlockingHandlerTests {
 	}
 
 	@EnableAutoConfiguration
-	@ImportRpcClients(types = { Remote.class, Lambda.class })
+	@ImportRpcClients(types = { Remote.class, Lambda.class, Waiting.class })
 	static class Client {
 
 	}

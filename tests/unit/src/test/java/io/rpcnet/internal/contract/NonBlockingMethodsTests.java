@@ -168,7 +168,7 @@ class NonBlockingMethodsTests {
 
 	}
 
-	static class Summing {
+	public static class Summing {
 
 		@RpcNonBlocking
 		public CompletableFuture<Long> later(Flux<Integer> items) {
@@ -222,7 +222,7 @@ class NonBlockingMethodsTests {
 	}
 
 	@RpcNonBlocking
-	static class Waiting {
+	public static class Waiting {
 
 		public long count(Flux<Integer> items) {
 			return items.count().block();
@@ -240,7 +240,7 @@ class NonBlockingMethodsTests {
 
 	}
 
-	static class OnHelper extends Plain {
+	public static class OnHelper extends Plain {
 
 		@RpcNonBlocking
 		public void help() {
@@ -249,7 +249,7 @@ class NonBlockingMethodsTests {
 	}
 
 	@RpcNonBlocking
-	abstract static class EmptyBase {
+	public abstract static class EmptyBase {
 
 		public abstract void ping();
 

@@ -13,10 +13,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.net.EventLoops;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,6 +100,50 @@ class HandlerPoolTests {
 		assertThat(finished).hasValue(THREADS);
 	}
 
+	@Test
+	void tasksOfOneReadStartAtItsEnd() throws Exception {
+		start(Duration.ofHours(1));
+		AtomicInteger finished = new AtomicInteger();
+		duringRead(() -> {
+			IntStream.range(0, 10).forEach((i) -> this.pool.schedule(finished::incrementAndGet));
+			assertThat(this.threads).isEmpty();
+		});
+		Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(finished).hasValue(10));
+	}
+
+	@Test
+	void readDoesNotDelayTasksOfOtherThreads() throws Exception {
+		start(Duration.ofHours(1));
+		// The read of this event loop never ends
+		try (EventLoops loops = new EventLoops("test-read", 1)) {
+			loops.group().submit(() -> {
+				EventLoops.beginRead();
+				this.pool.schedule(Thread::yield);
+			}).get();
+			fill(new AtomicInteger());
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "100000, 100", "10, 1" })
+	void tasksStartDuringTheReadIfTheyAreManyOrTheQueueIsSmall(int capacity, int tasks) throws Exception {
+		start(Duration.ofHours(1), capacity);
+		duringRead(() -> {
+			IntStream.range(0, tasks).forEach((i) -> this.pool.schedule(Thread::yield));
+			assertThat(this.threads).isNotEmpty();
+		});
+	}
+
+	private static void duringRead(Runnable read) throws Exception {
+		try (EventLoops loops = new EventLoops("test-read", 1)) {
+			loops.group().submit(() -> {
+				EventLoops.beginRead();
+				read.run();
+				EventLoops.endRead();
+			}).get();
+		}
+	}
+
 	private void fill(AtomicInteger finished) {
 		AtomicInteger begun = new AtomicInteger();
 		IntStream.range(0, THREADS).forEach((i) -> this.pool.schedule(() -> {
@@ -108,7 +155,11 @@ class HandlerPoolTests {
 	}
 
 	private void start(Duration idleTime) {
-		this.pool = new HandlerPool(new HandlerQueue(THREADS, 0, 100_000, 2), (task) -> {
+		start(idleTime, 100_000);
+	}
+
+	private void start(Duration idleTime, int capacity) {
+		this.pool = new HandlerPool(new HandlerQueue(THREADS, 0, capacity, 2), (task) -> {
 			Thread thread = new Thread(task);
 			this.threads.removeIf((known) -> known.getState() == Thread.State.TERMINATED);
 			this.threads.add(thread);
