@@ -99,9 +99,13 @@ final class CallThread implements RpcContext.Scope {
 			return call.makeCurrent();
 		}
 		RpcContext.Scope mdc = CallLabels.saveMdc();
-		RpcContext.Scope scope = call.makeCurrent();
+		RpcContext before = this.current;
+		bringIn(call.within(before));
 		return () -> {
-			scope.close();
+			// Not bringIn, which would change MDC keys that are replaced next
+			CallThread thread = current();
+			thread.current = before;
+			thread.leaveIfUnused();
 			mdc.close();
 		};
 	}

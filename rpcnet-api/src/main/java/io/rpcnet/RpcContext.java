@@ -199,9 +199,14 @@ public final class RpcContext {
 	public Scope makeCurrent() {
 		CallThread thread = CallThread.current();
 		RpcContext before = thread.context();
-		RpcContext handled = (this.peer == null) ? handled(before) : null;
-		thread.bringIn((handled != null) ? during(handled) : this);
+		thread.bringIn(within(before));
 		return () -> restore(before);
+	}
+
+	/** Return what becomes current when this context replaces another. */
+	RpcContext within(@Nullable RpcContext before) {
+		RpcContext handled = (this.peer == null) ? handled(before) : null;
+		return (handled != null) ? during(handled) : this;
 	}
 
 	private RpcContext during(RpcContext handled) {
