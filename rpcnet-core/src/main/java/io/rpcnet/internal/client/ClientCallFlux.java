@@ -6,7 +6,7 @@ import java.util.concurrent.TimeoutException;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcStatus;
@@ -45,7 +45,7 @@ public final class ClientCallFlux extends CallFlux<Payload, Object> {
 		Duration first = call.deadline().left(false);
 		Flux<Payload> responses = new StreamResponses(call);
 		Flux<Payload> begun = (call.deadline().firstItem() != null && first != null)
-				? responses.timeout(Mono.delay(first)) : responses;
+				? new FirstItemFlux(responses, first, Schedulers.parallel()) : responses;
 		if (remaining == null) {
 			return begun;
 		}

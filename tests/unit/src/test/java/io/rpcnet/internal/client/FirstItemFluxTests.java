@@ -1,0 +1,169 @@
+package io.rpcnet.internal.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.netty.buffer.Unpooled;
+import io.rsocket.Payload;
+import org.junit.jupiter.api.Test;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.scheduler.Scheduler;
+import reactor.test.publisher.TestPublisher;
+import reactor.test.util.RaceTestUtils;
+import reactor.util.context.Context;
+
+import io.rpcnet.internal.call.DroppedErrors;
+import io.rpcnet.internal.wire.OwnedPayload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link FirstItemFlux}.
+ */
+class FirstItemFluxTests {
+
+	private static final Duration LIMIT = Duration.ofSeconds(10);
+
+	private final ManualTimer timer = new ManualTimer();
+
+	private final TestPublisher<Payload> source = lateSource();
+
+	private final List<String> signals = new CopyOnWriteArrayList<>();
+
+	@Test
+	void whenFirstItemIsLateThenStreamIsCancelledAndFails() {
+		subscribe(this.source);
+		assertThat(this.timer.delay).isEqualTo(LIMIT);
+		this.timer.task.run();
+		this.source.assertWasCancelled();
+		assertThat(this.signals).containsExactly("TimeoutException");
+	}
+
+	@Test
+	void signalsAfterTheTimeoutAreDropped() {
+		subscribe(this.source);
+		this.timer.task.run();
+		Payload late = item();
+		this.source.next(late).error(new IllegalStateException()).complete();
+		assertThat(this.signals).containsExactly("TimeoutException", "dropped");
+		assertThat(late.refCnt()).isZero();
+	}
+
+	@Test
+	void laterItemsHaveNoLimit() {
+		subscribe(this.source);
+		this.source.next(item());
+		assertTimerIsStopped();
+		this.source.next(item()).complete();
+		assertThat(this.signals).containsExactly("item", "item", "completed");
+	}
+
+	@Test
+	void completionStopsTheTimer() {
+		subscribe(this.source);
+		this.source.complete();
+		assertTimerIsStopped();
+		assertThat(this.signals).containsExactly("completed");
+	}
+
+	@Test
+	void errorStopsTheTimer() {
+		subscribe(this.source);
+		this.source.error(new IllegalStateException());
+		assertTimerIsStopped();
+		assertThat(this.signals).containsExactly("IllegalStateException");
+	}
+
+	@Test
+	void cancellationStopsTheTimer() {
+		subscribe(this.source).dispose();
+		assertTimerIsStopped();
+		this.source.assertWasCancelled();
+		assertThat(this.signals).isEmpty();
+	}
+
+	@Test
+	void whenTimerCannotStartThenStreamFails() {
+		this.timer.rejecting = true;
+		subscribe(this.source);
+		this.source.assertWasCancelled();
+		assertThat(this.signals).containsExactly("RejectedExecutionException");
+	}
+
+	@Test
+	void whenItemAndTimeoutRaceThenOnlyOneIsSignalled() {
+		for (int i = 0; i < 200; i++) {
+			this.signals.clear();
+			TestPublisher<Payload> racing = lateSource();
+			subscribe(racing);
+			Payload item = item();
+			RaceTestUtils.race(() -> racing.next(item), this.timer.task);
+			assertThat(this.signals).containsExactly(racing.wasCancelled() ? "TimeoutException" : "item");
+			assertThat(item.refCnt()).isZero();
+		}
+	}
+
+	private void assertTimerIsStopped() {
+		assertThat(this.timer.handle.isDisposed()).isTrue();
+		// The task may already have been about to run
+		this.timer.task.run();
+	}
+
+	private Disposable subscribe(TestPublisher<Payload> publisher) {
+		Consumer<Throwable> dropped = (failure) -> this.signals.add("dropped");
+		return new FirstItemFlux(publisher.flux(), LIMIT, this.timer).subscribe((item) -> {
+			item.release();
+			this.signals.add("item");
+		}, (failure) -> this.signals.add(failure.getClass().getSimpleName()), () -> this.signals.add("completed"),
+				Context.of(DroppedErrors.KEY, dropped));
+	}
+
+	private static TestPublisher<Payload> lateSource() {
+		return TestPublisher.createNoncompliant(TestPublisher.Violation.DEFER_CANCELLATION,
+				TestPublisher.Violation.CLEANUP_ON_TERMINATE);
+	}
+
+	private static Payload item() {
+		return OwnedPayload.of(Unpooled.copyInt(1));
+	}
+
+	/** Keeps the last task, for the test to run. */
+	private static final class ManualTimer implements Scheduler {
+
+		private Runnable task;
+
+		private Duration delay;
+
+		private Disposable handle;
+
+		private boolean rejecting;
+
+		@Override
+		public Disposable schedule(Runnable task, long delay, TimeUnit unit) {
+			if (this.rejecting) {
+				throw new RejectedExecutionException();
+			}
+			this.task = task;
+			this.delay = Duration.ofNanos(unit.toNanos(delay));
+			this.handle = Disposables.single();
+			return this.handle;
+		}
+
+		@Override
+		public Disposable schedule(Runnable task) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public Scheduler.Worker createWorker() {
+			throw new UnsupportedOperationException();
+		}
+
+	}
+
+}
