@@ -55,8 +55,9 @@ final class ResponderRSocket extends RSocketProxy {
 
 	@Override
 	public Flux<Payload> requestStream(Payload payload) {
+		int streamId = this.connection.currentStream();
 		Flux<Payload> items = super.requestStream(payload);
-		return new PacedFlux(isLarge(payload) ? counted(payload, items) : items, this.connection.sender());
+		return new PacedFlux(isLarge(payload) ? counted(payload, items) : items, this.connection.sender(), streamId);
 	}
 
 	private Flux<Payload> counted(Payload request, Flux<Payload> items) {

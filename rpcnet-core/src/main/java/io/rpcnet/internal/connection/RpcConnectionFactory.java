@@ -165,6 +165,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 
 	private Mono<RequesterRSocket> confirm(FrameConnection channel, RSocket rsocket, NoticeReader notices) {
 		RequestResponseRequester requester = requester(channel, rsocket);
+		channel.handleItems(RequestedStreams.of(rsocket));
 		ConnectionEnd end = channel.handler(ConnectionEnd.class);
 		// Once replaced, the client closes this connection after its last call
 		channel.execute(() -> end.afterSetup(notices::expire, null));

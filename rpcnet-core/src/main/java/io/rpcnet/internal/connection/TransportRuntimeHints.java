@@ -8,7 +8,8 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /**
- * Registers the reflective call of {@link StreamIds} for native images.
+ * Registers the reflective calls of {@link StreamIds} and {@link RequestedStreams} for
+ * native images.
  */
 public final class TransportRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -18,6 +19,8 @@ public final class TransportRuntimeHints implements RuntimeHintsRegistrar {
 		if (next != null) {
 			hints.reflection().registerMethod(next, ExecutableMode.INVOKE);
 		}
+		RequestedStreams.methods()
+			.forEach((method) -> hints.reflection().registerMethod(method, ExecutableMode.INVOKE));
 	}
 
 }

@@ -90,6 +90,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private @Nullable StreamHandler handler;
 
+	private ItemReceivers items = ItemReceivers.NONE;
+
 	private volatile @Nullable Consumer<RpcException> oneWayListener;
 
 	/** Whether this thread is declared to do nothing but handle calls. */
@@ -200,7 +202,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		}
 		setExclusive(!this.ofClient);
 		try {
-			return this.reader.tryHandle(in, handler);
+			return this.reader.tryHandle(in, handler, this.items);
 		}
 		catch (Throwable ex) {
 			// The frame is consumed, and its call has ended
@@ -312,6 +314,15 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	}
 
 	/**
+	 * Return the stream of the frame that rsocket-java is handling on this thread. While
+	 * rsocket-java calls the responder, this is the stream of the request.
+	 * @return its id, 0 for none
+	 */
+	public int currentStream() {
+		return isOnLoop() ? this.received.currentStream() : 0;
+	}
+
+	/**
 	 * Return whether the peer has no open stream. Call on the event loop.
 	 * @return whether closing the connection would interrupt no call of the peer
 	 */
@@ -393,6 +404,15 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	public void handleStreams(StreamHandler handler) {
 		this.handler = handler;
+	}
+
+	/**
+	 * Pass whole items directly to their receivers. Has an effect only together with
+	 * {@link #handleStreams}, and must be called as early.
+	 * @param items finds the receivers
+	 */
+	public void handleItems(ItemReceivers items) {
+		this.items = items;
 	}
 
 	@Override

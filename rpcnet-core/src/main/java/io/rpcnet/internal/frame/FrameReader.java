@@ -1,14 +1,20 @@
 package io.rpcnet.internal.frame;
 
+import java.util.function.Consumer;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.rsocket.Payload;
+import io.rsocket.exceptions.ConnectionErrorException;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.FrameAllocator;
 import io.rpcnet.internal.wire.FrameMemory;
+import io.rpcnet.internal.wire.FramePayloads;
 import io.rpcnet.internal.wire.ReceivedBytes;
 import io.rpcnet.internal.wire.WholeFrame;
 
@@ -64,13 +70,13 @@ final class FrameReader {
 	}
 
 	/**
-	 * Handle a request or response that has arrived in one frame, without creating a
-	 * buffer for the frame.
+	 * Handle a request, a response or an item that has arrived in one frame, without
+	 * creating a buffer for the frame.
 	 * @param in the input; its reader index moves past the frame if it is handled
 	 * @return false if nothing was done: no such frame has arrived, or something about it
 	 * is unusual
 	 */
-	boolean tryHandle(ByteBuf in, StreamHandler handler) {
+	boolean tryHandle(ByteBuf in, StreamHandler handler, ItemReceivers items) {
 		if (this.frame != null || this.lengthBytesRead > 0 || in.readableBytes() < LENGTH_BYTES + FrameShape.HEADER) {
 			return false;
 		}
@@ -79,8 +85,33 @@ final class FrameReader {
 		int streamId = in.getInt(start);
 		int typeAndFlags = in.getUnsignedShort(start + Integer.BYTES);
 		boolean whole = length <= in.readableBytes() - LENGTH_BYTES && length <= this.maxLength;
+		if (whole && typeAndFlags == FrameShape.ITEM) {
+			return tryHandleItem(in, length, streamId, items);
+		}
 		return whole && (typeAndFlags & ~FrameHeaderCodec.FLAGS_M) == handler.wholeType()
 				&& tryHandle(in, start, length, streamId, typeAndFlags, handler);
+	}
+
+	private boolean tryHandleItem(ByteBuf in, int length, int streamId, ItemReceivers items) {
+		Consumer<Payload> receiver = (length >= FrameShape.HEADER && this.limits.admitWholeItem(streamId, length))
+				? items.find(streamId) : null;
+		if (receiver == null) {
+			return false;
+		}
+		int start = in.readerIndex() + LENGTH_BYTES;
+		in.readerIndex(start + length);
+		try {
+			byte[] data = new byte[length - FrameShape.HEADER];
+			in.getBytes(start + FrameShape.HEADER, data);
+			receiver.accept(FramePayloads.ofData(new ReceivedBytes(data)));
+		}
+		catch (Throwable ex) {
+			// As rsocket-java does. The stream must not continue without the item
+			UserCodeErrors.log(this.connection, ex);
+			this.connection
+				.sendErrorAndClose(new ConnectionErrorException("Unexpected error during frame handling", ex));
+		}
+		return true;
 	}
 
 	private boolean tryHandle(ByteBuf in, int start, int length, int streamId, int typeAndFlags,

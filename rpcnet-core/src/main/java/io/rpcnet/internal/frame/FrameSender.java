@@ -288,6 +288,31 @@ public final class FrameSender {
 		}
 	}
 
+	/**
+	 * Copy a small item of a stream into the batch, without creating a frame for it. May
+	 * be called on any thread, but succeeds only on the event loop.
+	 * @param data the data of an item without metadata; not released
+	 * @return false if the item was not written, and has to be sent as a frame
+	 */
+	boolean tryWriteItem(int streamId, ByteBuf data) {
+		int size = data.readableBytes();
+		if (size > FrameLimits.COPY_LIMIT || needsFragments(size) || !isOnLoop()) {
+			return false;
+		}
+		// Earlier items of the stream may come from other threads, or wait as fragments
+		appendHandedOver();
+		if (!this.fragments.isEmpty()) {
+			return false;
+		}
+		append(streamId, FrameShape.ITEM, null, data);
+		flushSoon();
+		return true;
+	}
+
+	private boolean needsFragments(int itemSize) {
+		return itemSize > this.longestFragment - FRAME_OVERHEAD;
+	}
+
 	private ByteBuf batch(int room) {
 		if (this.batch != null && this.batch.readableBytes() + room > BATCH_SIZE) {
 			writeBatch();
@@ -433,7 +458,7 @@ public final class FrameSender {
 	 * @param size the size of its items in bytes
 	 */
 	void whenClear(int size, PacedStream stream) {
-		this.items.whenClear(size > this.longestFragment - FRAME_OVERHEAD, stream);
+		this.items.whenClear(needsFragments(size), stream);
 	}
 
 	/**

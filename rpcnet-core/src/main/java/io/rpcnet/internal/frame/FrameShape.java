@@ -35,6 +35,9 @@ final class FrameShape {
 	static final int ANSWER = FrameType.PAYLOAD.getEncodedType() << TYPE_SHIFT | FrameHeaderCodec.FLAGS_N
 			| FrameHeaderCodec.FLAGS_C;
 
+	/** Type and flags of a stream's item in one frame, without metadata. */
+	static final int ITEM = FrameType.PAYLOAD.getEncodedType() << TYPE_SHIFT | FrameHeaderCodec.FLAGS_N;
+
 	private static final int SETUP_NUMBERS = 3 * Integer.BYTES;
 
 	private static final @Nullable FrameType[] TYPES = types();

@@ -128,6 +128,17 @@ final class InboundLimits {
 		return !this.ofClient && this.streams.order().advanceToNext(streamId);
 	}
 
+	/**
+	 * Decide about an item that is complete in one frame, without looking at the frame.
+	 * @param length the length of its frame
+	 * @return false if {@link #admit} has to look at the frame, as for all streams that
+	 * the peer has opened
+	 */
+	boolean admitWholeItem(int streamId, int length) {
+		return this.streams.isLocal(streamId) && !this.streams.order().isYetToOpen(streamId)
+				&& admitWhole(streamId, length);
+	}
+
 	private boolean admitUnknown(int typeAndFlags) {
 		boolean optional = (typeAndFlags & FrameHeaderCodec.FLAGS_I) != 0;
 		return !optional

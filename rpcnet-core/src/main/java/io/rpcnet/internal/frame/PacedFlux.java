@@ -24,6 +24,10 @@ import io.rpcnet.internal.call.PassingSubscriber;
  * the next is requested, in a later turn of the event loop and once the connection has
  * written what it had. The size of items is unknown at first, so the first one is
  * requested alone: with many streams of large items, more would fill the memory.
+ * <p>
+ * If the stream id is known, small items that are produced on the event loop are written
+ * directly to the connection. The subscriber, which is rsocket-java, sends all other
+ * items and the end of the stream.
  */
 public final class PacedFlux extends FluxOperator<Payload, Payload> {
 
@@ -36,14 +40,28 @@ public final class PacedFlux extends FluxOperator<Payload, Payload> {
 
 	private final FrameSender sender;
 
+	private final int streamId;
+
+	/**
+	 * Create a stream that passes all items to its subscriber.
+	 */
 	public PacedFlux(Flux<? extends Payload> source, FrameSender sender) {
+		this(source, sender, 0);
+	}
+
+	/**
+	 * Create the response to a request-stream call.
+	 * @param streamId the stream of the call, or 0 if it is unknown
+	 */
+	public PacedFlux(Flux<? extends Payload> source, FrameSender sender, int streamId) {
 		super(source);
 		this.sender = sender;
+		this.streamId = streamId;
 	}
 
 	@Override
 	public void subscribe(CoreSubscriber<? super Payload> actual) {
-		this.source.subscribe(new Paced(actual, this.sender));
+		this.source.subscribe(new Paced(actual, this.sender, this.streamId));
 	}
 
 	private static final class Paced extends PassingSubscriber<Payload, Payload> implements Subscription, PacedStream {
@@ -62,15 +80,19 @@ public final class PacedFlux extends FluxOperator<Payload, Payload> {
 
 		private volatile int itemSize;
 
+		/** The stream that items are written to, or 0 if it is unknown or has ended. */
+		private volatile int streamId;
+
 		private @Nullable Subscription upstream;
 
 		private boolean begun;
 
 		private boolean measured;
 
-		private Paced(CoreSubscriber<? super Payload> actual, FrameSender sender) {
+		private Paced(CoreSubscriber<? super Payload> actual, FrameSender sender, int streamId) {
 			super(actual);
 			this.sender = sender;
+			this.streamId = streamId;
 		}
 
 		@Override
@@ -92,7 +114,7 @@ public final class PacedFlux extends FluxOperator<Payload, Payload> {
 		}
 
 		private void askWhenClear() {
-			if (this.waiting.compareAndSet(false, true)) {
+			if (!this.waiting.get() && this.waiting.compareAndSet(false, true)) {
 				this.sender.whenClear(this.itemSize, this);
 			}
 		}
@@ -122,12 +144,15 @@ public final class PacedFlux extends FluxOperator<Payload, Payload> {
 		@Override
 		public void onNext(Payload payload) {
 			int size = payload.data().readableBytes();
-			this.itemSize = size;
-			this.window = Math.max(1, Math.min(LARGEST_WINDOW, WINDOW_BYTES / Math.max(1, size)));
-			int left = this.outstanding.decrementAndGet();
 			boolean first = !this.measured;
-			this.measured = true;
-			actual().onNext(payload);
+			// Read first, as writing a volatile field costs more
+			if (first || size != this.itemSize) {
+				this.measured = true;
+				this.itemSize = size;
+				this.window = Math.max(1, Math.min(LARGEST_WINDOW, WINDOW_BYTES / Math.max(1, size)));
+			}
+			int left = this.outstanding.decrementAndGet();
+			send(payload);
 			if (left > this.window / 2 || this.demand.get() == 0) {
 				return;
 			}
@@ -139,8 +164,34 @@ public final class PacedFlux extends FluxOperator<Payload, Payload> {
 			}
 		}
 
+		private void send(Payload item) {
+			int id = this.streamId;
+			// rsocket-java ends the stream if an item was already released
+			if (id != 0 && !item.hasMetadata() && item.refCnt() > 0 && item.data().refCnt() > 0
+					&& this.sender.tryWriteItem(id, item.data())) {
+				item.release();
+			}
+			else {
+				actual().onNext(item);
+			}
+		}
+
+		@Override
+		public void onError(Throwable failure) {
+			this.streamId = 0;
+			super.onError(failure);
+		}
+
+		@Override
+		public void onComplete() {
+			this.streamId = 0;
+			super.onComplete();
+		}
+
 		@Override
 		public void cancel() {
+			// rsocket-java also cancels when it ends the stream with an error
+			this.streamId = 0;
 			if (this.upstream != null) {
 				this.upstream.cancel();
 			}

@@ -32,6 +32,8 @@ final class ReceivedFrames extends Flux<ByteBuf> implements Subscription {
 
 	private long demand;
 
+	private int currentStream;
+
 	/**
 	 * Create the publisher.
 	 * @param handler handles each requested frame, and passes most to {@link #pass}
@@ -114,9 +116,24 @@ final class ReceivedFrames extends Flux<ByteBuf> implements Subscription {
 	 */
 	void pass(ByteBuf received) {
 		CoreSubscriber<? super ByteBuf> target = this.subscriber;
-		if (target != null) {
+		if (target == null) {
+			return;
+		}
+		int outer = this.currentStream;
+		this.currentStream = received.getInt(received.readerIndex());
+		try {
 			target.onNext(received);
 		}
+		finally {
+			this.currentStream = outer;
+		}
+	}
+
+	/**
+	 * Return the stream of the frame that rsocket-java is handling, or 0 for none.
+	 */
+	int currentStream() {
+		return this.currentStream;
 	}
 
 	/**

@@ -81,7 +81,10 @@ final class StreamOrder {
 		};
 	}
 
-	private boolean isYetToOpen(int streamId) {
+	/**
+	 * Return whether a stream is of this side, and its request has not been sent.
+	 */
+	boolean isYetToOpen(int streamId) {
 		return streamId > this.lastLocal && isLocal(streamId);
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -100,6 +101,15 @@ abstract class AbstractWorkerBehaviourTests {
 			.isThrownBy(() -> model.call(this.cluster.client(Jobs.class), id, Mono.empty()).block(SOON))
 			.satisfies((ex) -> assertThat(ex.getId()).isEqualTo(id));
 		assertThat(this.cluster.ledger().executions(id)).hasSize(1);
+	}
+
+	@Test
+	void itemsOfAllSizesArriveInOrderUntilTheCallerCancels() {
+		assumeThat(this.cluster.isHttp()).as("HTTP has no binary items").isFalse();
+		String id = this.cluster.ledger().newId(Model.STREAM);
+		assertThat(this.cluster.client(Pieces.class).endless(id).take(300, false).collectList().block(SOON))
+			.containsExactlyElementsOf(IntStream.range(0, 300).mapToObj(Pieces::piece).toList());
+		Awaitility.await().atMost(SOON).until(() -> this.cluster.ledger().isFinished(id));
 	}
 
 	@Test

@@ -63,8 +63,8 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	@EnableAutoConfiguration
-	@ImportRpcClients(
-			types = { Jobs.class, Reports.class, Reports.Neighbour.class, Shop.class, Vault.class, Prices.class })
+	@ImportRpcClients(types = { Jobs.class, Reports.class, Reports.Neighbour.class, Pieces.class, Shop.class,
+			Vault.class, Prices.class })
 	static class CallerApplication {
 
 	}
@@ -75,7 +75,7 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	@EnableAutoConfiguration
-	@Import({ JobsService.class, Reports.Service.class, Reports.NeighbourService.class })
+	@Import({ JobsService.class, Reports.Service.class, Reports.NeighbourService.class, Pieces.Service.class })
 	static class WorkerApplication {
 
 	}
