@@ -153,7 +153,12 @@ final class FrameReader {
 			readLength(in);
 			return null;
 		}
-		readInto(current, in);
+		if (!current.isWritable()) {
+			current = grow(current);
+			this.frame = current;
+		}
+		current.writeBytes(in,
+				Math.min(in.readableBytes(), Math.min(current.writableBytes(), this.length - current.readableBytes())));
 		if (current.readableBytes() < this.length) {
 			return null;
 		}
@@ -193,36 +198,51 @@ final class FrameReader {
 
 	private ByteBuf beginLarge(ByteBuf in) {
 		int typeAndFlags = in.getUnsignedShort(in.readerIndex() + Integer.BYTES);
-		FrameType type = FrameShape.type(typeAndFlags);
-		if (type == null || !FrameShape.isPartOfPayload(type, typeAndFlags)) {
-			return begin();
-		}
-		if ((typeAndFlags & FrameHeaderCodec.FLAGS_F) != 0) {
-			Reassembly payload = this.streams.partial(in.getInt(in.readerIndex()));
-			ByteBuf next = (payload != null && type == FrameType.PAYLOAD) ? payload.allocate(this.length) : null;
-			return (next != null) ? next : begin();
-		}
-		int metadataLength = FrameShape.metadataLength(in, type, typeAndFlags);
-		int before = FrameShape.bodyPosition(type, typeAndFlags) + metadataLength;
-		boolean known = in.readableBytes() >= before && before < this.length;
-		return (known && (long) in.readableBytes() * GROWTH >= this.length) ? beginData(in, before, metadataLength)
-				: begin();
+		ByteBuf own = ((typeAndFlags & FrameHeaderCodec.FLAGS_F) != 0) ? tryBeginFragment(in, typeAndFlags)
+				: tryBeginData(in);
+		return (own != null) ? own : begin();
 	}
 
-	private ByteBuf beginData(ByteBuf in, int before, int metadataLength) {
-		this.head = FrameAllocator.INSTANCE.heapBuffer(before, before).writeBytes(in, before);
+	private @Nullable ByteBuf tryBeginFragment(ByteBuf in, int typeAndFlags) {
+		boolean continues = FrameShape.type(typeAndFlags) == FrameType.PAYLOAD
+				&& FrameShape.isPartOfPayload(FrameType.PAYLOAD, typeAndFlags);
+		Reassembly payload = continues ? this.streams.partial(in.getInt(in.readerIndex())) : null;
+		return (payload != null) ? payload.allocate(this.length) : null;
+	}
+
+	/**
+	 * Read the head of a whole payload or a last fragment, and create the array for its
+	 * data.
+	 * @param start the start of the frame
+	 * @return null if it is another frame, or if too little of it has arrived
+	 */
+	private @Nullable ByteBuf tryBeginData(ByteBuf start) {
+		int typeAndFlags = start.getUnsignedShort(start.readerIndex() + Integer.BYTES);
+		FrameType type = FrameShape.type(typeAndFlags);
+		if (type == null || !FrameShape.isPartOfPayload(type, typeAndFlags)
+				|| (typeAndFlags & FrameHeaderCodec.FLAGS_F) != 0) {
+			return null;
+		}
+		int metadataLength = FrameShape.metadataLength(start, type, typeAndFlags);
+		int before = FrameShape.bodyPosition(type, typeAndFlags) + metadataLength;
+		if (start.readableBytes() < before || before >= this.length
+				|| (long) start.readableBytes() * GROWTH < this.length) {
+			return null;
+		}
+		this.head = FrameAllocator.INSTANCE.heapBuffer(before, before).writeBytes(start, before);
 		this.metadata = metadataLength;
 		this.length -= before;
 		return new ReceivedBytes(new byte[this.length]).clear();
 	}
 
-	private void readInto(ByteBuf current, ByteBuf in) {
-		int some = Math.min(in.readableBytes(), this.length - current.readableBytes());
-		if (some > current.writableBytes()) {
-			long sent = (long) current.readableBytes() + some;
-			current.capacity((int) Math.min(this.length, sent * GROWTH));
-		}
-		current.writeBytes(in, some);
+	/**
+	 * Make room for more of a frame. If a read has ended early in a payload, its data
+	 * moves to its own array now, so that it need not be copied once it is whole.
+	 */
+	private ByteBuf grow(ByteBuf full) {
+		ByteBuf data = tryBeginData(full);
+		return (data != null) ? data.writeBytes(full)
+				: full.capacity((int) Math.min(this.length, (long) full.readableBytes() * GROWTH));
 	}
 
 }

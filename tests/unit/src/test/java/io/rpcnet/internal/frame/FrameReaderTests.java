@@ -104,11 +104,39 @@ class FrameReaderTests {
 		assertThat(ByteBufUtil.getBytes(answer.data())).isEqualTo(data);
 	}
 
-	@Test
-	void largeDataIsAnArrayOfItsOwn() {
-		receive(fragment(1, false, false, new byte[64 * 1024]), 16 * 1024);
+	@ParameterizedTest
+	@ValueSource(ints = { 5, 1000, 16 * 1024 })
+	void largeDataIsAnArrayOfItsOwn(int piece) {
+		receive(fragment(1, false, false, new byte[64 * 1024]), piece);
 		assertThat(FramePayloads.DECODER.apply(this.received.get(0)).data()).isInstanceOfSatisfying(ReceivedBytes.class,
 				(data) -> assertThat(data.isWhole()).isTrue());
+	}
+
+	@Test
+	void randomPayloadsKeepTheirContentWhereverReadsEnd() {
+		Random random = new Random(42);
+		for (int i = 0; i < 100; i++) {
+			byte[] metadata = new byte[random.nextInt(1 << random.nextInt(19))];
+			byte[] data = new byte[random.nextInt(1 << random.nextInt(20))];
+			random.nextBytes(metadata);
+			random.nextBytes(data);
+			receive(RequestResponseFrameCodec.encode(FrameAllocator.INSTANCE, 2 * i + 1, false,
+					Unpooled.wrappedBuffer(metadata), Unpooled.wrappedBuffer(data)), 100 + random.nextInt(8000));
+			Payload request = FramePayloads.DECODER.apply(this.received.remove(0));
+			assertThat(request.metadata()).isEqualTo(Unpooled.wrappedBuffer(metadata));
+			assertThat(request.data()).isEqualTo(Unpooled.wrappedBuffer(data));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 10, 20_000, 300_000 })
+	void payloadThatIsAnnouncedGetsMemoryInProportionToWhatHasArrived(int arrived) {
+		byte[] start = ByteBufUtil.getBytes(fragment(1, true, false, new byte[arrived]));
+		ByteBuf announced = Unpooled.wrappedBuffer(RawPeer.join(RawPeer.announcement(MAX_FRAME), start));
+		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+		long before = threads.getCurrentThreadAllocatedBytes();
+		this.channel.writeInbound(announced);
+		assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(200_000 + 18L * arrived);
 	}
 
 	@Test
