@@ -19,8 +19,10 @@
 	<modules>
 		<module>boot</module>
 		<module>actuator</module>
+		<module>prometheus</module>
 		<module>rpcnet</module>
 		<module>grpc</module>
+		<module>grpc-prometheus</module>
 		<module>rsocket</module>
 		<module>webmvc</module>
 		<module>webflux</module>

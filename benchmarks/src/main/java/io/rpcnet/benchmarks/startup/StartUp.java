@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
@@ -98,15 +100,38 @@ public final class StartUp extends Tool {
 
 	private void print(Map<StartUpContender, List<Started>> measured) {
 		System.out.printf("Start of an application; medians of %d%n", this.rounds);
-		System.out.print(format("%-15s%20s%12s%10s%12s%12s%12s%10s%10s%n", "", "ms until ready", "added ms", "CPU ms",
+		System.out.print(format("%-17s%20s%12s%10s%12s%12s%12s%10s%10s%n", "", "ms until ready", "added ms", "CPU ms",
 				"added CPU", "heap KiB", "added KiB", "classes", "threads"));
 		measured.forEach((contender, rounds) -> System.out.print(row(contender, rounds, measured)));
 		System.out.println();
+		compare(measured);
 		if (this.steps) {
 			measured
 				.forEach((contender, rounds) -> System.out.printf("%s, longest steps, inner ones included:%n    %s%n",
 						contender, rounds.get(rounds.size() - 1).steps().replace("; ", "%n    ".formatted())));
 		}
+	}
+
+	private void compare(Map<StartUpContender, List<Started>> measured) {
+		List<Comparison> comparisons = new ArrayList<>();
+		measured.forEach((contender, rounds) -> {
+			List<Started> baseline = measured.get(contender.baseline());
+			// After a failed start, the same index would not be the same round
+			if (baseline != null && baseline.size() == this.rounds && rounds.size() == this.rounds) {
+				comparisons.add(new Comparison(contender.toString(), String.valueOf(contender.baseline()),
+						byRound(rounds, baseline, (own, other) -> own / other),
+						byRound(rounds, baseline, (own, other) -> own - other)));
+			}
+		});
+		this.root.put("comparisons", comparisons);
+		comparisons.forEach((comparison) -> System.out.println(comparison.describe()));
+	}
+
+	private static Ratio byRound(List<Started> rounds, List<Started> baseline, DoubleBinaryOperator comparison) {
+		return Ratio.of(IntStream.range(0, rounds.size())
+			.mapToDouble((i) -> comparison.applyAsDouble(rounds.get(i).millis(), baseline.get(i).millis()))
+			.sorted()
+			.toArray());
 	}
 
 	private String row(StartUpContender contender, List<Started> rounds, Map<StartUpContender, List<Started>> all) {
@@ -124,7 +149,7 @@ public final class StartUp extends Tool {
 		result.put("addedHeap", addedHeap);
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return format("%-15s%20s%12.0f%10.0f%12.0f%12.0f%12.0f%10.0f%10.0f%n", contender,
+		return format("%-17s%20s%12.0f%10.0f%12.0f%12.0f%12.0f%10.0f%10.0f%n", contender,
 				format("%.0f (%.0f-%.0f)", millis.median(), millis.least(), millis.most()), added,
 				median(rounds, Started::cpuMillis), addedCpu, median(rounds, Started::heap) / 1024, addedHeap / 1024,
 				median(rounds, Started::classes), median(rounds, Started::threads));
@@ -153,6 +178,24 @@ public final class StartUp extends Tool {
 	 * @param steps the longest steps, when asked for
 	 */
 	record Started(double millis, double cpuMillis, double heap, int classes, int threads, String steps) {
+
+	}
+
+	/**
+	 * The time until an application is ready, against its baseline in the same rounds.
+	 *
+	 * @param contender the application with this starter
+	 * @param baseline the application with the same features, but without this starter
+	 * @param ratio the contender's time divided by that of the baseline
+	 * @param addedMillis the contender's time minus that of the baseline
+	 */
+	record Comparison(String contender, String baseline, Ratio ratio, Ratio addedMillis) {
+
+		String describe() {
+			return format("%s against %s: ratio %.2f (%.2f-%.2f), difference %+.0f ms (%+.0f to %+.0f)", this.contender,
+					this.baseline, this.ratio.median(), this.ratio.least(), this.ratio.most(),
+					this.addedMillis.median(), this.addedMillis.least(), this.addedMillis.most());
+		}
 
 	}
 

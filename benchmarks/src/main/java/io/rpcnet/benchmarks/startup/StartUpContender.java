@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Whose start is measured, each with a class path of its own.
  */
@@ -15,6 +17,8 @@ enum StartUpContender {
 	BOOT("boot", "boot", () -> StartUpApplications.Empty.class),
 
 	ACTUATOR("actuator", "actuator", () -> StartUpApplications.Empty.class),
+
+	PROMETHEUS("prometheus", "prometheus", () -> StartUpApplications.Empty.class),
 
 	RPCNET_UNUSED("rpcnet-unused", "rpcnet", () -> StartUpApplications.Empty.class),
 
@@ -28,7 +32,9 @@ enum StartUpContender {
 
 	GRPC("grpc", "grpc", () -> StartUpApplications.WithGrpc.class, "spring.grpc.server.port=0",
 			"spring.grpc.server.address=127.0.0.1", "spring.grpc.server.ssl.bundle=node",
-			"spring.grpc.server.ssl.client-auth=require");
+			"spring.grpc.server.ssl.client-auth=require"),
+
+	GRPC_PROMETHEUS("grpc-prometheus", "grpc-prometheus", GRPC.application, GRPC.settings);
 
 	private final String label;
 
@@ -51,6 +57,14 @@ enum StartUpContender {
 	 */
 	String classPath() {
 		return this.classPath;
+	}
+
+	/**
+	 * Return the application that offers the same features without this starter.
+	 * @return the contender, or null if this one does not have the starter
+	 */
+	@Nullable StartUpContender baseline() {
+		return (this == RPCNET) ? GRPC_PROMETHEUS : (this == RPCNET_UNUSED) ? PROMETHEUS : null;
 	}
 
 	Class<?> application() {

@@ -207,7 +207,21 @@ public final class PerformanceTables {
 				List.of("Application", "Time until ready, ms", "Added time, ms", "Added CPU, ms", "Added heap, KB"),
 				(result) -> List.of("`" + result.path("contender").asString() + "`", spread(result.path("millis")),
 						number(result.path("addedMillis"), "%.0f"), number(result.path("addedCpuMillis"), "%.0f"),
-						Tool.format("%,.0f", result.path("addedHeap").asDouble() / 1024)));
+						Tool.format("%,.0f", result.path("addedHeap").asDouble() / 1024)))
+				+ startUpComparisons(root.path("comparisons"));
+	}
+
+	private static String startUpComparisons(JsonNode comparisons) {
+		List<List<String>> rows = new ArrayList<>();
+		comparisons.forEach((comparison) -> {
+			JsonNode added = comparison.path("addedMillis");
+			rows.add(List.of("`" + comparison.path("contender").asString() + "`",
+					"`" + comparison.path("baseline").asString() + "`", ratio(comparison.path("ratio")),
+					Tool.format("%.0f [.range]#(%.0f to %.0f)#", added.path("median").asDouble(),
+							added.path("least").asDouble(), added.path("most").asDouble())));
+		});
+		return rows.isEmpty() ? "" : "\n" + table("3,3,4,4",
+				List.of("Application", "Baseline", "Time relative to the baseline", "Difference, ms"), rows);
 	}
 
 	private static String spread(JsonNode ratio) {
