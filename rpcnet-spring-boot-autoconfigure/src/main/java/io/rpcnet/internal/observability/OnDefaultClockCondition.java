@@ -8,12 +8,9 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-import io.rpcnet.internal.settings.BoundProperties;
-import io.rpcnet.transport.RpcServer;
-
 /**
- * Matches if the meter registries use Boot's default clock, and the application uses RPC.
- * An application's own clock stays in use.
+ * Matches if the meter registries use Boot's default clock. An application's own clock
+ * stays in use.
  */
 public final class OnDefaultClockCondition extends SpringBootCondition implements ConfigurationCondition {
 
@@ -35,9 +32,7 @@ public final class OnDefaultClockCondition extends SpringBootCondition implement
 			return ConditionOutcome
 				.noMatch(message.because("there is no clock bean, or the application defines its own"));
 		}
-		boolean used = BoundProperties.areSet("rpcnet", context.getEnvironment())
-				|| beans.getBeanNamesForType(RpcServer.class, true, false).length > 0;
-		return new ConditionOutcome(used, message.because(used ? "found bean '" + CLOCK + "'" : "RPC is not used"));
+		return ConditionOutcome.match(message.because("found bean '" + CLOCK + "'"));
 	}
 
 }

@@ -72,9 +72,19 @@ class RpcMetricsAutoConfigurationTests {
 	}
 
 	@Test
-	void whenRpcIsUsedThenRegistriesHaveTheClockOfEventLoopsBesideThatOfBoot() {
+	void byDefaultRegistriesKeepTheClockOfBoot() {
 		this.contextRunner.withConfiguration(AutoConfigurations.of(RpcClockAutoConfiguration.class))
 			.withPropertyValues("rpcnet.client.timeout=1s")
+			.run((context) -> {
+				assertThat(context).getBean(Clock.class).isSameAs(Clock.SYSTEM);
+				assertThat(context.getBean(MeterRegistry.class).config().clock()).isSameAs(Clock.SYSTEM);
+			});
+	}
+
+	@Test
+	void whenEventLoopClockIsEnabledThenRegistriesUseIt() {
+		this.contextRunner.withConfiguration(AutoConfigurations.of(RpcClockAutoConfiguration.class))
+			.withPropertyValues("rpcnet.metrics.event-loop-clock=true")
 			.run((context) -> {
 				assertThat(context.getBean(MeterRegistry.class).config().clock()).isInstanceOf(EventLoopClock.class);
 				assertThat(context.getBean(Clock.class).wallTime()).isCloseTo(System.currentTimeMillis(),
@@ -87,7 +97,7 @@ class RpcMetricsAutoConfigurationTests {
 	void whenApplicationHasAClockThenOursStepsBack() {
 		for (String name : List.of("clock", "micrometerClock")) {
 			this.contextRunner.withConfiguration(AutoConfigurations.of(RpcClockAutoConfiguration.class))
-				.withPropertyValues("rpcnet.client.timeout=1s")
+				.withPropertyValues("rpcnet.metrics.event-loop-clock=true")
 				.withBean(name, Clock.class, MockClock::new)
 				.run((context) -> assertThat(context).hasSingleBean(Clock.class).doesNotHaveBean(EventLoopClock.class));
 		}
