@@ -33,7 +33,7 @@ final class OnRpcNodeCondition extends SpringBootCondition implements Configurat
 							: "there is neither an RPC listener nor cluster membership"));
 	}
 
-	private static boolean has(Class<?> type, @Nullable ListableBeanFactory beans) {
+	static boolean has(Class<?> type, @Nullable ListableBeanFactory beans) {
 		return beans != null
 				&& BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
 	}
