@@ -20,7 +20,7 @@ final class BlockingDeclarations {
 
 	private static final String RESILIENCE = "org.springframework.resilience.annotation.";
 
-	private static final String DATABASE = "waits for the database";
+	private static final String DATABASE = "may wait for the database";
 
 	private BlockingDeclarations() {
 	}

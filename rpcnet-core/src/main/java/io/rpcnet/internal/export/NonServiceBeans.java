@@ -33,7 +33,7 @@ public final class NonServiceBeans {
 					throw new FailureAnalyzedException(
 							"@RpcNonBlocking on %s has no effect, because the bean '%s' is not a service."
 								.formatted(NonBlockingMethods.describe(place), name),
-							"Move the annotation to the @RpcService that calls this bean, or remove it.");
+							"Add @RpcService to the bean, move the annotation to the service that calls it, or remove it.");
 				});
 		}
 	}
