@@ -61,7 +61,9 @@ public final class PerformanceTables {
 		part("side-by-side", (root) -> ratios(root) + "\n" + detail(root, "record, 64 in flight"));
 		part("java-tls", "side-by-side-java-tls", this::ratios);
 		part("watching", "side-by-side-watching", this::watching);
+		part("platform-threads", "side-by-side-platform-threads", this::blocking);
 		part("blocking", "side-by-side-blocking", this::blocking);
+		part("http", this::http);
 		part("idle-connections", this::idleConnections);
 		part("start-up", this::startUp);
 		part("overload", this::overload);
@@ -183,7 +185,7 @@ public final class PerformanceTables {
 	private String blocking(JsonNode root) {
 		List<List<String>> rows = new ArrayList<>();
 		for (JsonNode result : root.path("results")) {
-			if (result.path("contender").asString().endsWith("-blocking")) {
+			if (result.path("contender").asString().endsWith("blocking")) {
 				JsonNode median = result.path("median");
 				rows.add(List.of(load(result), "`" + result.path("contender").asString() + "`",
 						number(median.path("callsPerSecond"), "%,.0f"), number(median.path("p99Micros"), "%,.0f"),
@@ -193,6 +195,15 @@ public final class PerformanceTables {
 		}
 		return table("4,3,2,2,3,4", List.of("Load", "Contender", "Calls/s", "p99 µs", "CPU s per 100,000 calls",
 				"CPU relative to `grpc-blocking`"), rows);
+	}
+
+	private String http(JsonNode root) {
+		return results(root, "2,2,2,2,2,3",
+				List.of("Web stack", "Method", "Connections", "Controller, µs", "`/rpc`, µs",
+						"`/rpc` relative to the controller"),
+				(result) -> List.of("`" + result.path("stack").asString() + "`", result.path("method").asString(),
+						result.path("connections").asString(), number(result.path("controllerMicros"), "%.0f"),
+						number(result.path("gatewayMicros"), "%.0f"), ratio(result.path("ratio"))));
 	}
 
 	private String idleConnections(JsonNode root) {
