@@ -7,6 +7,7 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import org.springframework.beans.BeanUtils;
@@ -92,12 +93,21 @@ final class HttpProxy implements InvocationHandler {
 			.filter((result) -> !result.isEmpty());
 	}
 
+	// Reads to the end: a cancellation closes a connection that the client may be reusing
 	private Flux<String> items(Method method, String path, String body, String[] headers) {
+		AtomicReference<EventParser.Event> last = new AtomicReference<>();
 		return this.caller.events(path, body, (response) -> failure(method, response.json()), headers)
-			.concatWith(Mono.error(() -> new AssertionError("The stream has no last event")))
-			.takeWhile((event) -> !"complete".equals(event.name()))
-			.concatMap((event) -> "error".equals(event.name())
-					? Mono.error(failure(method, json.readTree(event.data()))) : Mono.justOrEmpty(event.data()));
+			.doOnNext(last::set)
+			.filter((event) -> event.name() == null)
+			.mapNotNull(EventParser.Event::data)
+			.concatWith(Mono.defer(() -> end(method, last.get())));
+	}
+
+	private static Mono<String> end(Method method, EventParser.Event last) {
+		if (last == null || last.name() == null) {
+			return Mono.error(new AssertionError("The stream has no last event"));
+		}
+		return last.name().equals("complete") ? Mono.empty() : Mono.error(failure(method, json.readTree(last.data())));
 	}
 
 	private static Throwable failure(Method method, JsonNode problem) {
