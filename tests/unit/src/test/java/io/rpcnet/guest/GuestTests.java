@@ -58,9 +58,7 @@ class GuestTests {
 				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.cluster.enabled=false");
 		Started plain = start("plain", GuestFacts.Application.class, List.of(GUEST, WEB, JACKSON));
 		Started unused = start("unused", GuestFacts.Application.class, List.of(WEB));
-		// The same time as that of Spring Boot, without a system call for each of a
-		// call's meters
-		assertThat(changes(web, worker)).containsOnlyKeys("clock");
+		assertThat(changes(web, worker)).isEmpty();
 		assertThat(changes(plain, unused)).isEmpty();
 	}
 

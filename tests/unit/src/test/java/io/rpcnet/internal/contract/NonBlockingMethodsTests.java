@@ -55,9 +55,9 @@ class NonBlockingMethodsTests {
 		String tests = NonBlockingMethodsTests.class.getName();
 		return Stream.of(
 				Arguments.of(TransactionalMethod.class,
-						"@Transactional on " + tests + "$TransactionalMethod.write waits"),
-				Arguments.of(TransactionalClass.class, "@Transactional on " + tests + "$TransactionalClass waits"),
-				Arguments.of(TransactionalInterface.class, "@Transactional on " + tests + "$InTransaction waits"),
+						"@Transactional on " + tests + "$TransactionalMethod.write may wait"),
+				Arguments.of(TransactionalClass.class, "@Transactional on " + tests + "$TransactionalClass may wait"),
+				Arguments.of(TransactionalInterface.class, "@Transactional on " + tests + "$InTransaction may wait"),
 				Arguments.of(InheritsTransaction.class, "'Store.write' would block an event loop"),
 				Arguments.of(Jakarta.class, "@Transactional on"), Arguments.of(Retrying.class, "sleeps"),
 				Arguments.of(Throttled.class, "waits for a permit"), Arguments.of(Waiting.class, "stream parameter"),
