@@ -212,9 +212,11 @@ abstract class AbstractFilterChainTests {
 		// Only a request without a body upgrades the connection
 		client.send(this.node.request("web.Lobby/v1/who").build(), BodyHandlers.discarding());
 		String text = "\"" + "x".repeat(500_000) + "\"";
+		// The client of JDK 17 misses a response that arrives before its upload has ended
+		String rejected = text.substring(0, 1000);
 		List<HttpResponse<String>> responses = Stream
 			.of(this.node.call(ECHO, "{\"text\":" + text + "}"), this.node.call("web.Desk/v1/count", "{\"to\":2000}"),
-					this.node.call(REMOTE_WHO, "{}"), this.node.call("web.Desk/v1/unknown", text))
+					this.node.call(REMOTE_WHO, "{}"), this.node.call("web.Desk/v1/unknown", rejected))
 			.map((call) -> client.sendAsync(call.headers(Users.bearer("ada")).build(), BodyHandlers.ofString()))
 			.toList()
 			.stream()
