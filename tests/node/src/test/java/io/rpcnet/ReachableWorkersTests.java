@@ -1,9 +1,6 @@
 package io.rpcnet;
 
-import java.time.Duration;
-
 import io.micrometer.core.instrument.MeterRegistry;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -13,6 +10,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 import reactor.core.publisher.Mono;
 
@@ -21,6 +19,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.WorkerRegistry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** Tests for readiness when gossip reaches a worker and calls do not. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -76,11 +75,11 @@ class ReachableWorkersTests {
 		((AutoCloseable) worker.getBean(ClusterMembership.class)).close();
 		awaitCluster(director, "\"failed\":[{\"id\":\"" + id + "\",\"label\":\"till-worker\",\"role\":\"worker\"");
 		this.nodes.start(Worker.class, label[0], label[1], NodesExtension.seed(director));
-		Awaitility.await().until(() -> !get(director, "rpcnet/cluster").contains("\"failed\""));
+		await().untilAsserted(() -> assertThat(get(director, "rpcnet/cluster")).doesNotContain("\"failed\""));
 	}
 
 	private static void awaitCluster(ConfigurableApplicationContext node, String shown) {
-		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> get(node, "rpcnet/cluster").contains(shown));
+		await().untilAsserted(() -> assertThat(get(node, "rpcnet/cluster")).contains(shown));
 	}
 
 	@Test
@@ -98,17 +97,19 @@ class ReachableWorkersTests {
 	}
 
 	private static void awaitHealth(ConfigurableApplicationContext node, String status) {
-		Awaitility.await()
-			.atMost(Duration.ofMinutes(1))
-			.until(() -> get(node, "health/readiness").contains("\"status\":\"" + status + "\""));
+		await().untilAsserted(() -> assertThat(get(node, "health/readiness")).as(() -> get(node, "rpcnet/cluster"))
+			.startsWith("{\"status\":\"" + status + "\""));
 	}
 
 	private static double healthyWorkers(ConfigurableApplicationContext node) {
 		return node.getBean(MeterRegistry.class).get("cluster.healthy.workers").gauge().value();
 	}
 
+	// Not with Reactor Netty, whose buffers would count as leaks of this class
 	private static String get(ConfigurableApplicationContext node, String path) {
-		return String.valueOf(RestClient.create()
+		return String.valueOf(RestClient.builder()
+			.requestFactory(new SimpleClientHttpRequestFactory())
+			.build()
 			.get()
 			.uri("http://127.0.0.1:" + port(node, "server") + "/actuator/" + path)
 			.retrieve()
