@@ -7,12 +7,17 @@ import java.util.Locale;
 
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A command that measures. What goes wrong with one contender is told, counts as a
  * problem, and does not end the run of the others.
  */
 public abstract class Tool {
+
+	private static final int MAX_STEAL_PERCENT = 5;
+
+	private static final StealTime steal = new StealTime();
 
 	private final String name;
 
@@ -46,6 +51,10 @@ public abstract class Tool {
 		Certificates certificates = Certificates.make(Files.createTempDirectory("rpcnet-benchmarks"));
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> tool.delete(certificates)));
 		tool.measure(certificates);
+		double stolen = steal.percent().orElse(0);
+		if (stolen > MAX_STEAL_PERCENT) {
+			tool.warn(format("other virtual machines took %.0f%% of the CPU time; repeat the run later", stolen));
+		}
 		if (tool.problems > 0) {
 			tool.warn("%d problems, named above".formatted(tool.problems));
 		}
@@ -100,8 +109,10 @@ public abstract class Tool {
 
 	protected static void write(Object results, Path json) throws IOException {
 		Path file = json.toAbsolutePath();
-		Files.writeString(file,
-				JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build().writeValueAsString(results));
+		JsonMapper mapper = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+		ObjectNode root = mapper.valueToTree(results);
+		steal.percent().ifPresent((percent) -> root.withObjectProperty("machine").put("stealPercent", percent));
+		Files.writeString(file, mapper.writeValueAsString(root));
 		System.out.println("Written to " + file);
 	}
 

@@ -93,9 +93,10 @@ public final class PerformanceTables {
 
 	private static String where(JsonNode root) {
 		JsonNode machine = root.path("machine");
-		return "_%s, %s processors, %s, load average %s before; JDK %s; commit %s, %s_\n".formatted(
+		String steal = machine.has("stealPercent") ? number(machine.path("stealPercent"), ", steal time %.0f%%") : "";
+		return "_%s, %s processors, %s, load average %s before%s; JDK %s; commit %s, %s_\n".formatted(
 				machine.path("processor").asString(), machine.path("processors").asString(),
-				machine.path("system").asString(), number(machine.path("loadAverageAtStart"), "%.1f"),
+				machine.path("system").asString(), number(machine.path("loadAverageAtStart"), "%.1f"), steal,
 				root.path("jvm").path("version").asString(), root.path("versions").path("rpcnet").asString(),
 				root.path("when").asString().substring(0, 10));
 	}
