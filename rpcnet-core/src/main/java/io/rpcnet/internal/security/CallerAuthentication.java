@@ -1,6 +1,5 @@
 package io.rpcnet.internal.security;
 
-import java.security.cert.X509Certificate;
 import java.util.Collection;
 
 import org.jspecify.annotations.Nullable;
@@ -19,16 +18,33 @@ final class CallerAuthentication extends AbstractAuthenticationToken {
 
 	private final transient Object principal;
 
+	private final boolean byCertificate;
+
 	/**
-	 * Create the authentication of an identified caller.
-	 * @param principal the proof: a {@code Jwt}, an {@code X509Certificate}, or the name
-	 * that a director has read from either
+	 * Create the authentication of a caller with a token.
+	 * @param principal the {@code Jwt}, or the name that a director has read from it
 	 */
 	CallerAuthentication(String name, Object principal, Collection<? extends GrantedAuthority> authorities) {
+		this(name, principal, authorities, false);
+	}
+
+	private CallerAuthentication(String name, Object principal, Collection<? extends GrantedAuthority> authorities,
+			boolean byCertificate) {
 		super(authorities);
+		this.byCertificate = byCertificate;
 		this.name = name;
 		this.principal = principal;
 		setAuthenticated(true);
+	}
+
+	/**
+	 * Create the authentication of a caller without a token.
+	 * @param principal the {@code X509Certificate}, or the name that a director has read
+	 * from it
+	 */
+	static CallerAuthentication ofCertificate(String name, Object principal,
+			Collection<? extends GrantedAuthority> authorities) {
+		return new CallerAuthentication(name, principal, authorities, true);
 	}
 
 	@Override
@@ -51,7 +67,7 @@ final class CallerAuthentication extends AbstractAuthenticationToken {
 	 * of the caller.
 	 */
 	boolean permitsAll() {
-		return this.principal instanceof X509Certificate
+		return this.byCertificate
 				&& getAuthorities().stream().anyMatch((granted) -> Permissions.ALL.equals(granted.getAuthority()));
 	}
 

@@ -104,7 +104,7 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 				granted.addAll(given);
 			}
 		});
-		CallerAuthentication authentication = new CallerAuthentication(name, proof,
+		CallerAuthentication authentication = CallerAuthentication.ofCertificate(name, proof,
 				granted.stream().map(SimpleGrantedAuthority::new).toList());
 		return new VerifiedCaller(authentication, granted, null, names);
 	}

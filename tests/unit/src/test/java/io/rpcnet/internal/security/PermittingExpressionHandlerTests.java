@@ -40,14 +40,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class PermittingExpressionHandlerTests {
 
+	private static final CertificateCallers callers = CertificateCallers
+		.of(new SecurityProperties(null, true, Map.of("*", List.of("*")), Map.of()), null);
+
 	private static Authentication developer;
 
 	@BeforeAll
 	static void makeCertificate() {
-		developer = (Authentication) CertificateCallers
-			.of(new SecurityProperties(null, true, Map.of("*", List.of("*")), Map.of()), null)
-			.of(new TestCertificates().node("developer").getCertificate())
-			.principal();
+		developer = (Authentication) callers.of(new TestCertificates().node("developer").getCertificate()).principal();
 	}
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
@@ -78,6 +78,17 @@ class PermittingExpressionHandlerTests {
 			assertThatExceptionOfType(AccessDeniedException.class)
 				.isThrownBy(() -> call(accounts, user("*", "audit"), 1));
 			assertThat(call(accounts, user("ROLE_ADMIN", "audit"), 1)).isEqualTo("closed");
+		});
+	}
+
+	@Test
+	void certificateThatADirectorHasVerifiedPermitsEverythingButTokenDoesNot() {
+		Authentication certificate = (Authentication) callers.of("developer").principal();
+		Authentication token = new CallerAuthentication("developer", "developer", certificate.getAuthorities());
+		this.contextRunner.withUserConfiguration(Imperative.class).run((context) -> {
+			Accounts accounts = context.getBean(Accounts.class);
+			assertThat(call(accounts, certificate, 1)).isEqualTo("closed");
+			assertThatExceptionOfType(AccessDeniedException.class).isThrownBy(() -> call(accounts, token, 1));
 		});
 	}
 
