@@ -37,18 +37,26 @@ public record Library(String label, String classPath) {
 	 * @return one for each, in the order in which they were given
 	 */
 	public static List<Library> before() {
+		return CURRENT.earlier();
+	}
+
+	/**
+	 * Return this class path with the library of each commit given by {@code --before}.
+	 * @return one for each, whose label ends with its commit
+	 */
+	public List<Library> earlier() {
 		return Stream.of(System.getenv().getOrDefault(BEFORE, "").split(File.pathSeparator))
 			.filter((folder) -> !folder.isEmpty())
-			.map((folder) -> before(Path.of(folder)))
+			.map((folder) -> at(Path.of(folder)))
 			.toList();
 	}
 
-	private static Library before(Path directory) {
+	private Library at(Path directory) {
 		String commit = directory.getName(directory.getNameCount() - 2).toString().substring(0, COMMIT_LENGTH);
-		Stream<String> others = Stream.of(Jvm.CLASS_PATH.split(File.pathSeparator))
+		Stream<String> others = Stream.of(this.classPath.split(File.pathSeparator))
 			.filter((entry) -> !MODULE.matcher(entry).find());
 		try (Stream<Path> modules = Files.list(directory)) {
-			return new Library("rpcnet@" + commit, Stream.concat(modules.map(Path::toString).sorted(), others)
+			return new Library(this.label + "@" + commit, Stream.concat(modules.map(Path::toString).sorted(), others)
 				.collect(Collectors.joining(File.pathSeparator)));
 		}
 		catch (IOException ex) {

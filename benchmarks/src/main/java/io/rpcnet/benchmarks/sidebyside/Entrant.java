@@ -2,6 +2,8 @@ package io.rpcnet.benchmarks.sidebyside;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.Library;
@@ -24,27 +26,25 @@ record Entrant(String label, Contender contender, String classPath) {
 	 * Return who takes part.
 	 * @param asked the contenders that were asked for
 	 * @return these, and this starter as of each other commit, in the order of the table.
-	 * Other commits run the blocking contender if one with blocking callers is asked for,
-	 * and otherwise, or if asked for, the reactive one
+	 * Other commits run the same contenders of this starter, or else the reactive one
 	 */
 	static List<Entrant> of(List<Contender> asked) {
-		boolean blocking = asked.contains(Contender.RPCNET_BLOCKING) || asked.contains(Contender.RPCNET_NONBLOCKING);
+		Set<Contender> earlier = asked.stream()
+			.filter((contender) -> contender.toString().startsWith(Contender.RPCNET.toString()))
+			// Released commits do not have the annotation
+			.map((contender) -> (contender == Contender.RPCNET_NONBLOCKING) ? Contender.RPCNET_BLOCKING : contender)
+			.collect(Collectors.toSet());
 		List<Entrant> entrants = new ArrayList<>();
 		for (Contender contender : Contender.values()) {
 			if (asked.contains(contender)) {
 				entrants.add(of(contender));
 			}
-			if ((contender == Contender.RPCNET && (!blocking || asked.contains(contender)))
-					|| (contender == Contender.RPCNET_BLOCKING && blocking)) {
-				Library.before().forEach((library) -> entrants.add(of(contender, library)));
+			if (earlier.isEmpty() ? contender == Contender.RPCNET : earlier.contains(contender)) {
+				new Library(contender.toString(), Jvm.CLASS_PATH).earlier()
+					.forEach((library) -> entrants.add(new Entrant(library.label(), contender, library.classPath())));
 			}
 		}
 		return entrants;
-	}
-
-	private static Entrant of(Contender contender, Library library) {
-		return new Entrant(library.label().replace(Library.CURRENT.label(), contender.toString()), contender,
-				library.classPath());
 	}
 
 	@Override

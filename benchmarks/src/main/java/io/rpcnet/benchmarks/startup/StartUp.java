@@ -12,9 +12,12 @@ import java.util.function.DoubleBinaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
 import io.rpcnet.benchmarks.harness.Jvm;
+import io.rpcnet.benchmarks.harness.Library;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Ratio;
 import io.rpcnet.benchmarks.harness.Surroundings;
@@ -68,14 +71,15 @@ public final class StartUp extends Tool {
 		this.root.put("options", OPTIONS);
 		this.root.put("results", this.results);
 		System.out.println(Surroundings.head(this.root));
-		Map<StartUpContender, List<Started>> measured = new LinkedHashMap<>();
+		List<Entrant> entrants = entrants();
+		Map<Entrant, List<Started>> measured = new LinkedHashMap<>();
 		// The first of each only fills the caches of the system
 		for (int round = 0; round <= this.rounds; round++) {
-			for (StartUpContender contender : this.contenders) {
-				List<Started> found = measured.computeIfAbsent(contender, (key) -> new ArrayList<>());
+			for (Entrant entrant : entrants) {
+				List<Started> found = measured.computeIfAbsent(entrant, (key) -> new ArrayList<>());
 				boolean counts = round > 0;
-				attempt(contender.toString(), () -> {
-					Started started = start(contender, certificates);
+				attempt(entrant.toString(), () -> {
+					Started started = start(entrant, certificates);
 					if (counts) {
 						found.add(started);
 					}
@@ -87,20 +91,33 @@ public final class StartUp extends Tool {
 		write(this.root, this.json);
 	}
 
-	private Started start(StartUpContender contender, Certificates certificates) throws IOException {
+	private List<Entrant> entrants() throws IOException {
+		List<Entrant> entrants = new ArrayList<>();
+		for (StartUpContender contender : this.contenders) {
+			Library current = new Library(contender.toString(), Jvm.classPath(this.classPaths, contender.classPath()));
+			entrants.add(new Entrant(contender, current));
+			if (contender.baseline() != null) {
+				current.earlier().forEach((library) -> entrants.add(new Entrant(contender, library)));
+			}
+		}
+		return entrants;
+	}
+
+	private Started start(Entrant entrant, Certificates certificates) throws IOException {
+		StartUpContender contender = entrant.contender();
 		List<String> options = new ArrayList<>(OPTIONS);
 		options.add("-D" + StartUpProcess.STEPS + "=" + this.steps);
 		List<String> arguments = new ArrayList<>(List.of(contender.name()));
 		arguments.addAll(contender.arguments(certificates.bundle()));
-		try (Jvm jvm = new Jvm("application of " + contender, options,
-				Jvm.classPath(this.classPaths, contender.classPath()), StartUpProcess.class, arguments)) {
+		try (Jvm jvm = new Jvm("application of " + entrant, options, entrant.library().classPath(),
+				StartUpProcess.class, arguments)) {
 			return jvm.hear(Started.class, Duration.ofSeconds(60));
 		}
 	}
 
-	private void print(Map<StartUpContender, List<Started>> measured) {
+	private void print(Map<Entrant, List<Started>> measured) {
 		System.out.printf("Start of an application; medians of %d%n", this.rounds);
-		System.out.print(format("%-17s%20s%12s%10s%12s%12s%12s%10s%10s%n", "", "ms until ready", "added ms", "CPU ms",
+		System.out.print(format("%-24s%20s%12s%10s%12s%12s%12s%10s%10s%n", "", "ms until ready", "added ms", "CPU ms",
 				"added CPU", "heap KiB", "added KiB", "classes", "threads"));
 		measured.forEach((contender, rounds) -> System.out.print(row(contender, rounds, measured)));
 		System.out.println();
@@ -112,19 +129,29 @@ public final class StartUp extends Tool {
 		}
 	}
 
-	private void compare(Map<StartUpContender, List<Started>> measured) {
+	private void compare(Map<Entrant, List<Started>> measured) {
 		List<Comparison> comparisons = new ArrayList<>();
-		measured.forEach((contender, rounds) -> {
-			List<Started> baseline = measured.get(contender.baseline());
+		measured.forEach((entrant, rounds) -> {
+			StartUpContender compared = entrant.contender().baseline();
+			List<Started> baseline = roundsOf(compared, measured);
 			// After a failed start, the same index would not be the same round
-			if (baseline != null && baseline.size() == this.rounds && rounds.size() == this.rounds) {
-				comparisons.add(new Comparison(contender.toString(), String.valueOf(contender.baseline()),
+			if (baseline.size() == this.rounds && rounds.size() == this.rounds) {
+				comparisons.add(new Comparison(entrant.toString(), String.valueOf(compared),
 						byRound(rounds, baseline, (own, other) -> own / other),
 						byRound(rounds, baseline, (own, other) -> own - other)));
 			}
 		});
 		this.root.put("comparisons", comparisons);
 		comparisons.forEach((comparison) -> System.out.println(comparison.describe()));
+	}
+
+	private static List<Started> roundsOf(@Nullable StartUpContender contender, Map<Entrant, List<Started>> measured) {
+		return measured.keySet()
+			.stream()
+			.filter((entrant) -> entrant.contender() == contender)
+			.findFirst()
+			.map(measured::get)
+			.orElse(List.of());
 	}
 
 	private static Ratio byRound(List<Started> rounds, List<Started> baseline, DoubleBinaryOperator comparison) {
@@ -134,9 +161,10 @@ public final class StartUp extends Tool {
 			.toArray());
 	}
 
-	private String row(StartUpContender contender, List<Started> rounds, Map<StartUpContender, List<Started>> all) {
+	private String row(Entrant contender, List<Started> rounds, Map<Entrant, List<Started>> all) {
 		Ratio millis = Ratio.of(sorted(rounds, Started::millis));
-		List<Started> empty = all.getOrDefault(StartUpContender.BOOT, rounds);
+		List<Started> boot = roundsOf(StartUpContender.BOOT, all);
+		List<Started> empty = boot.isEmpty() ? rounds : boot;
 		double added = added(rounds, empty, Started::millis);
 		double addedCpu = added(rounds, empty, Started::cpuMillis);
 		double addedHeap = added(rounds, empty, Started::heap);
@@ -149,7 +177,7 @@ public final class StartUp extends Tool {
 		result.put("addedHeap", addedHeap);
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return format("%-17s%20s%12.0f%10.0f%12.0f%12.0f%12.0f%10.0f%10.0f%n", contender,
+		return format("%-24s%20s%12.0f%10.0f%12.0f%12.0f%12.0f%10.0f%10.0f%n", contender,
 				format("%.0f (%.0f-%.0f)", millis.median(), millis.least(), millis.most()), added,
 				median(rounds, Started::cpuMillis), addedCpu, median(rounds, Started::heap) / 1024, addedHeap / 1024,
 				median(rounds, Started::classes), median(rounds, Started::threads));
@@ -165,6 +193,21 @@ public final class StartUp extends Tool {
 
 	private static double[] sorted(List<Started> rounds, ToDoubleFunction<Started> figure) {
 		return rounds.stream().mapToDouble(figure).sorted().toArray();
+	}
+
+	/**
+	 * A contender with the library of one commit.
+	 *
+	 * @param contender the application
+	 * @param library its label and class path
+	 */
+	private record Entrant(StartUpContender contender, Library library) {
+
+		@Override
+		public String toString() {
+			return this.library.label();
+		}
+
 	}
 
 	/**

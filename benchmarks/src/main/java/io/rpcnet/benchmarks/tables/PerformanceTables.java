@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 import io.rpcnet.benchmarks.harness.Pipe;
 import io.rpcnet.benchmarks.harness.Tool;
@@ -79,6 +81,12 @@ public final class PerformanceTables {
 		Path json = this.results.resolve(file + ".json");
 		if (Files.exists(json)) {
 			JsonNode root = Pipe.JSON.readTree(Files.readString(json));
+			// The guide shows only the current version
+			Stream.of("results", "comparisons")
+				.map(root::get)
+				.filter(ArrayNode.class::isInstance)
+				.forEach(
+						(rows) -> ((ArrayNode) rows).removeIf((row) -> row.path("contender").asString().contains("@")));
 			this.out
 				.append("\n// tag::%s[]\n%s\n%s\n// end::%s[]\n".formatted(name, where(root), table.apply(root), name));
 			return;
