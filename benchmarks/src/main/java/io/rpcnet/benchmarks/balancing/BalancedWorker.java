@@ -15,6 +15,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcService;
 import io.rpcnet.benchmarks.harness.BootApplications;
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.Pipe;
 import io.rpcnet.benchmarks.harness.WorkCalls;
@@ -53,7 +54,7 @@ public final class BalancedWorker {
 	}
 
 	static Jvm start(int number, Certificates certificates) throws IOException {
-		return Jvm.of(BalancedWorker.class, OPTIONS, number, certificates);
+		return Entrant.of(number).start(BalancedWorker.class, OPTIONS, certificates);
 	}
 
 	private static Object carryOut(List<String> words, Certificates certificates) {

@@ -16,6 +16,7 @@ import io.rpcnet.benchmarks.fairness.BulkProcess.Beside;
 import io.rpcnet.benchmarks.fairness.BulkProcess.Seen;
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Ratio;
@@ -42,7 +43,7 @@ public final class Fairness extends Tool {
 	/** Compilers that spend less in a round of warming up count as quiet. */
 	private static final long QUIET_MILLIS = 120;
 
-	private final List<BulkContender> contenders;
+	private final List<Entrant<BulkContender>> contenders;
 
 	private final int mebibytes;
 
@@ -61,7 +62,7 @@ public final class Fairness extends Tool {
 	private Fairness(Arguments given) {
 		super("fairness");
 		boolean quick = given.has("--quick");
-		this.contenders = given.some("--only", BulkContender.values());
+		this.contenders = Entrant.all(given.some("--only", BulkContender.values()));
 		this.mebibytes = given.number("--size", 64, 64);
 		this.perSecond = given.number("--rate", 100_000, 500);
 		this.rounds = given.number("--rounds", 99, quick ? 1 : 3);
@@ -88,9 +89,9 @@ public final class Fairness extends Tool {
 		this.root.put("options", OPTIONS);
 		this.root.put("results", this.results);
 		System.out.println(Surroundings.head(this.root));
-		Map<BulkContender, Map<Beside, List<Seen>>> measured = new LinkedHashMap<>();
+		Map<Entrant<BulkContender>, Map<Beside, List<Seen>>> measured = new LinkedHashMap<>();
 		for (int round = 0; round < this.rounds; round++) {
-			for (BulkContender contender : this.contenders) {
+			for (Entrant<BulkContender> contender : this.contenders) {
 				attempt(contender.toString(), () -> measureOnce(contender, certificates,
 						measured.computeIfAbsent(contender, (key) -> new EnumMap<>(Beside.class))));
 			}
@@ -99,11 +100,11 @@ public final class Fairness extends Tool {
 		write(this.root, this.json);
 	}
 
-	private void measureOnce(BulkContender contender, Certificates certificates, Map<Beside, List<Seen>> found)
+	private void measureOnce(Entrant<BulkContender> contender, Certificates certificates, Map<Beside, List<Seen>> found)
 			throws IOException {
 		Map<Beside, Seen> round = new EnumMap<>(Beside.class);
-		try (Jvm server = Jvm.of(BulkProcess.class, OPTIONS, contender, certificates);
-				Jvm client = Jvm.of(BulkProcess.class, OPTIONS, contender, certificates)) {
+		try (Jvm server = contender.start(BulkProcess.class, OPTIONS, certificates);
+				Jvm client = contender.start(BulkProcess.class, OPTIONS, certificates)) {
 			client.order("connect " + server.ask("start", Integer.class));
 			warmUp(contender, server, client);
 			for (Beside beside : Beside.values()) {
@@ -113,7 +114,7 @@ public final class Fairness extends Tool {
 		round.forEach((beside, seen) -> found.computeIfAbsent(beside, (key) -> new ArrayList<>()).add(seen));
 	}
 
-	private void warmUp(BulkContender contender, Jvm server, Jvm client) throws IOException {
+	private void warmUp(Entrant<BulkContender> contender, Jvm server, Jvm client) throws IOException {
 		for (int i = 0; i < MOST_WARM_UPS; i++) {
 			long before = Sample.compileMillis(server, client);
 			for (Beside beside : Beside.values()) {
@@ -131,17 +132,18 @@ public final class Fairness extends Tool {
 				Seen.class, time.plusSeconds(60));
 	}
 
-	private void print(Map<BulkContender, Map<Beside, List<Seen>>> measured) {
+	private void print(Map<Entrant<BulkContender>, Map<Beside, List<Seen>>> measured) {
 		System.out.printf("Small calls, %d a second, beside %d MiB or %,d records at a time; %d rounds of %d s%n",
 				this.perSecond, this.mebibytes, BulkProcess.RECORDS, this.rounds, this.duration.toSeconds());
-		System.out.print(format("%-14s%-12s%10s%10s%10s%26s%10s%12s%12s%10s%n", "", "beside", "p50 us", "p99 us",
+		System.out.print(format("%-18s%-12s%10s%10s%10s%26s%10s%12s%12s%10s%n", "", "beside", "p50 us", "p99 us",
 				"p99.9", "p99 / alone", "MiB/s", "MiB ahead", "records/s", "lag p99"));
 		measured.forEach((contender, seen) -> seen
 			.forEach((beside, rounds) -> System.out.print(row(contender, beside, rounds, seen))));
 		System.out.println();
 	}
 
-	private String row(BulkContender contender, Beside beside, List<Seen> rounds, Map<Beside, List<Seen>> all) {
+	private String row(Entrant<BulkContender> contender, Beside beside, List<Seen> rounds,
+			Map<Beside, List<Seen>> all) {
 		List<Seen> alone = all.getOrDefault(Beside.NOTHING, rounds);
 		double[] ratios = new double[rounds.size()];
 		for (int i = 0; i < ratios.length; i++) {
@@ -166,7 +168,7 @@ public final class Fairness extends Tool {
 		result.put("recordsPerSecond", records);
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return format("%-14s%-12s%10.0f%10.0f%10.0f%26s%10.0f%12.1f%12.0f%10.0f%n", contender,
+		return format("%-18s%-12s%10.0f%10.0f%10.0f%26s%10.0f%12.1f%12.0f%10.0f%n", contender,
 				beside.toString().toLowerCase(), median(rounds, (seen) -> seen.small().p50Micros()),
 				median(rounds, (seen) -> seen.small().p99Micros()), median(rounds, (seen) -> seen.small().p999Micros()),
 				format("%.2f (%.2f-%.2f)", ratio.median(), ratio.least(), ratio.most()), rate, ahead, records,

@@ -68,11 +68,12 @@ public final class Arguments {
 	}
 
 	/**
-	 * Return which of an enum's constants were asked for by their labels.
+	 * Return which of an enum's constants were selected by their labels.
 	 * @param <E> the enum
 	 * @param option the option
 	 * @param all all constants
-	 * @return those asked for, in the order of the enum; all when the option is not given
+	 * @return the selected ones, in the order of the enum; all when the option is not
+	 * given
 	 */
 	public <E extends Enum<E>> List<E> some(String option, E[] all) {
 		List<String> asked = list(option);

@@ -9,7 +9,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Starts Boot applications, each with its own contender alone: all contenders are on one
- * class path.
+ * classpath.
  */
 public final class BootApplications {
 

@@ -63,7 +63,7 @@ public final class Jvm implements AutoCloseable {
 	 * Start a JVM.
 	 * @param name what to call it in messages
 	 * @param options the JVM's options
-	 * @param classPath its class path
+	 * @param classPath its classpath
 	 * @param main the class to run, which serves a {@link Pipe}
 	 * @param arguments the arguments of that class
 	 * @throws IOException if it cannot be started
@@ -80,12 +80,6 @@ public final class Jvm implements AutoCloseable {
 		read(this.process.getInputStream(), this::output, () -> this.answers.add(ENDED));
 		this.errorReader = read(this.process.getErrorStream(), this::error, () -> {
 		});
-	}
-
-	public static Jvm of(Class<?> main, List<String> options, Object contender, Certificates certificates)
-			throws IOException {
-		return new Jvm(main.getSimpleName() + " of " + contender, options, CLASS_PATH, main,
-				List.of(contender.toString(), certificates.directory().toString()));
 	}
 
 	/**

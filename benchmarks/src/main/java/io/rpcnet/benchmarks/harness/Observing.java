@@ -26,7 +26,7 @@ public enum Observing {
 	ALL(List.of("--management.tracing.sampling.probability=0", "--management.tracing.export.enabled=false"));
 
 	/**
-	 * Leaves the tracer out, which is on the class path of all contenders.
+	 * Leaves the tracer out, which is on the classpath of all contenders.
 	 */
 	public static final String TRACERS = "--spring.autoconfigure.exclude="
 			+ "org.springframework.boot.opentelemetry.autoconfigure.OpenTelemetrySdkAutoConfiguration,"

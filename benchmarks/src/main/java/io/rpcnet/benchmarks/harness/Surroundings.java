@@ -54,11 +54,17 @@ public final class Surroundings {
 	}
 
 	/**
-	 * Return whether so much else runs on this machine that figures mean little.
-	 * @return whether more than half a processor was busy of late
+	 * Measure the CPU use of the whole machine for a second. The load average would still
+	 * show the build that precedes a run.
+	 * @return the percentage of all processors
+	 * @throws InterruptedException if the thread is interrupted
 	 */
-	static boolean areBusy() {
-		return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage() > 0.5;
+	static double measureCpuPercent() throws InterruptedException {
+		var system = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class);
+		// Each call returns the use since the previous one
+		system.getCpuLoad();
+		Thread.sleep(1000);
+		return 100 * system.getCpuLoad();
 	}
 
 	private static String processor() {

@@ -17,7 +17,11 @@ public abstract class Tool {
 
 	private static final int MAX_STEAL_PERCENT = 5;
 
+	private static final int MAX_CPU_PERCENT = 10;
+
 	private static final StealTime steal = new StealTime();
+
+	private static double cpuPercentAtStart;
 
 	private final String name;
 
@@ -45,8 +49,10 @@ public abstract class Tool {
 			System.exit(2);
 			return;
 		}
-		if (Surroundings.areBusy()) {
-			tool.warn("this machine is busy; figures of an idle one are worth keeping");
+		cpuPercentAtStart = Surroundings.measureCpuPercent();
+		if (cpuPercentAtStart > MAX_CPU_PERCENT) {
+			tool.warn(format("CPU use is %.0f%% before the run; use an idle machine for reliable results",
+					cpuPercentAtStart));
 		}
 		Certificates certificates = Certificates.make(Files.createTempDirectory("rpcnet-benchmarks"));
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> tool.delete(certificates)));
@@ -111,7 +117,8 @@ public abstract class Tool {
 		Path file = json.toAbsolutePath();
 		JsonMapper mapper = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 		ObjectNode root = mapper.valueToTree(results);
-		steal.percent().ifPresent((percent) -> root.withObjectProperty("machine").put("stealPercent", percent));
+		ObjectNode machine = root.withObjectProperty("machine").put("cpuPercentAtStart", cpuPercentAtStart);
+		steal.percent().ifPresent((percent) -> machine.put("stealPercent", percent));
 		Files.writeString(file, mapper.writeValueAsString(root));
 		System.out.println("Written to " + file);
 	}

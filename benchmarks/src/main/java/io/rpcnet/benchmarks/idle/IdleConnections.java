@@ -12,6 +12,7 @@ import java.util.function.ToDoubleFunction;
 
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Surroundings;
@@ -92,8 +93,8 @@ public final class IdleConnections extends Tool {
 	}
 
 	private Cost measure(IdleContender contender, Certificates certificates) throws IOException {
-		try (Jvm server = Jvm.of(IdleProcess.class, SERVER_OPTIONS, contender, certificates);
-				Jvm client = Jvm.of(IdleProcess.class, CLIENT_OPTIONS, contender, certificates)) {
+		try (Jvm server = Entrant.of(contender).start(IdleProcess.class, SERVER_OPTIONS, certificates);
+				Jvm client = Entrant.of(contender).start(IdleProcess.class, CLIENT_OPTIONS, certificates)) {
 			int port = server.ask("start", Integer.class);
 			open(client, port, FIRST);
 			Memory before = server.ask("memory", Memory.class);

@@ -20,8 +20,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
-import io.rpcnet.benchmarks.harness.Library;
 import io.rpcnet.benchmarks.harness.NodeProcess;
 import io.rpcnet.benchmarks.harness.Pipe;
 import io.rpcnet.benchmarks.harness.Sample;
@@ -76,7 +76,7 @@ public final class MembersProcess {
 		System.exit(0);
 	}
 
-	static Jvm start(Library library, Certificates certificates, int loss) throws IOException {
+	static Jvm start(Entrant<?> library, Certificates certificates, int loss) throws IOException {
 		return new Jvm("members of " + library, OPTIONS, library.classPath(), MembersProcess.class,
 				List.of(certificates.directory().toString(), Integer.toString(loss)));
 	}

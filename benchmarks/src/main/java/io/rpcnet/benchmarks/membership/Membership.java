@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
-import io.rpcnet.benchmarks.harness.Library;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Sample;
 import io.rpcnet.benchmarks.harness.Surroundings;
@@ -46,6 +46,8 @@ public final class Membership extends Tool {
 
 	private static final int SEEDS = 2;
 
+	private static final Entrant<String> CURRENT = Entrant.of("rpcnet");
+
 	private final int members;
 
 	private final int loops;
@@ -60,7 +62,7 @@ public final class Membership extends Tool {
 
 	private final int rounds;
 
-	private final List<Library> libraries = new ArrayList<>(Library.before());
+	private final List<Entrant<String>> libraries = new ArrayList<>(CURRENT.earlier());
 
 	private final Path json;
 
@@ -83,7 +85,7 @@ public final class Membership extends Tool {
 					"'--pauses' needs a number of members that %d divides, and no '--kills'".formatted(JVMS));
 		}
 		if (!given.has("--only-before")) {
-			this.libraries.add(Library.CURRENT);
+			this.libraries.add(CURRENT);
 		}
 	}
 
@@ -106,7 +108,7 @@ public final class Membership extends Tool {
 				"CPU/member", "segments/member"));
 		this.root.put("results", this.results);
 		for (int round = 0; round < this.rounds; round++) {
-			for (Library library : this.libraries) {
+			for (Entrant<String> library : this.libraries) {
 				attempt(library.toString(), () -> measure(library, certificates));
 			}
 		}
@@ -114,7 +116,7 @@ public final class Membership extends Tool {
 		write(this.root, this.json);
 	}
 
-	private void measure(Library library, Certificates certificates) throws Exception {
+	private void measure(Entrant<String> library, Certificates certificates) throws Exception {
 		BusyLoops busy = new BusyLoops();
 		List<Jvm> jvms = new ArrayList<>();
 		Thread end = new Thread(() -> jvms.forEach(Jvm::close));
@@ -251,8 +253,8 @@ public final class Membership extends Tool {
 		return samples;
 	}
 
-	private void print(Library library, @Nullable Double joined, int lost, List<Double> known, List<Sample> before,
-			List<Sample> after) {
+	private void print(Entrant<String> library, @Nullable Double joined, int lost, List<Double> known,
+			List<Sample> before, List<Sample> after) {
 		double processors = 0;
 		for (int i = 0; i < before.size(); i++) {
 			processors += after.get(i).since(before.get(i)).processors();

@@ -12,6 +12,7 @@ import java.util.function.ToDoubleFunction;
 
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.OpenLoop;
 import io.rpcnet.benchmarks.harness.Ratio;
@@ -37,7 +38,7 @@ public final class Overload extends Tool {
 	 */
 	private static final int DEADLINE = 20;
 
-	private final List<WorkContender> contenders;
+	private final List<Entrant<WorkContender>> contenders;
 
 	private final List<Worker> workers;
 
@@ -54,7 +55,7 @@ public final class Overload extends Tool {
 	private Overload(Arguments given) {
 		super("overload");
 		boolean quick = given.has("--quick");
-		this.contenders = given.some("--only", WorkContender.values());
+		this.contenders = Entrant.all(given.some("--only", WorkContender.values()));
 		this.workers = given.some("--work", Worker.values());
 		this.rounds = given.number("--rounds", 99, quick ? 1 : 3);
 		this.duration = Duration.ofSeconds(given.number("--seconds", 600, quick ? 3 : 8));
@@ -82,9 +83,9 @@ public final class Overload extends Tool {
 	}
 
 	private void measure(Worker worker, Certificates certificates) {
-		Map<WorkContender, Servant> running = new LinkedHashMap<>();
-		Map<WorkContender, List<Round>> measured = new LinkedHashMap<>();
-		for (WorkContender contender : this.contenders) {
+		Map<Entrant<WorkContender>, Servant> running = new LinkedHashMap<>();
+		Map<Entrant<WorkContender>, List<Round>> measured = new LinkedHashMap<>();
+		for (Entrant<WorkContender> contender : this.contenders) {
 			attempt("%s with %s".formatted(contender, worker), () -> {
 				Servant servant = new Servant(contender, worker, certificates);
 				running.put(contender, servant);
@@ -101,7 +102,7 @@ public final class Overload extends Tool {
 		print(worker, measured);
 	}
 
-	private Round round(Map<WorkContender, Servant> running, WorkContender contender, Worker worker)
+	private Round round(Map<Entrant<WorkContender>, Servant> running, Entrant<WorkContender> contender, Worker worker)
 			throws IOException {
 		Servant servant = running.get(contender);
 		if (servant == null) {
@@ -116,21 +117,21 @@ public final class Overload extends Tool {
 		return new Round(unloaded, sweep, best, servant.offer(best * EXCESS, this.duration));
 	}
 
-	private void print(Worker worker, Map<WorkContender, List<Round>> measured) {
+	private void print(Worker worker, Map<Entrant<WorkContender>, List<Round>> measured) {
 		System.out.printf(
 				"%s: %d places, %d ms each, so at most %.0f calls/s; a limited server admits %d; deadline %d ms%n",
 				worker, worker.places(), worker.millis(), worker.capacity(), worker.limit(),
 				worker.millis() * DEADLINE);
-		System.out.print(format("%-14s%12s%10s%12s%12s%22s%10s%10s%24s%9s%9s%9s%10s%10s%10s%n", "", "best", "offered",
+		System.out.print(format("%-25s%12s%10s%12s%12s%22s%10s%10s%24s%9s%9s%9s%10s%10s%10s%n", "", "best", "offered",
 				"goodput", "p99 alone", "goodput / best", "p50 us", "p99 us", "p99 / alone", "shed %", "expired",
 				"other", "server", "client", "lag p99"));
-		System.out.print(format("%-14s%12s%10s%12s%12s%22s%10s%10s%24s%9s%9s%9s%10s%10s%10s%n", "", "calls/s",
+		System.out.print(format("%-25s%12s%10s%12s%12s%22s%10s%10s%24s%9s%9s%9s%10s%10s%10s%n", "", "calls/s",
 				"calls/s", "calls/s", "us", "", "at 3 x", "at 3 x", "", "", "%", "%", "CPU", "CPU", "us"));
 		measured.forEach((contender, rounds) -> System.out.print(row(worker, contender, rounds)));
 		System.out.println();
 	}
 
-	private String row(Worker worker, WorkContender contender, List<Round> rounds) {
+	private String row(Worker worker, Entrant<WorkContender> contender, List<Round> rounds) {
 		Map<String, Object> result = new LinkedHashMap<>();
 		Ratio goodput = ratio(rounds, Round::goodputRatio);
 		Ratio p99 = ratio(rounds, Round::p99Ratio);
@@ -142,7 +143,7 @@ public final class Overload extends Tool {
 		result.put("p99Ratio", p99);
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return format("%-14s%12.0f%10.0f%12.0f%12.0f%22s%10.0f%10.0f%24s%9.1f%9.1f%9.1f%10.2f%10.2f%10.0f%n", contender,
+		return format("%-25s%12.0f%10.0f%12.0f%12.0f%22s%10.0f%10.0f%24s%9.1f%9.1f%9.1f%10.2f%10.2f%10.0f%n", contender,
 				best, excess(rounds, (load) -> load.result().offered()),
 				excess(rounds, (load) -> load.result().goodput()),
 				ratio(rounds, (round) -> round.unloaded().result().p99Micros()).median(), spread(goodput),
@@ -210,10 +211,10 @@ public final class Overload extends Tool {
 
 		private final Worker worker;
 
-		private Servant(WorkContender contender, Worker worker, Certificates certificates) throws IOException {
+		private Servant(Entrant<WorkContender> contender, Worker worker, Certificates certificates) throws IOException {
 			this.worker = worker;
-			this.server = Jvm.of(WorkProcess.class, Jvm.options(), contender, certificates);
-			this.client = Jvm.of(WorkProcess.class, Jvm.options(), contender, certificates);
+			this.server = contender.start(WorkProcess.class, Jvm.options(), certificates);
+			this.client = contender.start(WorkProcess.class, Jvm.options(), certificates);
 			try {
 				this.client.order("connect %d %d".formatted(this.server.ask("start " + worker, Integer.class),
 						worker.millis() * DEADLINE));

@@ -2,11 +2,14 @@ package io.rpcnet.benchmarks.sidebyside;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.rpcnet.benchmarks.harness.Arguments;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
 
 /**
@@ -21,8 +24,8 @@ import io.rpcnet.benchmarks.harness.Jvm;
  * @param javaTls whether Java's own TLS takes the place of BoringSSL
  * @param json where to write the results
  */
-record Options(List<Entrant> entrants, List<Shape> shapes, int rounds, Duration duration, Duration firstWarmUp,
-		Duration warmUp, boolean javaTls, Path json) {
+record Options(List<Entrant<Contender>> entrants, List<Shape> shapes, int rounds, Duration duration,
+		Duration firstWarmUp, Duration warmUp, boolean javaTls, Path json) {
 
 	/**
 	 * Return the options of all JVMs that are measured.
@@ -39,11 +42,34 @@ record Options(List<Entrant> entrants, List<Shape> shapes, int rounds, Duration 
 				Set.of("--only", "--shapes", "--rounds", "--json"));
 		boolean quick = given.has("--quick");
 		List<String> shapes = given.list("--shapes");
-		return new Options(Entrant.of(given.some("--only", Contender.values())),
+		return new Options(entrants(given.some("--only", Contender.values())),
 				(shapes != null) ? shapes.stream().map(Shape::of).toList() : Shape.ALL,
 				given.number("--rounds", 99, quick ? 2 : 3), Duration.ofMillis(quick ? 1500 : 5000),
 				Duration.ofSeconds(quick ? 10 : 60), Duration.ofSeconds(quick ? 3 : 30), given.has("--java-tls"),
 				Path.of(given.text("--json", "side-by-side.json")));
+	}
+
+	/**
+	 * Return the selected contenders and those of earlier commits, in the order of the
+	 * table. Earlier commits run the selected contenders of this starter, or the reactive
+	 * one if none is selected.
+	 */
+	private static List<Entrant<Contender>> entrants(List<Contender> selected) {
+		Set<Contender> earlier = selected.stream()
+			.filter((contender) -> !Entrant.of(contender).earlier().isEmpty())
+			// Released commits do not have the annotation
+			.map((contender) -> (contender == Contender.RPCNET_NONBLOCKING) ? Contender.RPCNET_BLOCKING : contender)
+			.collect(Collectors.toSet());
+		List<Entrant<Contender>> entrants = new ArrayList<>();
+		for (Contender contender : Contender.values()) {
+			if (selected.contains(contender)) {
+				entrants.add(Entrant.of(contender));
+			}
+			if (earlier.isEmpty() ? contender == Contender.RPCNET : earlier.contains(contender)) {
+				entrants.addAll(Entrant.of(contender).earlier());
+			}
+		}
+		return entrants;
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Sample;
@@ -30,10 +31,10 @@ final class Pair implements AutoCloseable {
 
 	private final @Nullable Jvm director;
 
-	Pair(Entrant entrant, List<String> options, Certificates certificates) throws IOException {
-		this.server = jvm(ServerProcess.class, entrant, options, certificates);
-		this.client = jvm(ClientProcess.class, entrant, options, certificates);
-		this.director = entrant.contender().isForwarded() ? jvm(ServerProcess.class, entrant, options, certificates)
+	Pair(Entrant<Contender> entrant, List<String> options, Certificates certificates) throws IOException {
+		this.server = entrant.start(ServerProcess.class, options, certificates);
+		this.client = entrant.start(ClientProcess.class, options, certificates);
+		this.director = entrant.contender().isForwarded() ? entrant.start(ServerProcess.class, options, certificates)
 				: null;
 		try {
 			int port = this.server.ask("start", Integer.class);
@@ -44,12 +45,6 @@ final class Pair implements AutoCloseable {
 			close();
 			throw ex;
 		}
-	}
-
-	private static Jvm jvm(Class<?> main, Entrant entrant, List<String> options, Certificates certificates)
-			throws IOException {
-		return new Jvm(main.getSimpleName() + " of " + entrant, options, entrant.classPath(), main,
-				List.of(entrant.contender().toString(), certificates.directory().toString()));
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.Map;
 import io.netty.handler.ssl.OpenSsl;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Ratio;
 import io.rpcnet.benchmarks.harness.Surroundings;
@@ -44,7 +45,7 @@ final class Report {
 	 * @param measured the rounds of each contender, as many of each
 	 * @return the table
 	 */
-	String add(Shape shape, Map<Entrant, List<Measurement>> measured) {
+	String add(Shape shape, Map<Entrant<Contender>, List<Measurement>> measured) {
 		StringBuilder table = new StringBuilder(
 				Tool.format("%s, %d outstanding%n", shape.payload(), shape.outstanding()));
 		table.append(Tool.format("%-25s%10s%9s%9s%9s%9s%25s%9s%8s%10s%8s%10s%10s%10s%n", "", "calls/s", "p50 us",
@@ -56,7 +57,8 @@ final class Report {
 		return table.toString();
 	}
 
-	private String row(Shape shape, Entrant entrant, List<Measurement> rounds, Map<Entrant, List<Measurement>> all) {
+	private String row(Shape shape, Entrant<Contender> entrant, List<Measurement> rounds,
+			Map<Entrant<Contender>, List<Measurement>> all) {
 		Measurement median = Measurement.median(rounds);
 		Map<String, Object> cpu = new LinkedHashMap<>();
 		for (Contender reference : REFERENCES) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Tool;
 
@@ -21,7 +22,7 @@ public final class SideBySide extends Tool {
 
 	private final Report report;
 
-	private final Map<Entrant, Pair> pairs = new HashMap<>();
+	private final Map<Entrant<Contender>, Pair> pairs = new HashMap<>();
 
 	private SideBySide(Options options) {
 		super("side-by-side");
@@ -51,8 +52,8 @@ public final class SideBySide extends Tool {
 	}
 
 	private void measure(Shape shape, Certificates certificates) {
-		Map<Entrant, List<Measurement>> measured = new LinkedHashMap<>();
-		for (Entrant entrant : this.options.entrants()) {
+		Map<Entrant<Contender>, List<Measurement>> measured = new LinkedHashMap<>();
+		for (Entrant<Contender> entrant : this.options.entrants()) {
 			if (entrant.contender().carries(shape.payload())
 					&& attempt(entrant, shape, () -> warmUp(entrant, shape, certificates))) {
 				measured.put(entrant, new ArrayList<>());
@@ -64,7 +65,7 @@ public final class SideBySide extends Tool {
 		System.out.println(this.report.add(shape, measured));
 	}
 
-	private void warmUp(Entrant entrant, Shape shape, Certificates certificates) throws Exception {
+	private void warmUp(Entrant<Contender> entrant, Shape shape, Certificates certificates) throws Exception {
 		boolean isFirst = !this.pairs.containsKey(entrant);
 		if (isFirst) {
 			this.pairs.put(entrant, new Pair(entrant, this.options.jvmOptions(), certificates));
@@ -74,7 +75,7 @@ public final class SideBySide extends Tool {
 		}
 	}
 
-	private Pair pair(Entrant entrant) {
+	private Pair pair(Entrant<Contender> entrant) {
 		Pair pair = this.pairs.get(entrant);
 		if (pair == null) {
 			throw new IllegalStateException("it was not started");
@@ -82,11 +83,11 @@ public final class SideBySide extends Tool {
 		return pair;
 	}
 
-	private boolean measureOnce(Entrant entrant, Shape shape, List<Measurement> found) {
+	private boolean measureOnce(Entrant<Contender> entrant, Shape shape, List<Measurement> found) {
 		return attempt(entrant, shape, () -> found.add(pair(entrant).measure(shape, this.options.duration())));
 	}
 
-	private boolean attempt(Entrant entrant, Shape shape, Step step) {
+	private boolean attempt(Entrant<Contender> entrant, Shape shape, Step step) {
 		boolean succeeded = attempt("%s with %s".formatted(entrant, shape), step);
 		if (!succeeded) {
 			// Nobody knows what its JVMs still do: the next load gets new ones

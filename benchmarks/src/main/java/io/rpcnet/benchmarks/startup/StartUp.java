@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
-import io.rpcnet.benchmarks.harness.Library;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Ratio;
 import io.rpcnet.benchmarks.harness.Surroundings;
@@ -71,11 +71,11 @@ public final class StartUp extends Tool {
 		this.root.put("options", OPTIONS);
 		this.root.put("results", this.results);
 		System.out.println(Surroundings.head(this.root));
-		List<Entrant> entrants = entrants();
-		Map<Entrant, List<Started>> measured = new LinkedHashMap<>();
+		List<Entrant<StartUpContender>> entrants = entrants();
+		Map<Entrant<StartUpContender>, List<Started>> measured = new LinkedHashMap<>();
 		// The first of each only fills the caches of the system
 		for (int round = 0; round <= this.rounds; round++) {
-			for (Entrant entrant : entrants) {
+			for (Entrant<StartUpContender> entrant : entrants) {
 				List<Started> found = measured.computeIfAbsent(entrant, (key) -> new ArrayList<>());
 				boolean counts = round > 0;
 				attempt(entrant.toString(), () -> {
@@ -91,31 +91,28 @@ public final class StartUp extends Tool {
 		write(this.root, this.json);
 	}
 
-	private List<Entrant> entrants() throws IOException {
-		List<Entrant> entrants = new ArrayList<>();
+	private List<Entrant<StartUpContender>> entrants() throws IOException {
+		List<Entrant<StartUpContender>> entrants = new ArrayList<>();
 		for (StartUpContender contender : this.contenders) {
-			Library current = new Library(contender.toString(), Jvm.classPath(this.classPaths, contender.classPath()));
-			entrants.add(new Entrant(contender, current));
-			if (contender.baseline() != null) {
-				current.earlier().forEach((library) -> entrants.add(new Entrant(contender, library)));
-			}
+			String classPath = Jvm.classPath(this.classPaths, contender.classPath());
+			entrants.addAll(new Entrant<>(contender.toString(), contender, classPath).withEarlier());
 		}
 		return entrants;
 	}
 
-	private Started start(Entrant entrant, Certificates certificates) throws IOException {
+	private Started start(Entrant<StartUpContender> entrant, Certificates certificates) throws IOException {
 		StartUpContender contender = entrant.contender();
 		List<String> options = new ArrayList<>(OPTIONS);
 		options.add("-D" + StartUpProcess.STEPS + "=" + this.steps);
 		List<String> arguments = new ArrayList<>(List.of(contender.name()));
 		arguments.addAll(contender.arguments(certificates.bundle()));
-		try (Jvm jvm = new Jvm("application of " + entrant, options, entrant.library().classPath(),
-				StartUpProcess.class, arguments)) {
+		try (Jvm jvm = new Jvm("application of " + entrant, options, entrant.classPath(), StartUpProcess.class,
+				arguments)) {
 			return jvm.hear(Started.class, Duration.ofSeconds(60));
 		}
 	}
 
-	private void print(Map<Entrant, List<Started>> measured) {
+	private void print(Map<Entrant<StartUpContender>, List<Started>> measured) {
 		System.out.printf("Start of an application; medians of %d%n", this.rounds);
 		System.out.print(format("%-24s%20s%12s%10s%12s%12s%12s%10s%10s%n", "", "ms until ready", "added ms", "CPU ms",
 				"added CPU", "heap KiB", "added KiB", "classes", "threads"));
@@ -129,7 +126,7 @@ public final class StartUp extends Tool {
 		}
 	}
 
-	private void compare(Map<Entrant, List<Started>> measured) {
+	private void compare(Map<Entrant<StartUpContender>, List<Started>> measured) {
 		List<Comparison> comparisons = new ArrayList<>();
 		measured.forEach((entrant, rounds) -> {
 			StartUpContender compared = entrant.contender().baseline();
@@ -145,7 +142,8 @@ public final class StartUp extends Tool {
 		comparisons.forEach((comparison) -> System.out.println(comparison.describe()));
 	}
 
-	private static List<Started> roundsOf(@Nullable StartUpContender contender, Map<Entrant, List<Started>> measured) {
+	private static List<Started> roundsOf(@Nullable StartUpContender contender,
+			Map<Entrant<StartUpContender>, List<Started>> measured) {
 		return measured.keySet()
 			.stream()
 			.filter((entrant) -> entrant.contender() == contender)
@@ -161,7 +159,8 @@ public final class StartUp extends Tool {
 			.toArray());
 	}
 
-	private String row(Entrant contender, List<Started> rounds, Map<Entrant, List<Started>> all) {
+	private String row(Entrant<StartUpContender> contender, List<Started> rounds,
+			Map<Entrant<StartUpContender>, List<Started>> all) {
 		Ratio millis = Ratio.of(sorted(rounds, Started::millis));
 		List<Started> boot = roundsOf(StartUpContender.BOOT, all);
 		List<Started> empty = boot.isEmpty() ? rounds : boot;
@@ -196,21 +195,6 @@ public final class StartUp extends Tool {
 	}
 
 	/**
-	 * A contender with the library of one commit.
-	 *
-	 * @param contender the application
-	 * @param library its label and class path
-	 */
-	private record Entrant(StartUpContender contender, Library library) {
-
-		@Override
-		public String toString() {
-			return this.library.label();
-		}
-
-	}
-
-	/**
 	 * What a start took.
 	 *
 	 * @param millis from the start of the JVM until the application was ready
@@ -218,7 +202,7 @@ public final class StartUp extends Tool {
 	 * @param heap the bytes of live objects
 	 * @param classes how many classes were loaded
 	 * @param threads how many threads there were
-	 * @param steps the longest steps, when asked for
+	 * @param steps the longest steps, with {@code --steps}
 	 */
 	record Started(double millis, double cpuMillis, double heap, int classes, int threads, String steps) {
 

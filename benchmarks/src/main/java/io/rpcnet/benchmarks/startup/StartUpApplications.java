@@ -10,7 +10,7 @@ import io.rpcnet.benchmarks.echo.RpcNetServer;
 import io.rpcnet.benchmarks.echo.SpringServer;
 
 /**
- * The smallest applications. Each is loaded with its own class path alone.
+ * The smallest applications. Each is loaded with its own classpath alone.
  */
 final class StartUpApplications {
 

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose start is measured, each with a class path of its own.
+ * Whose start is measured, each with a classpath of its own.
  */
 enum StartUpContender {
 
@@ -52,7 +52,7 @@ enum StartUpContender {
 	}
 
 	/**
-	 * Return the name of its class path.
+	 * Return the name of its classpath.
 	 * @return the folder in {@code class-paths}
 	 */
 	String classPath() {

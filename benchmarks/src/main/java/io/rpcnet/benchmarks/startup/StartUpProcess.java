@@ -16,7 +16,7 @@ import io.rpcnet.benchmarks.harness.Pipe;
 
 /**
  * The JVM of an application that starts, says what that took, and ends. It has nothing on
- * its class path but these classes and what the application has, so that it cannot use a
+ * its classpath but these classes and what the application has, so that it cannot use a
  * {@link Pipe}. Its arguments: the contender's constant, and the application's own.
  *
  * @since 0.1.0

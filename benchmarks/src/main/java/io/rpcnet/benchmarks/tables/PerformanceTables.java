@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
+import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Pipe;
 import io.rpcnet.benchmarks.harness.Tool;
 
@@ -85,8 +86,8 @@ public final class PerformanceTables {
 			Stream.of("results", "comparisons")
 				.map(root::get)
 				.filter(ArrayNode.class::isInstance)
-				.forEach(
-						(rows) -> ((ArrayNode) rows).removeIf((row) -> row.path("contender").asString().contains("@")));
+				.forEach((rows) -> ((ArrayNode) rows)
+					.removeIf((row) -> Entrant.isEarlier(row.path("contender").asString())));
 			this.out
 				.append("\n// tag::%s[]\n%s\n%s\n// end::%s[]\n".formatted(name, where(root), table.apply(root), name));
 			return;
@@ -102,9 +103,9 @@ public final class PerformanceTables {
 	private static String where(JsonNode root) {
 		JsonNode machine = root.path("machine");
 		String steal = machine.has("stealPercent") ? number(machine.path("stealPercent"), ", steal time %.0f%%") : "";
-		return "_%s, %s processors, %s, load average %s before%s; JDK %s; commit %s, %s_\n".formatted(
+		return "_%s, %s processors, %s, CPU use %s before%s; JDK %s; commit %s, %s_\n".formatted(
 				machine.path("processor").asString(), machine.path("processors").asString(),
-				machine.path("system").asString(), number(machine.path("loadAverageAtStart"), "%.1f"), steal,
+				machine.path("system").asString(), number(machine.path("cpuPercentAtStart"), "%.0f%%"), steal,
 				root.path("jvm").path("version").asString(), root.path("versions").path("rpcnet").asString(),
 				root.path("when").asString().substring(0, 10));
 	}
