@@ -1,5 +1,6 @@
 package io.rpcnet.internal.http;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,25 +22,42 @@ import io.rpcnet.RpcService;
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/**
- * Tests for HTTP/2 on Tomcat, whose writes block if the socket is full but the client's
- * flow-control window is not.
- */
+/** Tests for HTTP/2 on Tomcat. */
 class ServletHttp2Tests {
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone().webServer();
 
+	// Tomcat's writes block if the socket is full but the flow-control window is not.
 	// BlockingCallExtension fails this class if the thread of the service blocks
 	@Test
 	void clientThatDoesNotReadBlocksNoThreadOfService() throws Exception {
-		ConfigurableApplicationContext node = this.nodes.start(Application.class, "--rpcnet.http.contracts=*",
-				"--rpcnet.http.anonymous=*");
-		int port = node.getEnvironment().getRequiredProperty("local.server.port", int.class);
-		try (Http2Call call = new Http2Call(port, "h2.Feed/v1/items", Http2Call.LARGE_WINDOW)) {
+		ConfigurableApplicationContext node = start();
+		try (Http2Call call = call(node, "h2.Feed/v1/items")) {
 			call.sendBody("{}");
 			assertThat(node.getBean(FeedService.class).end).succeedsWithin(SOON).isEqualTo(SignalType.CANCEL);
 		}
+	}
+
+	@Test
+	void whenRequestIsRejectedDuringItsUploadThenConnectionServesNextCall() throws Exception {
+		try (Http2Call call = call(start(), "h2.Feed/v1/unknown", "content-length", "500000")) {
+			call.sendSpaces(3);
+			assertThat(call.readData()).contains("\"status\":404");
+			call.start("h2.Feed/v1/name");
+			call.sendBody("{}");
+			assertThat(call.readData()).isEqualTo("\"feed\"");
+		}
+	}
+
+	private ConfigurableApplicationContext start() {
+		return this.nodes.start(Application.class, "--rpcnet.http.contracts=*", "--rpcnet.http.anonymous=*");
+	}
+
+	private static Http2Call call(ConfigurableApplicationContext node, String path, String... headers)
+			throws IOException {
+		int port = node.getEnvironment().getRequiredProperty("local.server.port", int.class);
+		return new Http2Call(port, path, Http2Call.LARGE_WINDOW, headers);
 	}
 
 	@EnableAutoConfiguration
@@ -60,6 +78,10 @@ class ServletHttp2Tests {
 	public static class FeedService {
 
 		private final CompletableFuture<SignalType> end = new CompletableFuture<>();
+
+		public String name() {
+			return "feed";
+		}
 
 		public Flux<String> items() {
 			String item = "x".repeat(100_000);
