@@ -10,8 +10,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.http.client.SimpleClientHttpRequestFactory;
-import org.springframework.web.client.RestClient;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.client.ImportRpcClients;
@@ -105,17 +103,8 @@ class ReachableWorkersTests {
 		return node.getBean(MeterRegistry.class).get("cluster.healthy.workers").gauge().value();
 	}
 
-	// Not with Reactor Netty, whose buffers would count as leaks of this class
 	private static String get(ConfigurableApplicationContext node, String path) {
-		return String.valueOf(RestClient.builder()
-			.requestFactory(new SimpleClientHttpRequestFactory())
-			.build()
-			.get()
-			.uri("http://127.0.0.1:" + port(node, "server") + "/actuator/" + path)
-			.retrieve()
-			.onStatus((status) -> true, (request, response) -> {
-			})
-			.body(String.class));
+		return String.valueOf(WebEndpoints.client(node).get().uri("/actuator/" + path).retrieve().body(String.class));
 	}
 
 	private static int port(ConfigurableApplicationContext node, String listener) {

@@ -34,7 +34,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.web.client.RestClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -44,6 +43,7 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
+import io.rpcnet.WebEndpoints;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.lifecycle.RpcDrain;
 
@@ -334,13 +334,12 @@ class RpcEndpointTests {
 	}
 
 	private static ResponseEntity<String> send(ConfigurableApplicationContext node, String path, String json) {
-		return client(node).post()
+		return WebEndpoints.client(node)
+			.post()
 			.uri("/actuator/rpcnet" + path)
 			.contentType(MediaType.APPLICATION_JSON)
 			.body(json)
 			.retrieve()
-			.onStatus((status) -> true, (request, response) -> {
-			})
 			.toEntity(String.class);
 	}
 
@@ -348,16 +347,11 @@ class RpcEndpointTests {
 		return entity(node, method, path).getStatusCode().value();
 	}
 
-	private static RestClient client(ConfigurableApplicationContext node) {
-		return RestClient.create("http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port"));
-	}
-
 	private static ResponseEntity<String> entity(ConfigurableApplicationContext node, HttpMethod method, String path) {
-		return client(node).method(method)
+		return WebEndpoints.client(node)
+			.method(method)
 			.uri("/actuator/rpcnet" + path)
 			.retrieve()
-			.onStatus((status) -> true, (request, response) -> {
-			})
 			.toEntity(String.class);
 	}
 
