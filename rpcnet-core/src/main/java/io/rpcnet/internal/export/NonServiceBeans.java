@@ -9,7 +9,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.RpcNonBlocking;
-import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.NonBlockingMethods;
 
 /**
@@ -39,14 +38,16 @@ public final class NonServiceBeans {
 	}
 
 	private static Stream<AnnotatedElement> annotated(String name, ConfigurableListableBeanFactory beans) {
+		// Listing the methods of these beans would load classes that are never used
+		if (beans.containsBeanDefinition(name) && FactoryMethodServices.isOfLibrary(beans, name)) {
+			return Stream.empty();
+		}
 		Class<?> type = beans.getType(name, false);
 		Method factory = ServiceBeans.factory(name, beans);
 		try {
 			return Stream
 				.concat(Stream.ofNullable(type).flatMap(NonBlockingMethods::annotatedIn),
-						Stream.ofNullable(factory)
-							.filter((method) -> !Contract.isOfFramework(method.getDeclaringClass())
-									&& NonBlockingMethods.isAnnotated(method)))
+						Stream.ofNullable(factory).filter(NonBlockingMethods::isAnnotated))
 				.toList()
 				.stream();
 		}
