@@ -13,6 +13,7 @@ import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.TokenSource;
+import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.CallMetadata;
 
 /**
@@ -35,6 +36,9 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	private final @Nullable RpcContext handled;
 
 	private final @Nullable CallToken tokens;
+
+	/** The route of a forwarded request, whose method stands for a whole contract. */
+	private @Nullable String forwardedRoute;
 
 	/** Null until the call sends a stream. */
 	private volatile @Nullable StreamArgument stream;
@@ -74,8 +78,10 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	/** Create a call that forwards another application's request. */
 	public static ClientCall of(ClientMethod method, @Nullable Object[] arguments, ForwardedRequest request) {
 		CallMetadata received = request.metadata();
-		return new ClientCall(method, arguments, received.requestId(), received.tags(), request.entries(), null,
-				CallDeadline.of(received), null, null, CallToken.of(request.token()));
+		ClientCall call = new ClientCall(method, arguments, received.requestId(), received.tags(), request.entries(),
+				null, CallDeadline.of(received), null, null, CallToken.of(request.token()));
+		call.forwardedRoute = received.route();
+		return call;
 	}
 
 	private static @Nullable RpcContext given(ClientMethod method, @Nullable Object[] arguments) {
@@ -95,6 +101,11 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		return new ClientCall(clientMethod(), this.arguments,
 				(context.requestId() != null) ? context.requestId() : requestId(), context.tags(), context.metadata(),
 				context.affinity(), this.deadline.with(context), this, this.handled, this.tokens);
+	}
+
+	/** Return the route as the original caller knows it, for messages. */
+	String requestedRoute() {
+		return (this.forwardedRoute != null) ? Printable.text(this.forwardedRoute) : route();
 	}
 
 	@Override

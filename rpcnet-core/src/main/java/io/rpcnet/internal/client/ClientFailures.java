@@ -77,21 +77,21 @@ final class ClientFailures {
 		String text = call.hasItems() ? "The stream of '%s' did not complete within %s.%s"
 				: "No response from '%s' within %s.%s";
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,
-				text.formatted(call.route(), call.deadline().describe(method.settings()), missing), cause);
+				text.formatted(call.requestedRoute(), call.deadline().describe(method.settings()), missing), cause);
 	}
 
 	/** Return the failure of an attempt that has reached the attempt timeout. */
 	static RpcException attemptTimedOut(ClientCall call) {
 		RetryPolicy retry = call.retryPolicy();
-		return create(call, RpcStatus.DEADLINE_EXCEEDED, "No response from '%s' within %s ('%s')."
-			.formatted(call.route(), CallDeadline.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
+		return create(call, RpcStatus.DEADLINE_EXCEEDED, "No response from '%s' within %s ('%s').".formatted(
+				call.requestedRoute(), CallDeadline.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
 	}
 
 	/** Return the failure of a call that an interceptor has not passed on in time. */
 	static RpcException heldBy(ClientCall call, RpcClientInterceptor interceptor) {
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,
 				"'%s' was not called within %s, because the interceptor %s has not passed the call on.".formatted(
-						call.route(), call.deadline().describe(call.clientMethod().settings()),
+						call.requestedRoute(), call.deadline().describe(call.clientMethod().settings()),
 						interceptor.getClass().getName()),
 				null);
 	}
@@ -105,7 +105,7 @@ final class ClientFailures {
 	 * @param format the message, with {@code %s} for the route
 	 */
 	static RpcException internal(ClientCall call, String format, Throwable cause) {
-		return create(call, RpcStatus.INTERNAL, format.formatted(call.route()), cause);
+		return create(call, RpcStatus.INTERNAL, format.formatted(call.requestedRoute()), cause);
 	}
 
 	static RpcException create(ClientCall call, RpcStatus status, String message, @Nullable Throwable cause) {

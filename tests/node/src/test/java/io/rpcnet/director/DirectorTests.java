@@ -43,6 +43,7 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -82,7 +83,10 @@ class DirectorTests {
 	}
 
 	private static Payload request(String route, String json) {
-		CompositeByteBuf metadata = ByteBufAllocator.DEFAULT.compositeBuffer();
+		return request(route, json, ByteBufAllocator.DEFAULT.compositeBuffer());
+	}
+
+	private static Payload request(String route, String json, CompositeByteBuf metadata) {
 		CompositeMetadataCodec.encodeAndAddMetadata(metadata, ByteBufAllocator.DEFAULT,
 				WellKnownMimeType.MESSAGE_RSOCKET_ROUTING,
 				TaggingMetadataCodec.createTaggingContent(ByteBufAllocator.DEFAULT, List.of(route)));
@@ -90,7 +94,11 @@ class DirectorTests {
 	}
 
 	private static String call(RSocket socket, String route, String json) {
-		return socket.requestResponse(request(route, json))
+		return call(socket, request(route, json));
+	}
+
+	private static String call(RSocket socket, Payload request) {
+		return socket.requestResponse(request)
 			.map(Payload::getDataUtf8)
 			.onErrorResume(RSocketErrorException.class, (ex) -> Mono.just(String.valueOf(ex.getMessage())))
 			.block(SOON);
@@ -140,6 +148,19 @@ class DirectorTests {
 				"--rpcnet.client.wait-for-worker=100ms");
 		assertThat(call(connect(director), "forwarded.Echo.say", "\"hi\"")).contains("UNAVAILABLE",
 				"\"retryable\":false");
+	}
+
+	// This client has no timer, so the director's ends the call
+	@Test
+	void whenDeadlinePassesOnTheDirectorThenMessageNamesTheMethod() {
+		CompositeByteBuf metadata = ByteBufAllocator.DEFAULT.compositeBuffer();
+		int remainingTimeItem = 1;
+		CompositeMetadataCodec.encodeAndAddMetadata(metadata, ByteBufAllocator.DEFAULT, CallMetadata.CALL_MIME_TYPE,
+				Unpooled.buffer().writeByte(remainingTimeItem).writeByte(Integer.BYTES).writeInt(300));
+		RSocket socket = connect(this.nodes.start(DirectorApplication.class, "--rpcnet.node.role=director",
+				"--rpcnet.director.forward=forwarded.Echo", "--rpcnet.client.wait-for-worker=1m"));
+		assertThat(call(socket, request("forwarded.Echo.say", "\"hi\"", metadata))).contains("DEADLINE_EXCEEDED",
+				"'forwarded.Echo.say'");
 	}
 
 	@Test
