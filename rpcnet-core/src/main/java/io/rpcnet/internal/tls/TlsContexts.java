@@ -172,10 +172,11 @@ public final class TlsContexts implements AutoCloseable {
 		if (!this.bundles.getBundleNames().contains(DEVELOPMENT_BUNDLE)) {
 			throw new FailureAnalyzedException(
 					("%s has no development certificates, although 'rpcnet.dev.enabled' is true: this "
-							+ "application was processed ahead of time (AOT) without this property.")
+							+ "application was processed ahead of time (AOT) without this property, "
+							+ "or it excludes DevAutoConfiguration.")
 						.formatted(side),
 					"Also set 'rpcnet.dev.enabled=true' for 'process-aot', or "
-							+ "start without '-Dspring.aot.enabled=true'.");
+							+ "start without '-Dspring.aot.enabled=true'. Remove the exclusion, if there is one.");
 		}
 	}
 

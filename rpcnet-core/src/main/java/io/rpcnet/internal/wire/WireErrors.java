@@ -70,7 +70,8 @@ public final class WireErrors {
 		}
 		if (failure instanceof RejectedExecutionException) {
 			return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
-					"The server has no thread left for this call: try again later, or on another node.",
+					"The server has no thread left for this call, or for a task of its handler. "
+							+ "Try again later if the call is safe to repeat.",
 					RpcStatus.RESOURCE_EXHAUSTED.type(), true, null, failure);
 		}
 		return new RpcException(RpcStatus.INTERNAL, HANDLER_FAILED, failure);

@@ -139,7 +139,7 @@ class DevAutoConfigurationTests {
 			.isThrownBy(() -> contexts.get("The RPC listener", "rpcnet.server.ssl", null, ClientAuth.REQUIRE))
 			.satisfies((ex) -> {
 				assertThat(ex.analysis().getDescription()).contains("The RPC listener", "'rpcnet.dev.enabled'",
-						"ahead of time");
+						"ahead of time", "excludes DevAutoConfiguration");
 				assertThat(ex.analysis().getAction()).contains("'rpcnet.dev.enabled=true'", "'process-aot'",
 						"'-Dspring.aot.enabled=true'");
 			});
