@@ -27,7 +27,7 @@ public final class HiddenServicesAutoConfiguration {
 
 	@Bean
 	HiddenServices rpcHiddenServices(ConfigurableListableBeanFactory beans, ObjectProvider<RouteTable> routes) {
-		return new HiddenServices(beans, (bean) -> {
+		return new HiddenServices(beans, () -> routes.getIfAvailable() != null, (bean) -> {
 			RouteTable table = routes.getIfAvailable();
 			return table != null && table.leadsTo(bean);
 		});

@@ -1,7 +1,9 @@
 package io.rpcnet.internal.export;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
@@ -13,36 +15,47 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import io.rpcnet.RpcService;
 
 /**
- * Warns about services that are not exported because the return type of their
- * {@code @Bean} method does not show that they are services.
+ * Warns about services that are not exported: the return type of their {@code @Bean}
+ * method does not show that they are services, or they were registered too late to start
+ * the listener.
  *
+ * @param serving whether the application exports services at all
  * @param exported whether a bean is a service that can be called
  */
-public record HiddenServices(ConfigurableListableBeanFactory beans,
+public record HiddenServices(ConfigurableListableBeanFactory beans, BooleanSupplier serving,
 		Predicate<Object> exported) implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(HiddenServices.class);
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		boolean serving = this.serving.getAsBoolean();
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			BeanDefinition definition = this.beans.getBeanDefinition(name);
-			Object bean = isMadeByTheApplication(definition) ? this.beans.getSingleton(name) : null;
+			boolean hasFactory = definition.getFactoryMethodName() != null;
+			Object bean = ((hasFactory || !serving) && !isOfSpring(definition)) ? this.beans.getSingleton(name) : null;
 			if (bean != null && isService(bean) && !this.exported.test(bean)) {
-				logger.warn(
-						"The service '{}' cannot be called: {} has @RpcService, but the method '{}' "
-								+ "that creates it returns another type. Also put @RpcService on that method, "
-								+ "or declare the class as its return type",
-						name, AopUtils.getTargetClass(bean).getName(), definition.getFactoryMethodName());
+				warn(name, AopUtils.getTargetClass(bean), definition.getFactoryMethodName());
 			}
 		}
 	}
 
+	private static void warn(String name, Class<?> type, @Nullable String factoryMethod) {
+		if (factoryMethod == null) {
+			logger.warn("The service '{}' cannot be called: the application has no RPC listener. "
+					+ "If a post-processor registers the bean, set 'rpcnet.server.enabled=true'", name);
+			return;
+		}
+		logger.warn("The service '{}' cannot be called: {} has @RpcService, but the method '{}' "
+				+ "that creates it returns another type. Also put @RpcService on that method, "
+				+ "or declare the class as its return type", name, type.getName(), factoryMethod);
+	}
+
 	// Checking Boot's beans, which are nearly all, would add 3 ms to each start
-	private static boolean isMadeByTheApplication(BeanDefinition definition) {
-		String factory = definition.getFactoryBeanName();
-		return definition.getFactoryMethodName() != null
-				&& (factory == null || !factory.startsWith("org.springframework."));
+	private static boolean isOfSpring(BeanDefinition definition) {
+		String source = (definition.getFactoryMethodName() != null) ? definition.getFactoryBeanName()
+				: definition.getBeanClassName();
+		return source != null && source.startsWith("org.springframework.");
 	}
 
 	private static boolean isService(Object bean) {

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.CustomScopeConfigurer;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
@@ -87,6 +89,18 @@ class ServiceBeansTests {
 			assertThat(context).doesNotHaveBean(RpcServices.class);
 			assertThat(output).contains("'counter'", CountingService.class.getName());
 		});
+	}
+
+	@Test
+	void whenPostProcessorRegistersTheOnlyServiceThenWarnsUntilListenerIsEnabled(CapturedOutput output) {
+		BeanDefinitionRegistryPostProcessor registrar = (registry) -> registry.registerBeanDefinition("late",
+				new RootBeanDefinition(CountingService.class));
+		ApplicationContextRunner runner = this.contextRunner.withBean(BeanDefinitionRegistryPostProcessor.class,
+				() -> registrar);
+		runner.withPropertyValues("rpcnet.server.enabled=true")
+			.run((context) -> assertThat(exported(context)).containsExactly("beans.Counter"));
+		assertThat(output).doesNotContain("cannot be called");
+		runner.run((context) -> assertThat(output).contains("'late' cannot be called", "'rpcnet.server.enabled=true'"));
 	}
 
 	@Test
