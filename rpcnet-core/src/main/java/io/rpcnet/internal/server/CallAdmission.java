@@ -1,7 +1,6 @@
 package io.rpcnet.internal.server;
 
 import java.util.Objects;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -29,7 +28,7 @@ final class CallAdmission {
 
 	private final RouteTable routes;
 
-	private final Supplier<@Nullable String> label;
+	private final LabelSource label;
 
 	private final String mimeType;
 
@@ -94,7 +93,7 @@ final class CallAdmission {
 	}
 
 	private String missing(String route, int version) {
-		String node = this.label.get();
+		String node = this.label.label();
 		String similar = this.routes.similar(route);
 		return "Route '%s' does not exist%s on %s.%s".formatted(Printable.text(route),
 				(version == 0) ? "" : " in version " + version, (node != null) ? "node '" + node + "'" : "this node",

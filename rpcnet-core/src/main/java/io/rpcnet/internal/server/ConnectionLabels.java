@@ -2,7 +2,6 @@ package io.rpcnet.internal.server;
 
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +19,9 @@ final class ConnectionLabels {
 
 	private final String peer;
 
-	private final Supplier<@Nullable String> worker;
+	private final LabelSource worker;
 
-	ConnectionLabels(RpcPeer peer, Supplier<@Nullable String> worker) {
+	ConnectionLabels(RpcPeer peer, LabelSource worker) {
 		this.peer = CallLabels.peer(peer.address());
 		this.worker = worker;
 	}
@@ -30,14 +29,14 @@ final class ConnectionLabels {
 	CallLabels of(ServiceMethod method) {
 		CallLabels known = this.methods.get(method);
 		if (known == null) {
-			known = method.labels(this.peer, this.worker.get());
+			known = method.labels(this.peer, this.worker.label());
 			this.methods.put(method, known);
 		}
 		return known;
 	}
 
 	CallLabels unknown() {
-		return new CallLabels(CallMonitor.UNKNOWN, CallMonitor.UNKNOWN, this.peer, this.worker.get());
+		return new CallLabels(CallMonitor.UNKNOWN, CallMonitor.UNKNOWN, this.peer, this.worker.label());
 	}
 
 }

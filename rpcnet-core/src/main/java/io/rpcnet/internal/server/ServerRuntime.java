@@ -1,7 +1,6 @@
 package io.rpcnet.internal.server;
 
 import java.util.List;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ import io.rpcnet.service.RpcServerInterceptor;
  */
 public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interceptors, FailureMapper failures,
 		@Nullable CallTracer tracer, @Nullable CallGate gate, @Nullable CallerContexts contexts,
-		List<RefusedCallListener> refusals, @Nullable RouteForwarder forwarder, Supplier<@Nullable String> label,
+		List<RefusedCallListener> refusals, @Nullable RouteForwarder forwarder, LabelSource label,
 		Callers callers, DroppedOneWayCalls dropped, StreamValidation validation) {
 
 	public ServerRuntime {
