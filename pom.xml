@@ -87,6 +87,10 @@
 		<it.groups/>
 		<it.excluded-groups>prometheus | compose | hosts | kubernetes | browser | released | whole</it.excluded-groups>
 		<guide.write>false</guide.write>
+		<!-- With -Dtest and -am, most modules have no matching test. -->
+		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+		<!-- Test jars are created even with -Dmaven.test.skip, because Maven still resolves them. -->
+		<test-jar.skip>false</test-jar.skip>
 		<config.dir>${maven.multiModuleProjectDirectory}/.mvn</config.dir>
 		<!-- Netty 4.2 loads native code, which JDK 24 and later warn about unless allowed. JDK 17 knows the option, too.
 		BlockHound adds methods to loaded classes, which JDK 13 and later forbid unless allowed. -->
@@ -166,6 +170,12 @@
 			</dependency>
 			<dependency>
 				<groupId>io.rpcnet</groupId>
+				<artifactId>rpcnet-core</artifactId>
+				<version>${project.version}</version>
+				<type>test-jar</type>
+			</dependency>
+			<dependency>
+				<groupId>io.rpcnet</groupId>
 				<artifactId>rpcnet-spring-boot-autoconfigure</artifactId>
 				<version>${project.version}</version>
 			</dependency>
@@ -173,6 +183,12 @@
 				<groupId>io.rpcnet</groupId>
 				<artifactId>rpcnet-cli</artifactId>
 				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.rpcnet</groupId>
+				<artifactId>rpcnet-cli</artifactId>
+				<version>${project.version}</version>
+				<type>test-jar</type>
 			</dependency>
 			<dependency>
 				<groupId>io.rpcnet</groupId>
@@ -532,6 +548,7 @@
 				<maven.source.skip>${maven.deploy.skip}</maven.source.skip>
 				<maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
 				<gpg.skip>${maven.deploy.skip}</gpg.skip>
+				<test-jar.skip>true</test-jar.skip>
 			</properties>
 			<build>
 				<plugins>
@@ -619,7 +636,6 @@
 			<id>guide</id>
 			<properties>
 				<test>GuideTests</test>
-				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 				<guide.write>true</guide.write>
 			</properties>
 		</profile>

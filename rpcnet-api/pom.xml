@@ -10,10 +10,6 @@
 	<artifactId>rpcnet-api</artifactId>
 	<name>RpcNet API</name>
 	<description>The annotations, interfaces and configuration properties that applications use.</description>
-	<properties>
-		<!-- The tests are in tests/unit. -->
-		<maven.test.skip>true</maven.test.skip>
-	</properties>
 	<!-- All are optional, so that a module with contracts resolves only this jar. The starter brings them. -->
 	<dependencies>
 		<dependency>
@@ -45,6 +41,22 @@
 			<groupId>com.fasterxml.jackson.core</groupId>
 			<artifactId>jackson-annotations</artifactId>
 			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.junit.jupiter</groupId>
+			<artifactId>junit-jupiter</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.assertj</groupId>
+			<artifactId>assertj-core</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<!-- Without a logging backend, SLF4J discards the MDC. -->
+		<dependency>
+			<groupId>ch.qos.logback</groupId>
+			<artifactId>logback-classic</artifactId>
+			<scope>test</scope>
 		</dependency>
 	</dependencies>
 	<build>

@@ -10,10 +10,6 @@
 	<artifactId>rpcnet-cli</artifactId>
 	<name>RpcNet Command</name>
 	<description>The command rpcnet, which shows a cluster and calls it. Needs nothing but the JDK.</description>
-	<properties>
-		<!-- The tests are in tests/unit, because the starter needs this module, and they need the starter. -->
-		<maven.test.skip>true</maven.test.skip>
-	</properties>
 	<dependencies>
 		<!-- Annotations for the compiler. -->
 		<dependency>
@@ -26,6 +22,16 @@
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-loader</artifactId>
 			<scope>provided</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-test-fixtures</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.tngtech.archunit</groupId>
+			<artifactId>archunit</artifactId>
+			<scope>test</scope>
 		</dependency>
 	</dependencies>
 	<build>
@@ -63,6 +69,20 @@
 						</manifest>
 					</archive>
 				</configuration>
+				<executions>
+					<execution>
+						<id>test-fixtures</id>
+						<goals>
+							<goal>test-jar</goal>
+						</goals>
+						<configuration>
+							<skip>${test-jar.skip}</skip>
+							<includes>
+								<include>**/CommandRun.class</include>
+							</includes>
+						</configuration>
+					</execution>
+				</executions>
 			</plugin>
 			<plugin>
 				<!-- Java reads a jar from its end, so a shell script can stand before it. -->

@@ -27,6 +27,12 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-core</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webmvc</artifactId>
 			<scope>test</scope>

@@ -29,6 +29,12 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-core</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>io.rsocket</groupId>
 			<artifactId>rsocket-transport-netty</artifactId>
 			<scope>test</scope>

@@ -27,6 +27,18 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-core</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-cli</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-oauth2-resource-server</artifactId>
 			<scope>test</scope>
@@ -67,18 +79,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>io.rsocket</groupId>
-			<artifactId>rsocket-test</artifactId>
-			<scope>test</scope>
-			<exclusions>
-				<!-- Micrometer brings a newer one. -->
-				<exclusion>
-					<groupId>org.hdrhistogram</groupId>
-					<artifactId>HdrHistogram</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
 			<groupId>io.netty</groupId>
 			<artifactId>netty-tcnative-boringssl-static</artifactId>
 			<classifier>linux-x86_64</classifier>
@@ -100,11 +100,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-messaging</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-config</artifactId>
 			<scope>test</scope>
@@ -112,11 +107,6 @@
 		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-jdbc</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>jakarta.transaction</groupId>
-			<artifactId>jakarta.transaction-api</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

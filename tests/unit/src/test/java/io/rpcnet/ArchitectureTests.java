@@ -56,9 +56,9 @@ class ArchitectureTests {
 
 	private static final String AUTOCONFIGURE = "rpcnet-spring-boot-autoconfigure";
 
-	// A directory of classes in the reactor, or a jar
+	// A directory of classes in the reactor, or a main jar
 	private static final Pattern MODULE = Pattern
-		.compile("/(%s|%s|%s)(/target/classes/|-[^/]+\\.jar!)".formatted(API, CORE, AUTOCONFIGURE));
+		.compile("/(%s|%s|%s)(/target/classes/|-[^/]+(?<!-tests)\\.jar!)".formatted(API, CORE, AUTOCONFIGURE));
 
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption((location) -> MODULE.matcher(location.asURI().toString()).find())

@@ -52,7 +52,8 @@ class SharedContractIT {
 	void allDependenciesOfTheApiAreOptional() throws Exception {
 		String pom = Files.readString(Path.of("../../rpcnet-api/pom.xml"));
 		assertThat(StringUtils.countOccurrencesOf(pom, "<optional>true</optional>")).isPositive()
-			.isEqualTo(StringUtils.countOccurrencesOf(pom, "<dependency>"));
+			.isEqualTo(StringUtils.countOccurrencesOf(pom, "<dependency>")
+					- StringUtils.countOccurrencesOf(pom, "<scope>test</scope>"));
 	}
 
 	private static Path jar(String module, String name) throws Exception {

@@ -2,6 +2,7 @@ package io.rpcnet.cli;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ class CommandArchitectureTests {
 
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption((location) -> location.contains("/rpcnet-cli"))
+		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.importPackages("io.rpcnet.cli");
 
 	@Test
