@@ -89,6 +89,10 @@
 		<guide.write>false</guide.write>
 		<!-- With -Dtest and -am, most modules have no matching test. -->
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+		<!-- The output of tests is in target/surefire-reports and target/failsafe-reports. -->
+		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+		<!-- Two lines for each test class. Modules with the fixtures turn them off, and FailurePrinter prints their failures. -->
+		<test.print-classes>true</test.print-classes>
 		<!-- Test jars are created even with -Dmaven.test.skip, because Maven still resolves them. -->
 		<test-jar.skip>false</test-jar.skip>
 		<config.dir>${maven.multiModuleProjectDirectory}/.mvn</config.dir>
@@ -284,6 +288,19 @@
 		</dependencies>
 	</dependencyManagement>
 	<build>
+		<pluginManagement>
+			<plugins>
+				<plugin>
+					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-failsafe-plugin</artifactId>
+					<configuration>
+						<argLine>${test.jvm.options} ${test.jvm.economy}</argLine>
+						<groups>${it.groups}</groups>
+						<excludedGroups>${it.excluded-groups}</excludedGroups>
+					</configuration>
+				</plugin>
+			</plugins>
+		</pluginManagement>
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
@@ -309,15 +326,10 @@
 					<argLine>${test.jvm.options} ${test.jvm.economy}</argLine>
 					<groups>${test.groups}</groups>
 					<excludedGroups>${test.excluded-groups}</excludedGroups>
-				</configuration>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-failsafe-plugin</artifactId>
-				<configuration>
-					<argLine>${test.jvm.options} ${test.jvm.economy}</argLine>
-					<groups>${it.groups}</groups>
-					<excludedGroups>${it.excluded-groups}</excludedGroups>
+					<printSummary>${test.print-classes}</printSummary>
+					<systemPropertyVariables>
+						<test.print-classes>${test.print-classes}</test.print-classes>
+					</systemPropertyVariables>
 				</configuration>
 			</plugin>
 		</plugins>

@@ -10,6 +10,9 @@
 	<artifactId>rpcnet-cli</artifactId>
 	<name>RpcNet Command</name>
 	<description>The command rpcnet, which shows a cluster and calls it. Needs nothing but the JDK.</description>
+	<properties>
+		<test.print-classes>false</test.print-classes>
+	</properties>
 	<dependencies>
 		<!-- Annotations for the compiler. -->
 		<dependency>

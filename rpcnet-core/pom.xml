@@ -10,6 +10,9 @@
 	<artifactId>rpcnet-core</artifactId>
 	<name>RpcNet Core</name>
 	<description>The RPC runtime and cluster membership. It has no public API.</description>
+	<properties>
+		<test.print-classes>false</test.print-classes>
+	</properties>
 	<dependencies>
 		<dependency>
 			<groupId>io.rpcnet</groupId>

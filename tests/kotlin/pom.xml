@@ -16,6 +16,7 @@
 		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
+		<test.print-classes>false</test.print-classes>
 	</properties>
 	<dependencies>
 		<dependency>

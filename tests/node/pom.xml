@@ -14,6 +14,7 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
+		<test.print-classes>false</test.print-classes>
 		<!-- The longest tests of all, which wait much: everything else has ended before a single process is through -->
 		<test.processes>1C</test.processes>
 	</properties>

@@ -14,6 +14,7 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
+		<test.print-classes>false</test.print-classes>
 	</properties>
 	<dependencies>
 		<dependency>
