@@ -34,12 +34,17 @@ class ReleasedAttachedWorkersIT {
 
 	@Test
 	void releasedWorkerAttachesToTodaysDirector() throws Exception {
-		attach(ReleasedSamples.build(), TODAY, "worker-1 reports no details");
+		attach(ReleasedSamples.build(ReleasedSamples.LATEST), TODAY, "");
+	}
+
+	@Test
+	void olderWorkerAttachesToTodaysDirector() throws Exception {
+		attach(ReleasedSamples.build(ReleasedSamples.OLDER), TODAY, "worker-1 reports no details");
 	}
 
 	@Test
 	void todaysWorkerAttachesToReleasedDirector() throws Exception {
-		attach(TODAY, ReleasedSamples.build(), "");
+		attach(TODAY, ReleasedSamples.build(ReleasedSamples.LATEST), "");
 	}
 
 	private void attach(Path workerProject, Path directorProject, String remark) throws Exception {

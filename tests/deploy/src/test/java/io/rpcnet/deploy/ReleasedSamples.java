@@ -10,12 +10,18 @@ import io.rpcnet.deploy.Script.Result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The samples and the library of an earlier commit, which {@code -Dreleased=COMMIT}
- * chooses.
+ * The samples and the library of earlier commits.
  */
 final class ReleasedSamples {
 
-	private static final String COMMIT = System.getProperty("released", "9200900a");
+	/** The latest released commit, or the one that {@code -Dreleased=COMMIT} selects. */
+	static final String LATEST = System.getProperty("released", "d319dc4b");
+
+	/**
+	 * The last released commit without business errors, baggage and method limits, and
+	 * with the whole library in one jar.
+	 */
+	static final String OLDER = "9200900a";
 
 	private static final String BUILD = """
 			set -e
@@ -34,11 +40,12 @@ final class ReleasedSamples {
 
 	/**
 	 * Build the samples, unless an earlier run did.
-	 * @return the folder of the project in which they were built
+	 * @param revision a commit or a tag
+	 * @return the directory of the project in which they were built
 	 */
-	static Path build() throws Exception {
+	static Path build(String revision) throws Exception {
 		Programs.require("git");
-		String commit = run("git rev-parse --verify \"$1^{commit}\"", COMMIT).strip();
+		String commit = run("git rev-parse --verify \"$1^{commit}\"", revision).strip();
 		Path folder = Path.of("target/released", commit).toAbsolutePath();
 		if (!Files.exists(folder)) {
 			run(BUILD, folder.toString(), commit, System.getProperty("localRepository"));
@@ -50,7 +57,7 @@ final class ReleasedSamples {
 		List<String> command = new ArrayList<>(List.of("sh", "-c", commands, "sh"));
 		command.addAll(List.of(arguments));
 		Result result = Script.result(new ProcessBuilder(command).start());
-		assertThat(result.status()).as("-Dreleased=%s: %s", COMMIT, result).isZero();
+		assertThat(result.status()).as("%s: %s", List.of(arguments), result).isZero();
 		return result.out();
 	}
 

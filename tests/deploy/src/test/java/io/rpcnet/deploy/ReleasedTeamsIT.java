@@ -1,175 +1,54 @@
 package io.rpcnet.deploy;
 
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.util.FileSystemUtils;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Business errors, baggage, the limits of a method and the peer identities of a contract,
- * with a node of an earlier commit in each position: {@code ./mvnw -Preleased verify}.
+ * with a node of the latest release in each position.
  */
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedTeamsIT {
 
-	private static final Duration TIMEOUT = Duration.ofMinutes(3);
+	private static final String OUTCOME = ": 2 left, acme, rpcnet/resource_exhausted";
 
-	private static final String OLD = "old";
-
-	private static final String NEW = "new";
-
-	private static final String ALL = "new-member,new-attached,old-member,old-attached";
-
-	private static final String ONLY_OTHERS = "[team.Payouts].peer-identities=other.example.com";
-
-	private static final String OF_OLD_WORKER = "rpcnet/internal, no tenant, unlimited";
-
-	private final List<Process> processes = new ArrayList<>();
-
-	private final Map<String, String> directors = new HashMap<>();
-
-	private Path directory;
-
-	private List<String> membership;
+	private final TeamCluster cluster = new TeamCluster();
 
 	@BeforeAll
 	void start(@TempDir Path directory) throws Exception {
-		this.directory = directory;
-		extract(ReleasedSamples.build(), OLD);
-		extract(Path.of("../.."), NEW);
-		int seed = UpdatedNode.freePort();
-		this.membership = UpdatedNode.membership("127.0.0.1:" + seed);
-		startDirector(NEW, seed);
-		startDirector(OLD, 0);
-		for (String version : List.of(NEW, OLD)) {
-			startWorker(version, "member", this.membership);
-			startWorker(version, "attached",
-					List.of("--rpcnet.node.attach-to=" + String.join(",", this.directors.values())));
-		}
-		for (String version : List.of(NEW, OLD)) {
-			awaitLog(version + "-director", "new-attached is attached", "old-attached is attached",
-					"Node new-member (WORKER, UP) joined", "Node old-member (WORKER, UP) joined");
-		}
+		this.cluster.start(ReleasedSamples.LATEST, directory);
 	}
 
 	@AfterAll
 	void stop() {
-		this.processes.forEach((process) -> process.destroyForcibly().onExit().join());
+		this.cluster.close();
 	}
 
-	@Test
-	void newCallerThroughNewDirector() throws Exception {
-		assertThat(callThrough(NEW, NEW)).contains("new-member: 2 left, acme, rpcnet/resource_exhausted",
-				"new-attached: 2 left, acme, rpcnet/resource_exhausted", "old-member: " + OF_OLD_WORKER,
-				"old-attached: " + OF_OLD_WORKER, "payouts: rpcnet/unavailable");
-	}
-
-	@Test
-	void newCallerThroughOldDirector() throws Exception {
-		assertThat(callThrough(NEW, OLD)).contains("new-member: 2 left, no tenant, rpcnet/resource_exhausted",
-				"new-attached: 2 left, no tenant, rpcnet/resource_exhausted", "old-member: " + OF_OLD_WORKER,
-				"payouts: paid");
-	}
-
-	@Test
-	void oldCallerThroughNewDirector() throws Exception {
-		assertThat(callThrough(OLD, NEW)).contains(
-				"new-member: shop/out-of-stock, no tenant, rpcnet/resource_exhausted",
-				"new-attached: shop/out-of-stock, no tenant, rpcnet/resource_exhausted", "payouts: rpcnet/unavailable");
-	}
-
-	@Test
-	void newMemberCallsBothVersions() throws Exception {
-		List<String> properties = new ArrayList<>(this.membership);
-		properties.add("--rpcnet.client.contracts" + ONLY_OTHERS);
-		assertThat(call(NEW, "new-member,old-member", properties)).contains(
-				"new-member: 2 left, acme, rpcnet/resource_exhausted", "old-member: " + OF_OLD_WORKER,
+	@ParameterizedTest
+	@CsvSource({ "new, new", "new, old", "old, new" })
+	void callsThroughDirectorBehaveAlike(String caller, String director) throws Exception {
+		assertThat(this.cluster.callThrough(caller, director)).contains("new-member" + OUTCOME,
+				"new-attached" + OUTCOME, "old-member" + OUTCOME, "old-attached" + OUTCOME,
 				"payouts: rpcnet/unavailable");
 	}
 
-	@Test
-	void oldMemberCallsNewWorker() throws Exception {
-		assertThat(call(OLD, "new-member", this.membership))
-			.contains("new-member: shop/out-of-stock, no tenant, rpcnet/resource_exhausted");
-	}
-
-	private String callThrough(String caller, String director) throws Exception {
-		return call(caller, ALL,
-				List.of("--rpcnet.cluster.enabled=false", "--rpcnet.client.directors=" + this.directors.get(director)));
-	}
-
-	private String call(String version, String workers, List<String> properties) throws Exception {
-		Process caller = run(version, "caller", workers, properties, "--rpcnet.node.role=client",
-				"--rpcnet.client.timeout=1m", "--rpcnet.cluster.port=0");
-		await().atMost(TIMEOUT).until(() -> !caller.isAlive());
-		return log(version + "-caller");
-	}
-
-	private void startDirector(String version, int gossipPort) throws Exception {
-		int port = UpdatedNode.freePort();
-		this.directors.put(version, "127.0.0.1:" + port);
-		run(version, "director", "director", this.membership, "--rpcnet.node.role=director",
-				"--rpcnet.server.port=" + port, "--rpcnet.cluster.port=" + gossipPort,
-				"--rpcnet.director.forward=team.*", "--rpcnet.director.attach.[*]=team.*",
-				"--rpcnet.director.contracts" + ONLY_OTHERS);
-		awaitLog(version + "-director", "Started ");
-	}
-
-	private void startWorker(String version, String kind, List<String> properties) throws Exception {
-		run(version, kind, "worker", properties, "--rpcnet.node.role=worker", "--rpcnet.server.port=0",
-				"--rpcnet.cluster.port=0", "--rpcnet.node.tags.name=%s-%s".formatted(version, kind),
-				"--rpcnet.server.handlers.contracts[team.Stock].methods.watch.max-concurrent-requests=1");
-		awaitLog(version + "-" + kind, "Started ");
-	}
-
-	private Process run(String version, String kind, String mode, List<String> properties, String... more)
-			throws IOException {
-		String name = version + "-" + kind;
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-						"target/test-classes" + File.pathSeparator + this.directory.resolve(version).resolve("*"),
-						TeamProgram.class.getName(), mode, "--rpcnet.dev.enabled=true", "--rpcnet.node.label=" + name));
-		command.addAll(properties);
-		command.addAll(List.of(more));
-		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
-			.redirectOutput(this.directory.resolve(name + ".log").toFile());
-		builder.environment().putAll(KeptCluster.environment(this.directory));
-		Process process = builder.start();
-		this.processes.add(process);
-		return process;
-	}
-
-	private void extract(Path project, String version) throws IOException {
-		try (FileSystem jar = FileSystems.newFileSystem(SampleJars.in(project, "worker"))) {
-			FileSystemUtils.copyRecursively(jar.getPath("BOOT-INF/lib"), this.directory.resolve(version));
-		}
-	}
-
-	private void awaitLog(String name, String... texts) {
-		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log(name)).contains(texts));
-	}
-
-	private String log(String name) throws IOException {
-		return Files.readString(this.directory.resolve(name + ".log"));
+	@ParameterizedTest
+	@ValueSource(strings = { "new", "old" })
+	void directCallsBehaveAlike(String caller) throws Exception {
+		assertThat(this.cluster.callAsMember(caller, "new-member,old-member",
+				"--rpcnet.client.contracts" + TeamCluster.ONLY_OTHERS))
+			.contains("new-member" + OUTCOME, "old-member" + OUTCOME, "payouts: rpcnet/unavailable");
 	}
 
 }

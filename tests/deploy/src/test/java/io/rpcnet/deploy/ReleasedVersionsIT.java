@@ -19,7 +19,7 @@ class ReleasedVersionsIT {
 
 	@Test
 	void noCallFailsWhileNodesAreReplacedOneByOneAndBack(@TempDir Path directory) throws Exception {
-		Build released = new Build(ReleasedSamples.build(), "released");
+		Build released = new Build(ReleasedSamples.build(ReleasedSamples.LATEST), "released");
 		try (MixedCluster cluster = new MixedCluster(directory)) {
 			cluster.start(released);
 			cluster.replaceWorkersFirst(TODAY);
@@ -28,6 +28,16 @@ class ReleasedVersionsIT {
 			cluster.replaceDirectorsFirst(released);
 			// Not the order of the guide, but one that users choose, too
 			cluster.replaceDirectorsFirst(TODAY);
+		}
+	}
+
+	@Test
+	void noCallFailsDuringRollingUpgradeFromOlderRelease(@TempDir Path directory) throws Exception {
+		Build older = new Build(ReleasedSamples.build(ReleasedSamples.OLDER), "older");
+		try (MixedCluster cluster = new MixedCluster(directory)) {
+			cluster.start(older);
+			cluster.replaceWorkersFirst(TODAY);
+			cluster.assertThatClientGetsAnswers(older);
 		}
 	}
 

@@ -1,9 +1,13 @@
 package io.rpcnet.deploy;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Finds the jars of the samples and other modules in a build.
@@ -28,6 +32,16 @@ final class SampleJars {
 	 */
 	static Path in(Path project, String role) throws IOException {
 		return ofModule(project, "sample-" + role);
+	}
+
+	/**
+	 * Copy the libraries of the sample worker to a directory.
+	 * @param project the directory in which the samples were built
+	 */
+	static void extractLibraries(Path project, Path directory) throws IOException {
+		try (FileSystem jar = FileSystems.newFileSystem(in(project, "worker"))) {
+			FileSystemUtils.copyRecursively(jar.getPath("BOOT-INF/lib"), directory);
+		}
 	}
 
 	/**
