@@ -127,6 +127,37 @@
 					</execution>
 				</executions>
 			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-antrun-plugin</artifactId>
+				<executions>
+					<execution>
+						<!-- The library in one jar, for the module path, where two jars cannot share a package. -->
+						<id>combined</id>
+						<phase>package</phase>
+						<goals>
+							<goal>run</goal>
+						</goals>
+						<configuration>
+							<target>
+								<property name="jar" value="${project.build.directory}/${project.build.finalName}-combined.jar"/>
+								<!-- The API comes first, because KnownSettings reads its configuration metadata. -->
+								<jar destfile="${jar}" duplicate="preserve">
+									<zipfileset src="${io.rpcnet:rpcnet-api:jar}"/>
+									<zipfileset src="${io.rpcnet:rpcnet-core:jar}"/>
+									<fileset dir="${project.build.outputDirectory}"/>
+									<manifest>
+										<attribute name="Automatic-Module-Name" value="rpcnet.spring.boot.autoconfigure"/>
+										<attribute name="Implementation-Title" value="${project.name}"/>
+										<attribute name="Implementation-Version" value="${project.version}"/>
+									</manifest>
+								</jar>
+								<attachartifact file="${jar}" classifier="combined" type="jar"/>
+							</target>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
 		</plugins>
 	</build>
 </project>
