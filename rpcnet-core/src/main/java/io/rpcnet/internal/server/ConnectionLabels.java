@@ -3,8 +3,6 @@ package io.rpcnet.internal.server;
 import java.util.IdentityHashMap;
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
-
 import io.rpcnet.CallLabels;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.RpcPeer;
