@@ -189,6 +189,8 @@
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
 					<forkCount>${test.processes}</forkCount>
+					<!-- Shows that Java applications need no Kotlin. Its tests are in tests/kotlin. -->
+					<classpathDependencyExcludes>org.jetbrains.kotlin:*,org.jetbrains.kotlinx:*</classpathDependencyExcludes>
 				</configuration>
 			</plugin>
 			<plugin>

@@ -30,8 +30,8 @@ import io.rpcnet.service.RpcServerInterceptor;
  */
 public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interceptors, FailureMapper failures,
 		@Nullable CallTracer tracer, @Nullable CallGate gate, @Nullable CallerContexts contexts,
-		List<RefusedCallListener> refusals, @Nullable RouteForwarder forwarder, LabelSource label,
-		Callers callers, DroppedOneWayCalls dropped, StreamValidation validation) {
+		List<RefusedCallListener> refusals, @Nullable RouteForwarder forwarder, LabelSource label, Callers callers,
+		DroppedOneWayCalls dropped, StreamValidation validation) {
 
 	public ServerRuntime {
 		interceptors = List.copyOf(interceptors);
