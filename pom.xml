@@ -91,7 +91,7 @@
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 		<!-- The output of tests is in target/surefire-reports and target/failsafe-reports. -->
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-		<!-- Two lines for each test class. Modules with the fixtures turn them off, and FailurePrinter prints their failures. -->
+		<!-- Two lines for each test class. Modules with the fixtures turn them off, and ResultPrinter prints failures and totals. -->
 		<test.print-classes>true</test.print-classes>
 		<!-- Test jars are created even with -Dmaven.test.skip, because Maven still resolves them. -->
 		<test-jar.skip>false</test-jar.skip>
@@ -100,8 +100,9 @@
 		BlockHound adds methods to loaded classes, which JDK 13 and later forbid unless allowed. -->
 		<test.jvm.options>--enable-native-access=ALL-UNNAMED -XX:+AllowRedefinitionToAddDeleteMethods</test.jvm.options>
 		<!-- Tests are short: disable C2 (two fifths of their CPU time), G1, bytecode verification and slow key
-		derivation. -->
-		<test.jvm.economy>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.verification} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.jvm.economy>
+		derivation. Loading classes must not cause full collections or evict compiled code, and BlockHound needs no second JVM
+		to attach its agent. -->
+		<test.jvm.economy>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=240m -Djdk.attach.allowAttachSelf=true ${test.jvm.verification} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.jvm.economy>
 		<test.jvm.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.verification>
 		<spring-boot.aot.jvmArguments>${test.jvm.economy}</spring-boot.aot.jvmArguments>
 		<!-- One for two cores, as modules run side by side, too: many processes need a third more CPU time for the same
@@ -401,7 +402,7 @@
 								<arg>-Werror</arg>
 								<arg>-XDcompilePolicy=simple</arg>
 								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/src/test/java/.* ${nullaway.mode}</arg>
+								<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${nullaway.mode}</arg>
 							</compilerArgs>
 							<annotationProcessorPaths combine.children="append">
 								<path>
@@ -416,6 +417,19 @@
 								</path>
 							</annotationProcessorPaths>
 						</configuration>
+						<executions>
+							<execution>
+								<!-- NullAway checks only the main sources, so tests compile without Error Prone. -->
+								<id>default-testCompile</id>
+								<configuration>
+									<proc>none</proc>
+									<compilerArgs combine.self="override">
+										<arg>-Xlint:all,-processing,-serial</arg>
+										<arg>-Werror</arg>
+									</compilerArgs>
+								</configuration>
+							</execution>
+						</executions>
 					</plugin>
 				</plugins>
 			</build>
