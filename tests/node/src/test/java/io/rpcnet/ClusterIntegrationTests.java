@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void workerThatStartedFirstIsFound() throws Exception {
 		int port = freePort();
 		run(WorkerApplication.class, "worker", "worker-1", "--integration.seeds=127.0.0.1:" + port);
@@ -71,6 +73,7 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void nodesTellWhoTheyAre() {
 		ConfigurableApplicationContext director = director();
 		ConfigurableApplicationContext worker = worker(director, "worker-1", "--rpcnet.node.zone=a",
@@ -92,6 +95,7 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void workerThatStopsGracefullyLeavesAtOnce() {
 		ConfigurableApplicationContext director = director();
 		ConfigurableApplicationContext worker = worker(director, "worker-1");

@@ -17,6 +17,7 @@ import io.rsocket.transport.netty.client.TcpClientTransport;
 import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,7 @@ class HealthProbesTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "--rpcnet.node.role=director", "--rpcnet.node.role=worker",
 			"--rpcnet.cluster.readiness.required-contracts=nobody",
 			"--rpcnet.cluster.readiness.required-contracts=greeter", "--rpcnet.cluster.enabled=false" })
@@ -171,6 +173,7 @@ class HealthProbesTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "management.health.rpcnet.enabled=false", "management.endpoint.health.access=none",
 			"rpcnet.server.enabled=false", "management.health.defaults.enabled=false",
 			"management.endpoint.health.group.readiness.show-details=never", "spring.main.lazy-initialization=true" })
@@ -181,6 +184,7 @@ class HealthProbesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatIsSwitchedOffIsInNoGroup() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.node.role=director",
 				"--management.health.rpcnet-cluster.enabled=false")) {
@@ -200,6 +204,7 @@ class HealthProbesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatTheApplicationSaysOfAGroupWins() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.node.role=director",
 				"--management.endpoint.health.group.readiness.include=readinessState",
@@ -211,6 +216,7 @@ class HealthProbesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void otherGroupsOfTheApplicationStayAsTheyAre() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class,
 				"--management.endpoint.health.group.mine.include=ping")) {

@@ -1,6 +1,7 @@
 package io.rpcnet;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,6 +61,7 @@ class ReachableWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAWorkerCrashesThenItIsNamedUntilOneWithItsLabelJoins() throws Exception {
 		String[] label = { "--rpcnet.node.role=worker", "--rpcnet.node.label=till-worker" };
 		ConfigurableApplicationContext director = this.nodes.start(Director.class, "--rpcnet.node.role=director",
@@ -81,6 +83,7 @@ class ReachableWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void directorsThatNeedEachOtherBecomeReady() {
 		String[] needs = { "--rpcnet.node.role=director", "--rpcnet.cluster.readiness.min-workers=0",
 				"--rpcnet.cluster.readiness.required-contracts=test.Left,test.Right" };

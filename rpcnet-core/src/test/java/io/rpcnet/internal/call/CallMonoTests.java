@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -264,6 +265,7 @@ class CallMonoTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callThatHasEndedIsForgottenLongBeforeItsDeadline() {
 		VirtualTimeScheduler timer = VirtualTimeScheduler.create();
 		Call call = new Call(Mono.never(), LATER);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that objects of all kinds of classes arrive whole, or that the log names what
  * they lose. The classes and objects are random, but the same in each run.
  */
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class WholeContentTests {
 

@@ -20,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -154,6 +155,7 @@ class AnswerLimitsTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(booleans = { true, false })
 	void contentOfALargeAnswerIsIntact(boolean ours) {
 		connect(ours);

@@ -21,6 +21,7 @@ import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -181,6 +182,7 @@ class FrameConnectionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenPeerVanishesBeforeItsAnswersThenOthersAreAnswered() throws Exception {
 		for (int round = 0; round < 20; round++) {
 			RawPeer peer = setUp();

@@ -22,6 +22,7 @@ import io.rsocket.frame.RequestStreamFrameCodec;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -167,6 +168,7 @@ class FrameReaderTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void memoryForFragmentsIsGivenBackWhenNoneIsToCome() {
 		for (int i = 0; i < 10; i++) {
 			receive(fragment(1, i == 0, true, new byte[FRAGMENT]), WHOLE);

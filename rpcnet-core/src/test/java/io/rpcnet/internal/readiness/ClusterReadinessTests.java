@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,6 +215,7 @@ class ClusterReadinessTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoHealthCheckRunsThenItIsStillLogged(CapturedOutput output) {
 		ViewMembership membership = withWorker();
 		ClusterReadiness readiness = ClusterReadiness.of(membership, this.reachability,

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -232,6 +233,7 @@ class MajorityTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNothingElseHappensThenThePartitionIsStillFound() {
 		Majority real = Majority.of(settings(3), this.membership, this.published::add, System::nanoTime);
 		join("b", "c");

@@ -47,6 +47,7 @@ import com.networknt.schema.SpecificationVersion;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -253,6 +254,7 @@ class SchemaWriterTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void typeWithoutEndIsDescribedAsFarAsItGoes() {
 		JsonNode schema = request(new ParameterizedTypeReference<Endless<String>>() {
 		}.getType());

@@ -3,6 +3,7 @@ package io.rpcnet.internal.security;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the estimated size of verified tokens is close to the heap that they take.
  */
+@Tag("whole")
 class HeapSizeTests {
 
 	// Runs in its own JVM, because other tests use the heap of this one

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Starts a director, a worker and the client, which find each other and talk over the
  * network. {@link SampleDirectorApplicationTests} needs no ports.
  */
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class SampleClusterTests {
 

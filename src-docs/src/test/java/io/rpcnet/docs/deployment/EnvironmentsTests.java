@@ -2,6 +2,7 @@ package io.rpcnet.docs.deployment;
 
 import java.nio.file.Path;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that an application starts in each environment of the guide.
  */
+@Tag("whole")
 class EnvironmentsTests {
 
 	@TempDir

@@ -2,6 +2,7 @@ package io.rpcnet.docs.spring;
 
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -50,6 +51,7 @@ class MovedControllerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void bothServersRunInOneApplication() {
 		try (ConfigurableApplicationContext both = before.start(ShippingBoth.class, "shop.yml",
 				"--spring.rsocket.server.port=0", "--spring.rsocket.server.address=127.0.0.1", "--rpcnet.server.port=0",

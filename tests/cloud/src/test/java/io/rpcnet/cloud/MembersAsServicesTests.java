@@ -71,6 +71,7 @@ class MembersAsServicesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void loadBalancerFollowsMembers() {
 		RestClient client = start(Caller.class, "caller", "caller").getBean(RestClient.class);
 		RestClient other = start(withoutCaffeine(), "caller", "other").getBean(RestClient.class);
@@ -147,6 +148,7 @@ class MembersAsServicesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void applicationIsHealthy() {
 		ConfigurableApplicationContext node = start(Worker.class, "worker-app", "first");
 		String health = RestClient.create("http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port"))

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +96,7 @@ class SecurityRefreshTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void wrongSettingsChangeNothing(CapturedOutput output) throws IOException {
 		refresh("rpcnet.security.default-rule=deny");
 		for (String wrong : new String[] { "rpcnet.security.default-rule=open",
@@ -107,6 +109,7 @@ class SecurityRefreshTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void rulesOfTheClassThatAnswersNowCount() throws IOException {
 		assertThat(ask()).isEqualTo("open");
 		refresh("closed=true", "rpcnet.security.identities.till=ask");

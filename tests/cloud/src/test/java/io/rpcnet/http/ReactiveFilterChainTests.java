@@ -2,6 +2,7 @@ package io.rpcnet.http;
 
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -34,6 +35,7 @@ import reactor.core.publisher.Mono;
 /**
  * Tests for calls through the filters of Spring WebFlux.
  */
+@Tag("whole")
 class ReactiveFilterChainTests extends AbstractFilterChainTests {
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.nimbusds.jose.jwk.RSAKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,6 +71,7 @@ class HttpTokensTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@EnumSource(names = { "SERVLET", "REACTIVE" })
 	void whenThereIsAConverterThatHttpLooksForThenItDecides(WebApplicationType type) throws Exception {
 		try (BothWays shop = new BothWays(type, WithConverter.class)) {
@@ -80,6 +82,7 @@ class HttpTokensTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@EnumSource(names = { "SERVLET", "REACTIVE" })
 	void whenTheApplicationSecuresHttpThenAnyConverterDecides(WebApplicationType type) throws Exception {
 		try (BothWays shop = new BothWays(type, WithChain.class)) {
@@ -90,6 +93,7 @@ class HttpTokensTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenRolesHaveNoPrefixThenNoScopeIsOne() throws Exception {
 		try (BothWays shop = new BothWays(WebApplicationType.SERVLET, WithBareRoles.class)) {
 			String token = shop.token((claims) -> claims.claim("scope", "ADMIN"));
@@ -98,6 +102,7 @@ class HttpTokensTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@EnumSource(names = { "SERVLET", "REACTIVE" })
 	void whenSettingsSayWhereRolesAreThenBothReadThem(WebApplicationType type) throws Exception {
 		String prefix = "spring.security.oauth2.resourceserver.jwt.";

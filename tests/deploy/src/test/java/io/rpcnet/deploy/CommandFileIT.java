@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class CommandFileIT {
 	}
 
 	@Test
+	@Tag("whole")
 	@SuppressWarnings("try")
 	void findsTheDemoAndStartsFasterAfterwards() throws Exception {
 		try (KeptCluster cluster = KeptCluster.start(this.directory, new byte[0], "--workers", "1")) {

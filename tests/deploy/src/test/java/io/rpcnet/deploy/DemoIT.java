@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -226,6 +227,7 @@ class DemoIT {
 	}
 
 	@Test
+	@Tag("whole")
 	void workerIsWaitedForUntilItJoins() throws Exception {
 		Process waiting = Script.start(Map.of(), "check-worker-registered", url("director-1"), "--timeout=300",
 				"worker-3");

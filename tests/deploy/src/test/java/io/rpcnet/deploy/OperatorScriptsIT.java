@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class OperatorScriptsIT {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "health-check", "cluster-health", "called-nodes", "check-worker-registered", "drain",
 			"resume", "rolling-update" })
 	void serverThatIsNotThereIsNamed(String script) throws Exception {
@@ -375,6 +377,7 @@ class OperatorScriptsIT {
 	}
 
 	@Test
+	@Tag("whole")
 	void scriptsAreCleanForShellcheck() throws Exception {
 		assumeThat(isOnPath("shellcheck")).as("shellcheck is on the PATH").isTrue();
 		List<String> command = new ArrayList<>(List.of("shellcheck", "--external-sources", "--shell=sh"));

@@ -126,6 +126,7 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenWorkerCannotMeetTheDeadlineThenAnotherExecutesTheCall() throws IOException {
 		assumeTags();
 		Worker busy = this.cluster.startWorker("--rpcnet.server.handlers.max-threads=1");

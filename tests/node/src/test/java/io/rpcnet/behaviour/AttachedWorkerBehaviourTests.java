@@ -1,8 +1,11 @@
 package io.rpcnet.behaviour;
 
+import org.junit.jupiter.api.Tag;
+
 /**
  * Tests the behaviour of a worker that is attached to a director.
  */
+@Tag("whole")
 class AttachedWorkerBehaviourTests extends AbstractWorkerBehaviourTests {
 
 	AttachedWorkerBehaviourTests() {

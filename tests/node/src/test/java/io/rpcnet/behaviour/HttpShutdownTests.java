@@ -96,6 +96,7 @@ class HttpShutdownTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void openStreamsDoNotDelayTheShutdownOfWebFlux(CapturedOutput output) throws IOException {
 		assertOpenStreamsDoNotDelayShutdown(WebStack.WEBFLUX, false, output);
 	}

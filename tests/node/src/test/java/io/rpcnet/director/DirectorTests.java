@@ -23,6 +23,7 @@ import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.transport.netty.client.TcpClientTransport;
 import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,8 +60,9 @@ class DirectorTests {
 	private final NodesExtension nodes = NodesExtension.withFixedMembership();
 
 	private ConfigurableApplicationContext startWorker(String label) {
+		// Tests stop workers whose calls never complete
 		ConfigurableApplicationContext worker = this.nodes.start(WorkerApplication.class,
-				"--rpcnet.node.label=" + label);
+				"--rpcnet.node.label=" + label, "--rpcnet.lifecycle.drain-timeout=100ms");
 		this.nodes.join(label, worker, Map.of(), "forwarded.Echo");
 		return worker;
 	}
@@ -124,6 +126,7 @@ class DirectorTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatAFreshDirectorRefusesGoesToAnother() {
 		startWorker("one");
 		try (NodesExtension alone = NodesExtension.withFixedMembership()) {
@@ -152,6 +155,7 @@ class DirectorTests {
 
 	// This client has no timer, so the director's ends the call
 	@Test
+	@Tag("whole")
 	void whenDeadlinePassesOnTheDirectorThenMessageNamesTheMethod() {
 		CompositeByteBuf metadata = ByteBufAllocator.DEFAULT.compositeBuffer();
 		int remainingTimeItem = 1;
@@ -195,6 +199,7 @@ class DirectorTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAWorkerFreezesThenOnlyIdempotentCallsGoToAnother() throws Exception {
 		ConfigurableApplicationContext one = this.nodes.start(WorkerApplication.class);
 		EchoService frozen = one.getBean(EchoService.class);
@@ -222,6 +227,7 @@ class DirectorTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource(quoteCharacter = '"', value = { "worker, forwarded.*, 'rpcnet.node.role' is 'worker'",
 			"director, rpcnet.*, Built-in", "director, a b, Expected contract names" })
 	void whenSettingsMakeNoSenseThenStartFails(String role, String forward, String message) {

@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for large streams and payloads through a director whose heap is a fraction of
  * them. All calls use one connection to the director.
  */
+@Tag("whole")
 class ForwardedStreamTests {
 
 	private static final String HEAP = "64m";
@@ -98,7 +99,6 @@ class ForwardedStreamTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void streamsLargerThanTheHeapPassInBothDirections() {
 		assertThat(size(files.read(ITEMS)).block(SOON)).isEqualTo(BYTES);
 		assertThat(files.write(content(ITEMS)).block(SOON)).isEqualTo(BYTES);

@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoRegionHasAWorkerThenEachIsAskedOnce() {
 		ConfigurableApplicationContext other = startDirector(this.west);
 		ConfigurableApplicationContext director = startDirector(this.east,
@@ -177,6 +179,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenARegionHasNoWorkerThenTheNextOneGetsCallsWithAndWithoutAResponse() throws Exception {
 		try (NodesExtension south = NodesExtension.withFixedMembership()) {
 			ConfigurableApplicationContext worker = startWorker(south, "south-1");
@@ -205,6 +208,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoRegionHasAWorkerThenCallsWaitForTheirOwn() {
 		ConfigurableApplicationContext empty = startDirectorOf("region.*", this.west);
 		List<String> arguments = new ArrayList<>(List.of(overflowTo(CONTRACT, "west", address(empty))));
@@ -222,6 +226,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void versionThatOnlyAnotherRegionHasIsCalledThere() {
 		ConfigurableApplicationContext other = startDirector(this.west);
 		ConfigurableApplicationContext newer = this.west.start(NewWorkerApplication.class);
@@ -241,6 +246,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenARegionFallsSilentThenItCountsAsNotConnected() throws Exception {
 		startWorker(this.west, "west-1");
 		try (Relay link = new Relay()) {
@@ -263,6 +269,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheLastWorkerIsFrozenThenItsContractCountsAsDisplaced(CapturedOutput output) throws Exception {
 		startWorker(this.west, "west-1");
 		ConfigurableApplicationContext other = startDirector(this.west);
@@ -296,6 +303,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatNoMemberExportsIsCountedWithoutItsName() {
 		startWorker(this.west, "west-1");
 		ConfigurableApplicationContext other = startDirector(this.west);
@@ -307,6 +315,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void directorsOwnCallsLeaveTheRegionToo() {
 		startWorker(this.west, "west-1");
 		ConfigurableApplicationContext other = startDirector(this.west);
@@ -318,6 +327,7 @@ class RegionTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource(quoteCharacter = '"',
 			value = { "other.Place, west, 127.0.0.1:1, Only contracts listed in",
 					"region.*, west, nowhere, Expected host:port", "region.*, a b, 127.0.0.1:1, needs a unique name",
@@ -328,6 +338,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoRegionIsNamedThenStartFails() {
 		assertThatThrownBy(() -> startDirector(this.east, "--rpcnet.director.overflow=" + CONTRACT)).rootCause()
 			.hasMessageContaining("lists no other region");

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -79,6 +80,7 @@ class SpreadConnectionsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void connectionMovesToANewDirectorOnlyAfterTheWorkerHasAttachedToIt() throws IOException {
 		try (Relay ofWorker = new Relay()) {
 			ConfigurableApplicationContext first = startDirectorOfAttachedWorkers("--rpcnet.node.label=first");
@@ -101,6 +103,7 @@ class SpreadConnectionsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callThatFindsNoWorkerIsRetriedOnTheDirectorThatHasOne() {
 		ConfigurableApplicationContext first = startDirectorOfAttachedWorkers("--rpcnet.node.label=first");
 		ConfigurableApplicationContext worker = this.tlsNodes.start(Server.class, certificate(),
@@ -140,6 +143,7 @@ class SpreadConnectionsTests {
 
 	// Servers that are not directors announce nothing, like directors of earlier versions
 	@Test
+	@Tag("whole")
 	void whenServersAnnounceNothingThenTheyAreToldApartByTheirUptime() {
 		ConfigurableApplicationContext first = this.nodes.start(Server.class, "--rpcnet.cluster.enabled=false");
 		Counter counter = connectTo(first);

@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
@@ -46,6 +47,7 @@ class ClusterDrainTests {
 	private final Path folder = this.nodes.newDirectory();
 
 	@Test
+	@Tag("whole")
 	void drainIsGossipedAndTakenBack() {
 		ConfigurableApplicationContext director = director();
 		ConfigurableApplicationContext one = worker(director, "one");
@@ -64,6 +66,7 @@ class ClusterDrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenWebServerStopsThenItsRequestInFlightMayStillCall() throws Exception {
 		ConfigurableApplicationContext director = director();
 		worker(director, "one");

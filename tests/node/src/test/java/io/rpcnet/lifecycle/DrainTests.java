@@ -16,6 +16,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -214,6 +215,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAllRefuseAChannelThenTheCallersStreamIsCancelled() {
 		calls(this.one).refuseNew();
 		calls(this.two).refuseNew();
@@ -225,6 +227,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAllRefuseThenCallIsUnavailable() {
 		calls(this.one).refuseNew();
 		calls(this.two).refuseNew();
@@ -251,6 +254,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenStreamTakesTooLongThenItIsCutWhileRequestsGoOn(CapturedOutput output) {
 		CompletableFuture<String> stream = this.work.hangStreaming().last().toFuture();
 		Awaitility.await().atMost(SOON).until(() -> hanging() == 1);
@@ -319,6 +323,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenDrainedByHandThenStopsWithoutWaitingAgain(CapturedOutput output) {
 		assertThat(this.drainOfOne.drain()).isTrue();
 		assertThat(this.drainOfOne.drain()).isFalse();

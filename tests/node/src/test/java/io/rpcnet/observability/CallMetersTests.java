@@ -19,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -129,6 +130,7 @@ class CallMetersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenApplicationConfiguresBucketsThenThoseAreUsed() {
 		startServer(ServerApplication.class, "--management.metrics.distribution.slo.rpc.latency=2ms,3s");
 		remote.echo("abc").block(SOON);
@@ -246,6 +248,7 @@ class CallMetersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenRequestIsShedThenItIsCountedByItsRoute() {
 		startServer(ServerApplication.class, "--rpcnet.server.max-concurrent-requests=1");
 		Disposable call = remote.never(null).subscribe();
@@ -258,6 +261,7 @@ class CallMetersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenThereIsAnInterceptorThenCallsAreCountedAllTheSame() {
 		startServer(InterceptedApplication.class);
 		remote.echo("abc").block(SOON);
@@ -270,6 +274,7 @@ class CallMetersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void commonTagsAreOnEachMeter() {
 		startServer(ServerApplication.class, "--management.metrics.tags.region=eu");
 		remote.echo("abc").block(SOON);

@@ -4,6 +4,7 @@ import java.util.Map;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -54,6 +55,7 @@ class LogFormatTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "ecs", "gelf", "logstash" })
 	void structuredLineHasEachKeyOnce(String format, CapturedOutput output) {
 		start("--rpcnet.access-log.info=true", "--rpcnet.access-log.slow=0ms",
@@ -77,6 +79,7 @@ class LogFormatTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenApplicationNamesTheNodeInItsLogThenThatIsTheName(CapturedOutput output) {
 		start("--rpcnet.node.label=worker-3", "--logging.structured.format.console=ecs",
 				"--logging.structured.ecs.service.node-name=mine");
@@ -90,6 +93,7 @@ class LogFormatTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void structuredLineKeepsWhatIsThrownAsItIs(CapturedOutput output) {
 		start("--logging.structured.format.console=ecs").fail().onErrorComplete().block(SOON);
 		assertThat(JsonMapper.shared().readTree(await(output, "31msecond")).at("/error/message").asString())

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -118,6 +119,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAnotherNodeTakesOverAnAddressThenItsCertificateIsChecked() throws IOException {
 		try (Relay address = new Relay()) {
 			address.leadTo(shop.getBean(RpcServer.class).address().getPort());
@@ -141,6 +143,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void gaugeCountsTheWorkersOfAContractUntilTheLastHasLeft() {
 		ConfigurableApplicationContext third = nodes.start(OtherWorker.class, nodes.certificate("stock.example.com"),
 				"--rpcnet.node.role=worker", NodesExtension.seed(shop));
@@ -160,6 +163,7 @@ class ContractOwnersTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource(delimiter = '|', textBlock = """
 			--rpcnet.client.directors=127.0.0.1:1 | is called through directors
 			--rpcnet.client.ssl.enabled=false | the client does not use TLS
@@ -170,6 +174,7 @@ class ContractOwnersTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource(delimiter = '|', textBlock = """
 			[owners.Users].peer-identity=shop | Did you mean 'peer-identities'
 			[owners.*].peer-identities=shop | does not name one of the contracts
@@ -183,6 +188,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void propertyThatRestrictsNothingGetsAWarning(CapturedOutput output) {
 		try (ConfigurableApplicationContext director = startCaller("--rpcnet.node.role=director",
 				"--rpcnet.director.forward=owners.*", "--rpcnet.director.contracts.[owners.Usesr].peer-identities=shop",

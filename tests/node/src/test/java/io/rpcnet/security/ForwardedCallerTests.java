@@ -8,6 +8,7 @@ import java.util.Map;
 import io.netty.pkitesting.X509Bundle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -110,6 +111,7 @@ class ForwardedCallerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void certificateOfTheCallerDecides() throws Exception {
 		String director = startDirector(TRUSTED);
 		assertThat(open(director, "owner.example.com")).isEqualTo("owner.example.com");
@@ -148,12 +150,14 @@ class ForwardedCallerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callerFromAnotherRegionIsKnownIfItsDirectorIsTrusted() throws Exception {
 		String director = startDirector(List.of(TRUSTED), "--rpcnet.security.directors=far.example.com");
 		assertThat(open(startOtherRegion(director), "owner.example.com")).isEqualTo("owner.example.com");
 	}
 
 	@Test
+	@Tag("whole")
 	void whenADirectorOfAnotherRegionIsNotTrustedThenItsCallersAreAnonymous() throws Exception {
 		assertRefused(startOtherRegion(startDirector(TRUSTED)), "owner.example.com", RpcStatus.UNAUTHENTICATED, "");
 	}

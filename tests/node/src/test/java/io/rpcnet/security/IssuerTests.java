@@ -13,6 +13,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.sun.net.httpserver.HttpServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -80,6 +81,7 @@ class IssuerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheIssuerWasNeverReachedThenTheCallMayBeRepeated() {
 		this.issuer.stop();
 		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
@@ -130,6 +132,7 @@ class IssuerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "RS512", "PS256", "ES256" })
 	void whenTheAlgorithmHasAPublicKeyThenItIsUnderstood(String algorithm) {
 		if (!algorithm.startsWith("E")) {
@@ -143,6 +146,7 @@ class IssuerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "JWT", "at+jwt", "application/at+jwt" })
 	void whenTheTypeIsThatOfAccessTokensThenItIsAccepted(String type) {
 		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
@@ -181,6 +185,7 @@ class IssuerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheSettingHasASlashTooManyThenTheLogHasBothNames(CapturedOutput output) {
 		try (ConfigurableApplicationContext server = start(this.issuer.settings()[0] + "/");
 				RawCaller caller = RawCaller.connect(server, null)) {

@@ -23,6 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -178,6 +179,7 @@ class ClientTokenTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "UTF-8", "UTF-16" })
 	void fileIsReadAgainWhenItChanges(String charset) throws IOException {
 		Path file = this.folder.resolve("token");
@@ -208,6 +210,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void tokensThatEndSoonAreRenewedWhileCallsGoOn() {
 		ShortTokens.issuer = this.issuer;
 		ShortTokens.given.set(0);
@@ -233,6 +236,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void tokenThatTheApplicationInTheMiddleRefusesIsRelayedAllTheSame() {
 		ConfigurableApplicationContext middle = start(RefusingMiddleApplication.class,
 				"--rpcnet.client.token.relay=true");
@@ -267,6 +271,7 @@ class ClientTokenTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "rpcnet.client.token", "rpcnet.client.contracts.[token.Names].token" })
 	void refusedTokenIsReplaced(String key) {
 		Vault.give(this.issuer, (number) -> (number == 1) ? "bank" : TestIssuer.AUDIENCE);
@@ -279,6 +284,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenEachTokenIsRefusedThenItsSourceIsNotFlooded() {
 		Vault.give(this.issuer, (number) -> "bank");
 		Names names = start(Vault.class, "--rpcnet.client.contracts.[token.Names].token.provider=vault")

@@ -1,10 +1,12 @@
 package io.rpcnet.observability;
 
+import org.junit.jupiter.api.Tag;
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.OpenTelemetryTracingAutoConfiguration;
 
 /**
  * Tests for baggage with Brave.
  */
+@Tag("whole")
 class BraveBaggageTests extends AbstractBaggageTests {
 
 	BraveBaggageTests() {

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
@@ -93,6 +94,7 @@ class FullWorkerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatFindsNoPlaceInTheQueueGoesToAnotherWorker() {
 		join("full", "--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1");
 		fill("full");
@@ -117,6 +119,7 @@ class FullWorkerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatAHandlersOwnPoolRefusesIsNotRepeated() {
 		join("one");
 		join("two");
@@ -126,6 +129,7 @@ class FullWorkerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whoseOwnCallIsRefusedIsNotCalledAgain() {
 		join("full", "--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1");
 		fill("full");

@@ -17,6 +17,7 @@ import java.util.zip.CRC32;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +86,7 @@ class LargeCallTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void smallCallsAreAnsweredWhileLargeOnesAreUnderWay() {
 		AtomicBoolean over = new AtomicBoolean();
 		AtomicInteger answered = new AtomicInteger();
@@ -104,6 +106,7 @@ class LargeCallTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void streamsOfLargeItemsStayWholeAndInOrder() {
 		Flux<Integer> streams = Flux.merge(numbers(0), numbers(100));
 		List<Integer> numbers = streams.collectList().block(SOON);
@@ -173,6 +176,7 @@ class LargeCallTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void requestThatIsTooLateBeforeItIsReadCallsNoHandler() {
 		AtomicReference<Throwable> failure = new AtomicReference<>();
 		Gate gate = new Gate();

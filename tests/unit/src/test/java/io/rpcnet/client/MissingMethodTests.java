@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class MissingMethodTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void oneWayCallsGoToTheOnlyNodeThatHasTheMethod() {
 		joinOlder(5);
 		joinNewer();
@@ -120,6 +122,7 @@ class MissingMethodTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAMethodWasRenamedThenTheFailureNamesTheNodeAndTheMostSimilarOne() {
 		joinOlder(1);
 		OldOrders former = this.caller.getBean(RpcClientFactory.class).create(OldOrders.class);
@@ -164,6 +167,7 @@ class MissingMethodTests {
 
 	// A director forwards contracts that it does not list
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { CONTRACT, "other.Contract" })
 	void whatAnEarlierVersionMayHaveExecutedIsNotRepeated(String listed) throws Exception {
 		try (EarlierNode earlier = new EarlierNode(listed, "cancel")) {
@@ -179,6 +183,7 @@ class MissingMethodTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@NullSource
 	@ValueSource(strings = "{\"contracts\":[{\"name\":\"other.Contract\",\"methods\":[{\"name\":\"note\"}]}]}")
 	void whoDoesNotTellTheMethodsOfAContractGetsOneWayCallsAsWell(@Nullable String catalog) throws Exception {

@@ -9,6 +9,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -101,6 +102,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenDefaultRuleClosesAnAnonymousContractThenWarns(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class, "--rpcnet.http.contracts=*",
 				"--rpcnet.http.anonymous=*", "--rpcnet.security.default-rule=deny");
@@ -109,6 +111,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void directorWithSeparateManagementPortWarnsOnlyAboutTokens(CapturedOutput output) {
 		try (NodesExtension cluster = NodesExtension.withGossip().webServer().properties(WRITABLE_ENDPOINT)) {
 			cluster.start(Bare.class, "--rpcnet.node.role=director", "--rpcnet.director.forward=shop.*",
@@ -120,6 +123,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void methodWithoutParameterNamesIsLeftOutWithWarning(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Nameless.class, "--rpcnet.http.contracts=*",
 				"--rpcnet.http.anonymous=*");

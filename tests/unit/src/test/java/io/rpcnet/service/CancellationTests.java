@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -84,6 +85,7 @@ class CancellationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenHandlersRunOnTheSchedulerOfTheApplicationThenTransactionCompletes() {
 		assertTransactionSurvives(Setup.start(this.nodes, "--bank.own-scheduler=true"));
 	}
@@ -213,6 +215,7 @@ class CancellationTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "interrupt-on-cancel", "contracts.bankaccounts.interrupt-on-cancel" })
 	void propertyRestoresInterrupts(String property) {
 		Setup setup = Setup.start(this.nodes, "--rpcnet.server.handlers.%s=true".formatted(property));
@@ -223,6 +226,7 @@ class CancellationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void shutdownWaitsForAHandlerThatTheDrainHasCutOff() {
 		Setup setup = Setup.start(this.nodes, "--rpcnet.lifecycle.drain-timeout=1ms",
 				"--rpcnet.lifecycle.stream-drain-timeout=1ms");
@@ -240,6 +244,7 @@ class CancellationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenHandlerOutlastsTheShutdownThenItIsNamedAndNotInterrupted(CapturedOutput output) {
 		Setup setup = Setup.start(this.nodes, "--rpcnet.lifecycle.drain-timeout=1ms",
 				"--spring.lifecycle.timeout-per-shutdown-phase=1s");
@@ -252,6 +257,7 @@ class CancellationTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			[bank.Acounts].interrupt-on-cancel                | Did you mean 'bank.Accounts'?
 			[bank.Accounts].methods.reprot.interrupt-on-cancel | Did you mean 'report'?

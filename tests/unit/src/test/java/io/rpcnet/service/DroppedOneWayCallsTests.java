@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -110,6 +111,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callsThatExpireInTheQueueOrFindNoPlaceOrAreCutOffAreCounted(CapturedOutput output) {
 		Sales sales = start("--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1",
 				"--rpcnet.lifecycle.drain-timeout=1ms");
@@ -127,6 +129,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void handlerThatADrainInterruptsDoesNotMakeWayForQueuedCalls() {
 		Sales sales = start("--rpcnet.server.handlers.max-threads=1", "--rpcnet.lifecycle.drain-timeout=1ms");
 		occupyTheHandler(sales);

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ class ChunkerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "a", "\u00e9", "\u5b57", "\ud835\udc00" })
 	void longestWordIsNotCut(String letter) {
 		String word = letter.repeat(Chunker.MAX_WORD / letter.getBytes(StandardCharsets.UTF_8).length);

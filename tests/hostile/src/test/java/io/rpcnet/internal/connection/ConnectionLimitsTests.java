@@ -21,6 +21,7 @@ import io.rsocket.util.EmptyPayload;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -169,6 +170,7 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAnswersAreNotTakenThenCloses() throws Exception {
 		listen(false, 10, LONG, LONG, SHORT);
 		try (RawPeer deaf = new RawPeer(connect())) {

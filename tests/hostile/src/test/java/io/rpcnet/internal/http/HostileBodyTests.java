@@ -32,6 +32,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that a node with a small heap rejects harmful request bodies, continues to serve
  * and releases their memory.
  */
+@Tag("whole")
 class HostileBodyTests {
 
 	private static final String NAME = "{\"item\":{\"name\":\"";
@@ -98,7 +99,6 @@ class HostileBodyTests {
 
 	@ParameterizedTest
 	@EnumSource
-	@Tag("whole")
 	void clientThatNeverStopsSendingIsDisconnected(Server server) throws IOException {
 		RawRequest request = store(server, RawRequest.length(1L << 40));
 		String slice = " ".repeat(SLICE);
@@ -190,7 +190,6 @@ class HostileBodyTests {
 
 	// One test for both servers, so that the read timeout passes only once
 	@Test
-	@Tag("whole")
 	void slowBodiesAreRejected() throws IOException {
 		List<RawRequest> dripping = new ArrayList<>();
 		for (Server server : Server.values()) {

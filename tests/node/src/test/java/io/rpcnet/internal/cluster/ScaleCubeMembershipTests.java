@@ -16,6 +16,7 @@ import io.scalecube.cluster.membership.MembershipProtocol;
 import io.scalecube.cluster.transport.api.Message;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -107,6 +108,7 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenClustersGrewApartThenASharedSeedMergesThem() {
 		int port = ReservedPorts.reserve();
 		TestMember a = start("a");
@@ -174,6 +176,7 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenALostMemberReturnsThenItIsFoundWithoutSeeds(CapturedOutput output) {
 		TestMember a = start("a");
 		TestMember b = start("b", a.address());

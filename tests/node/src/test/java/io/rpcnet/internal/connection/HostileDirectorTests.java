@@ -22,6 +22,7 @@ import io.rsocket.frame.RequestResponseFrameCodec;
 import io.rsocket.util.ByteBufPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -46,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * director to which it is attached, and the worker must disconnect, attach again, and
  * answer.
  */
+@Tag("whole")
 class HostileDirectorTests {
 
 	private static final int MOST_SENT = 2000;

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -114,6 +115,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoDirectorIsThereThenTheReasonIsLogged(CapturedOutput output) throws Exception {
 		run(Shop.class, "shop-1.example.com", "--rpcnet.node.attach-to=127.0.0.1:1");
 		Awaitility.await()
@@ -123,6 +125,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void shopThatTrustsADirectorNeedsNoIssuerForItsRules() {
 		ConfigurableApplicationContext shop = run(Shop.class, "shop-1.example.com",
 				"--rpcnet.node.attach-to=127.0.0.1:1", "--rpcnet.security.directors=director-1.example.com",
@@ -131,6 +134,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenADirectorJoinsThenTheShopIsToldAndAttachesToIt() throws Exception {
 		ConfigurableApplicationContext first = director("director-1.example.com");
 		try (Relay balancer = new Relay()) {
@@ -156,6 +160,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void onlyTheShopRespondsToAGrantedNameOfItsCertificate() throws Exception {
 		ConfigurableApplicationContext director = run(Shop.class, "director-1.example.com",
 				"--rpcnet.node.role=director", "--rpcnet.director.forward=shop.*",
@@ -182,6 +187,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void contractThatNoWorkerExportsIsForgottenButItsCallsStillWaitForAWorker() throws Exception {
 		ConfigurableApplicationContext director = director("director-1.example.com",
 				"--rpcnet.client.wait-for-worker=1m");
@@ -199,6 +205,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void workerWithTooManyContractsIsToldTheLimit(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext director = director("director-1.example.com",
 				"--rpcnet.director.attach.[*]=shop.*");

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.rpcnet.cluster.NodeState;
@@ -130,6 +131,7 @@ class CoordinatedDrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenStoppedWhileOthersDrainAndResumeThenEndsDrained() throws Exception {
 		for (int round = 0; round < 50; round++) {
 			CoordinatedDrain raced = drain(Duration.ZERO);

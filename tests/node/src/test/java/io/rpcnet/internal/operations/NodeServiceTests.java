@@ -7,6 +7,7 @@ import java.util.Map;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.SpringBootConfiguration;
@@ -153,6 +154,7 @@ class NodeServiceTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void nodeThatDoesNotAnswerIsNamed() throws Exception {
 		ConfigurableApplicationContext deaf = run(Shop.class, "worker-3", "worker.example.com",
 				NodesExtension.seed(director));

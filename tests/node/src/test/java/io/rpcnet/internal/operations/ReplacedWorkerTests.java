@@ -3,6 +3,7 @@ package io.rpcnet.internal.operations;
 import java.util.List;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the failed workers in the cluster view, with real gossip.
  */
+@Tag("whole")
 class ReplacedWorkerTests {
 
 	@RegisterExtension

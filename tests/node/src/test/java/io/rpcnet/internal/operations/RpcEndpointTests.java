@@ -23,6 +23,7 @@ import io.netty.pkitesting.X509Bundle;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void connectionsAndOpenCallsAreCounted() throws Exception {
 		ConfigurableApplicationContext worker = start(Shop.class, "shop-1", "--rpcnet.node.role=worker");
 		assertThat(get(worker, "").get("connections")).hasToString("{\"server\":0,\"client\":0}");

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -65,6 +66,7 @@ class SnapshotTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoSeedComesBackThenTheOthersFindEachOther() throws Exception {
 		ConfigurableApplicationContext seed = startWithFile("seed", 0);
 		String seeds = NodesExtension.seed(seed);
@@ -112,6 +114,7 @@ class SnapshotTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "", "{", "[]", "{\"nodes\":1}", "{\"version\":2,\"nodes\":[]}",
 			"{\"nodes\":[{\"gossipAddress\":\"127.0.0.1:1\"}]}" })
 	void damagedFileIsSetAsideAndTheStartGoesOn(String content, CapturedOutput output) throws Exception {

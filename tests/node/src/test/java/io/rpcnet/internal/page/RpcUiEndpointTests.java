@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -158,6 +159,7 @@ class RpcUiEndpointTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheCatalogDeniesAccessThenSignaturesAreMissingWithTheReason() throws Exception {
 		try (NodesExtension alone = NodesExtension.withTls().webServer()) {
 			JsonNode catalog = new JsonMapper()

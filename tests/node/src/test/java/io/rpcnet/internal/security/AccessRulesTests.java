@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class AccessRulesTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource({ "permit,1,1", "authenticated,UNAUTHENTICATED,1", "deny,PERMISSION_DENIED,PERMISSION_DENIED" })
 	void defaultRuleHoldsForTheRest(String rule, String nobody, String known) {
 		ConfigurableApplicationContext server = start(OpenService.class, "--rpcnet.security.default-rule=" + rule);

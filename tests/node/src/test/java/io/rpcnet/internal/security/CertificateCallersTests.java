@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.netty.pkitesting.X509Bundle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,6 +71,7 @@ class CertificateCallersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void starStandsForEveryCertificate() throws Exception {
 		ConfigurableApplicationContext server = start(ServerApplication.class, this.certificates.node("server"),
 				"--rpcnet.security.identities.[*]=compute:execute");
@@ -87,6 +89,7 @@ class CertificateCallersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void withoutAnySettingMethodSecurityKnowsTheCertificate() throws Exception {
 		ConfigurableApplicationContext server = start(GuardedApplication.class, this.certificates.node("server"));
 		this.nodes.join("server", server, Map.of(), "certified.Guarded");
@@ -98,6 +101,7 @@ class CertificateCallersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void inDevelopmentMethodSecurityPermitsWhatTheSettingsDo() {
 		assertThat(closeInDevelopment("all", "--rpcnet.client.timeout=1m")).isEqualTo("localhost");
 		assertThat(closeInDevelopment("listed", "--rpcnet.dev.permissions=ROLE_ADMIN")).isEqualTo("localhost");

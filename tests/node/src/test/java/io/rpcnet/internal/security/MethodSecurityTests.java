@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class MethodSecurityTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheApplicationHasADecoderThenExpressionsKnowItsTokensWithoutAnySetting() {
 		try (ConfigurableApplicationContext server = nodes.start(Decoding.class);
 				RawCaller caller = RawCaller.connect(server, null)) {
@@ -78,6 +80,7 @@ class MethodSecurityTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenDecodersAreForWebPagesThenTheApplicationStartsAndNobodyIsKnown() {
 		try (ConfigurableApplicationContext server = nodes.start(DecodingTwice.class);
 				RawCaller caller = RawCaller.connect(server, null)) {

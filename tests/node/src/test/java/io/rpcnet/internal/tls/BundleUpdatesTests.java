@@ -15,6 +15,7 @@ import javax.net.ssl.SSLSocket;
 import io.netty.pkitesting.X509Bundle;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
@@ -125,6 +126,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheAuthorityIsReplacedThenItsOldCertificatesAreRefused() throws Exception {
 		TestCertificates successor = new TestCertificates();
 		try (SSLSocket open = connect("cluster")) {
@@ -138,6 +140,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenItsAuthorityIsReplacedThenAClientAtRestLosesItsConnectionSoon() throws Exception {
 		try (SSLSocket socket = connect("server"); RawPeer client = new RawPeer(socket)) {
 			// An idle connection ends sooner than one with calls
@@ -163,6 +166,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenBootWatchesTheFilesThenTheWebServerOfTheApplicationTakesThemToo() throws Exception {
 		this.application.close();
 		start(WebApplicationType.SERVLET, "spring.ssl.bundle.pem.node.reload-on-update=true",
@@ -193,6 +197,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenARevokedCertificateIsRefusedThenBeansAreMadeToHearOfIt() throws Exception {
 		this.application.close();
 		X509Bundle stolen = this.authority.node("stolen");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -67,6 +68,7 @@ class CalledServerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenItsClockIsBehindThenBothSidesSayToCompareTheClocks(CapturedOutput output) throws Exception {
 		List<String> arguments = new ArrayList<>(List.of("--rpcnet.client.ssl.bundle=later"));
 		for (String property : authority.write(nodes.newDirectory(), "later", authority.notYetValid("client"))) {

@@ -20,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
@@ -71,6 +72,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAServerComesBackThenItIsCalledAgain() {
 		ConfigurableApplicationContext server = server("one", "127.0.0.1");
 		Named client = impatientClient("127.0.0.1:" + port(server));
@@ -90,6 +92,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void addressMayBeIpv6() throws Exception {
 		Assumptions.assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null);
 		Named client = client("[::1]:" + port(server("six", "::1")));
@@ -108,7 +111,7 @@ class FixedAddressTests {
 	void whenTheCallAsksForTagsThenMessageSaysThatAddressesHaveNone() {
 		RpcContext tagged = RpcContext.builder().tag("zone", "a").build();
 		StepVerifier
-			.create(client("127.0.0.1:" + port(server("one", "127.0.0.1"))).name()
+			.create(impatientClient("127.0.0.1:" + port(server("one", "127.0.0.1"))).name()
 				.contextWrite((reactor) -> reactor.put(RpcContext.class, tagged)))
 			.expectErrorSatisfies((ex) -> assertThat(ex).hasMessageContainingAll("'test.Named'", "[zone]"))
 			.verify(SOON);
@@ -163,6 +166,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void serviceAnswersInTheContractsFormat() {
 		String address = "127.0.0.1:" + port(server("one", "127.0.0.1"));
 		assertThat(start(member(address), JSON).name().block(SOON)).isEqualTo("one");

@@ -8,6 +8,7 @@ import java.util.List;
 
 import jakarta.annotation.PostConstruct;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,6 +75,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheNamespaceIsAnotherThenNamesBoth() {
 		assertThat(failure(authority, seed(), "--rpcnet.cluster.namespace=production")).contains("'rpcnet'",
 				"'rpcnet.cluster.namespace'");
@@ -125,6 +127,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoNameIsSimilarThenSuggestsNone() {
 		try (ConfigurableApplicationContext client = run(Client.class, authority, seed(),
 				"--rpcnet.client.wait-for-worker=100ms")) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Value;
@@ -164,6 +165,7 @@ class RetryTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenSilentNodeAnswersFirstThenItsAnswerCounts() {
 		Contract remote = remote(PATIENT);
 		CompletableFuture<String> call = hangAt(workers.get(0), remote::read);
@@ -177,6 +179,7 @@ class RetryTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAllNodesAreSilentThenCallsStay(CapturedOutput output) {
 		Contract remote = remote(PATIENT);
 		joinAll(remote);

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.assertj.core.data.Index;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -147,6 +148,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenLessThanAWeekIsLeftThenMakesAnew() throws IOException {
 		CertificateSet made = copyPrepared();
 		assertThat(getAt(EXPIRY.minus(Duration.ofDays(8)))).isEqualTo(made);
@@ -189,6 +191,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatIsMadeAnewReplacesWhatWasThere() throws IOException {
 		CertificateSet earlier = copyPrepared();
 		Files.writeString(this.directory.resolve("ca.pem"), "-----BEGIN NONSENSE-----");
@@ -198,6 +201,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenProcessDiedAtWorkThenItsWorkplaceIsCleared() throws IOException {
 		copyPrepared();
 		Files.createDirectory(this.directory.resolve(".new123"));
