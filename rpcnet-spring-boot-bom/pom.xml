@@ -52,6 +52,12 @@
 			</dependency>
 			<dependency>
 				<groupId>io.rpcnet</groupId>
+				<artifactId>rpcnet-spring-boot-autoconfigure</artifactId>
+				<version>${project.version}</version>
+				<classifier>combined</classifier>
+			</dependency>
+			<dependency>
+				<groupId>io.rpcnet</groupId>
 				<artifactId>rpcnet-cli</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -1,0 +1,17 @@
+<dependency>
+	<groupId>io.rpcnet</groupId>
+	<artifactId>rpcnet-spring-boot-starter</artifactId>
+	<version>0.1.0-SNAPSHOT</version>
+	<exclusions>
+		<exclusion>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-spring-boot-autoconfigure</artifactId>
+		</exclusion>
+	</exclusions>
+</dependency>
+<dependency>
+	<groupId>io.rpcnet</groupId>
+	<artifactId>rpcnet-spring-boot-autoconfigure</artifactId>
+	<version>0.1.0-SNAPSHOT</version>
+	<classifier>combined</classifier>
+</dependency>
