@@ -15,8 +15,6 @@
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<test.print-classes>false</test.print-classes>
-		<!-- The longest tests of all, which wait much: everything else has ended before a single process is through -->
-		<test.processes>1C</test.processes>
 	</properties>
 	<dependencies>
 		<dependency>
@@ -101,4 +99,13 @@
 			</plugin>
 		</plugins>
 	</build>
+	<profiles>
+		<profile>
+			<!-- The slow tests of this module mostly wait, and would keep running long after all other modules. -->
+			<id>whole</id>
+			<properties>
+				<test.processes>1C</test.processes>
+			</properties>
+		</profile>
+	</profiles>
 </project>

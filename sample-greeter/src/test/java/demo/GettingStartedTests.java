@@ -9,6 +9,7 @@ import java.util.List;
 import demo.caller.CallerApplication;
 import demo.greeter.GreeterApplication;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ class GettingStartedTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callerWithoutThePermissionIsRejected() {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> call("other.example.org"))
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.PERMISSION_DENIED));

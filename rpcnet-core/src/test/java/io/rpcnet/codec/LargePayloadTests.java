@@ -3,6 +3,7 @@ package io.rpcnet.codec;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,6 +25,7 @@ class LargePayloadTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@EnumSource(Format.class)
 	void namesAreNotKept(Format format) {
 		assertThat(keptOf(() -> {

@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * <p>
  * {@code -Dchanges.seeds=50} tries more changes.
  */
+@Tag("whole")
+@Tag("whole")
 class RandomChangeTests {
 
 	private static final int CHANGES = 150;

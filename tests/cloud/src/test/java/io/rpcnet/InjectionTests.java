@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that our beans do not compete with those of an application: its only bean of a
  * type is injected everywhere, unless the type is ours.
  */
+@Tag("whole")
+@Tag("whole")
 class InjectionTests {
 
 	private static final String OURS = "io.rpcnet.";

@@ -1,5 +1,6 @@
 package io.rpcnet;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
@@ -28,6 +29,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests for the warnings at startup about payload types of web applications that cannot
  * be sent.
  */
+@Tag("whole")
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class WebPayloadTests {
 

@@ -140,6 +140,7 @@ class HealthProbesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void nodeWithoutAClusterIsJudgedByItself() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.cluster.enabled=false",
 				"--rpcnet.cluster.readiness.min-workers=2")) {
@@ -161,6 +162,7 @@ class HealthProbesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void separateManagementPortAnswersAndSoDoTheAdditionalPaths() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--management.server.port=0",
 				"--rpcnet.node.role=director", "--management.endpoint.health.probes.add-additional-paths=true")) {
@@ -194,6 +196,7 @@ class HealthProbesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void withoutProbesThereAreNoGroups() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class,
 				"--management.endpoint.health.probes.enabled=false")) {

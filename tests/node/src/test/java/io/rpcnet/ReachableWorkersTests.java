@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Tests for readiness when gossip reaches a worker and calls do not. */
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class ReachableWorkersTests {
 
@@ -61,7 +62,6 @@ class ReachableWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whenAWorkerCrashesThenItIsNamedUntilOneWithItsLabelJoins() throws Exception {
 		String[] label = { "--rpcnet.node.role=worker", "--rpcnet.node.label=till-worker" };
 		ConfigurableApplicationContext director = this.nodes.start(Director.class, "--rpcnet.node.role=director",
@@ -83,7 +83,6 @@ class ReachableWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void directorsThatNeedEachOtherBecomeReady() {
 		String[] needs = { "--rpcnet.node.role=director", "--rpcnet.cluster.readiness.min-workers=0",
 				"--rpcnet.cluster.readiness.required-contracts=test.Left,test.Right" };

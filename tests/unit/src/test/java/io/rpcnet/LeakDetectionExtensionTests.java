@@ -2,6 +2,7 @@ package io.rpcnet;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.ResourceLeakDetectorFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
@@ -40,6 +41,7 @@ class LeakDetectionExtensionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenLeakWasToldThenTheNextClassPasses() {
 		run(LeakingToo.class).containerEvents().assertStatistics((events) -> events.failed(1));
 		run(Tidy.class).containerEvents().assertStatistics((events) -> events.failed(0));

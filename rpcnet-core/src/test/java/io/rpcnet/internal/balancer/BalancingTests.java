@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,7 @@ class BalancingTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource({ "2, 10, 1", "4, 200, 1", "4, 200, 0.5", "5, 5000, 1", "10, 10, 0.5" })
 	void errorsAtOnceDoNotMakeANodeLookFast(int count, double perSecond, double share) {
 		Simulated empty = addSound(count, 30).get(0);
@@ -103,6 +105,7 @@ class BalancingTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource({ "2, 10, 400,", "4, 200, 400,", "5, 5000, 400,", "2, 10, 0.1, INTERNAL", "4, 200, 0.1, INTERNAL",
 			"5, 5000, 0.1, INTERNAL" })
 	void whenSomeCallsGoWrongEverywhereThenSharesStayEqual(int count, double perSecond, double millis,
@@ -116,6 +119,7 @@ class BalancingTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource({ "2, 10", "4, 200", "5, 5000" })
 	void aSlowMethodDoesNotMakeANodeLookSlow(int count, double perSecond) {
 		List<Simulated> all = addSound(count, 5);
@@ -129,6 +133,7 @@ class BalancingTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource({ "2, 10", "4, 200", "5, 5000", "10, 10" })
 	void aNodeThatWasSlowHasItsShareAgainTenSecondsAfterItRecovers(int count, double perSecond) {
 		Simulated slow = addSound(count, 5).get(0);

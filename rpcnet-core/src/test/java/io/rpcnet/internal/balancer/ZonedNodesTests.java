@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ class ZonedNodesTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(ints = { 10, 100, 1000 })
 	void whenTheZoneBecomesMuchSlowerThenCallsLeaveItUntilItRecovers(int perSecond) {
 		List<Simulated> near = add(2, "a", 5);

@@ -20,6 +20,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -115,6 +116,7 @@ class CborEquivalenceTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@MethodSource("types")
 	void damagedBytesAreReadOrRefusedAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
@@ -131,6 +133,7 @@ class CborEquivalenceTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@MethodSource("types")
 	void cutOffBytesAreRefusedAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
@@ -143,6 +146,7 @@ class CborEquivalenceTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@MethodSource("types")
 	void fieldsOfAnyOrderNumberAndTypeAreReadAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
@@ -189,6 +193,7 @@ class CborEquivalenceTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void arrayIsWhatJacksonMakesOfIt() {
 		List<JavaType> types = Stream.of(Texts.class, int.class, byte[].class, Integer.class, Numbers.class)
 			.map(mapper::constructType)

@@ -11,6 +11,7 @@ import java.util.Random;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -218,6 +219,7 @@ class JacksonPayloadCodecTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@EnumSource
 	void giantNumberIsAnInvalidArgument(Format format) {
 		byte[] digits = Format.JSON.bytes(new BigDecimal("1".repeat(100_000)));

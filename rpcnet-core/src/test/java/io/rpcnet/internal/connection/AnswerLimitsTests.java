@@ -123,6 +123,7 @@ class AnswerLimitsTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(booleans = { true, false })
 	void itemsOfAStreamTravelInFragments(boolean ours) {
 		connect(ours);
@@ -135,6 +136,7 @@ class AnswerLimitsTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(booleans = { true, false })
 	void itemsOfAChannelTravelInFragments(boolean ours) {
 		connect(ours);

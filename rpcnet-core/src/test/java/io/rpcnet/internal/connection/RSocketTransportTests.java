@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs rsocket-java's tests for transports. Two of them send far less here, because they
  * would take a minute.
  */
+@Tag("whole")
 class RSocketTransportTests {
 
 	private static final TestCertificates authority = new TestCertificates();
@@ -124,7 +125,6 @@ class RSocketTransportTests {
 	}
 
 	@Nested
-	@Tag("whole")
 	class Plain extends Transport {
 
 		@Override
@@ -168,7 +168,6 @@ class RSocketTransportTests {
 	}
 
 	@Nested
-	@Tag("whole")
 	class Tls extends Transport {
 
 		@Override

@@ -18,6 +18,7 @@ import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.KeepAliveFrameCodec;
 import io.rsocket.frame.PayloadFrameCodec;
 import io.rsocket.util.EmptyPayload;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
@@ -121,6 +122,7 @@ class RequestedStreamsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void randomFramesArriveAlike() {
 		for (int i = 0; i < 100; i++) {
 			long seed = i;

@@ -17,6 +17,7 @@ import io.rsocket.frame.CancelFrameCodec;
 import io.rsocket.frame.PayloadFrameCodec;
 import io.rsocket.frame.RequestNFrameCodec;
 import io.rsocket.frame.RequestStreamFrameCodec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +93,7 @@ class WrittenItemsTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(ints = { SMALL_FRAME, TestListener.MAX_FRAME })
 	void randomStreamsAreSentAlike(int maxFrame) {
 		for (int i = 0; i < 50; i++) {

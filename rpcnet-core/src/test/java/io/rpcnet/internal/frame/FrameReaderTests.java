@@ -66,6 +66,7 @@ class FrameReaderTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(ints = { 1000, 16 * 1024, 300_000 })
 	void fragmentsOfSeveralPayloadsKeepTheirContent(int piece) {
 		Random random = new Random(42);

@@ -28,6 +28,7 @@ import io.rsocket.util.DefaultPayload;
 import io.rsocket.util.EmptyPayload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -239,6 +240,7 @@ class InboundLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void smallestFragmentsArePutTogetherInOneGo() throws IOException {
 		stop();
 		start(64_000_000);
@@ -366,6 +368,7 @@ class InboundLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void fragmentsOfAnswersThatWereGivenUpAreNotHeld() {
 		EmbeddedChannel channel = new EmbeddedChannel();
 		FrameConnection connection = new FrameConnection(channel,

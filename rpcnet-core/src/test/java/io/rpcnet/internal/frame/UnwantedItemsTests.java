@@ -21,6 +21,7 @@ import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.AdditionalAnswers;
 import org.reactivestreams.Publisher;
@@ -77,6 +78,7 @@ class UnwantedItemsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void fragmentsOfCancelledItemsAreReleased() {
 		EmbeddedChannel channel = new EmbeddedChannel();
 		FrameConnection connection = new FrameConnection(channel, TestListener.frames());

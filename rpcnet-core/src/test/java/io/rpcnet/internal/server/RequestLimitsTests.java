@@ -20,6 +20,7 @@ import io.rsocket.metadata.CompositeMetadataCodec;
 import io.rsocket.metadata.TaggingMetadataCodec;
 import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.util.DefaultPayload;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -153,6 +154,7 @@ class RequestLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void noSlotIsLostOrGivenBackTwiceHoweverCallsEnd() throws Exception {
 		int size = 16;
 		RequestLimits limits = new RequestLimits(size, size, new OpenCalls());
@@ -192,6 +194,7 @@ class RequestLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callsThatBeginAtOnceAreAllCounted() throws Exception {
 		OpenCalls open = new OpenCalls();
 		RSocket connection = new RequestLimits(10_000, null, open).connect().limit(this.pending, REFUSAL);

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,6 +119,7 @@ class RevokedCertificatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void timeGrowsNoFasterThanTheFile() throws Exception {
 		String many = IntStream.range(0, 190_000)
 			.mapToObj((number) -> "%s%06x".formatted(LONGEST_NUMBER.substring(6), number))

@@ -3,6 +3,7 @@ package io.rpcnet.sample.worker;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -15,6 +16,7 @@ import io.rpcnet.test.WithRpcCaller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("whole")
 @SpringBootTest(properties = "sample.slow-share=1")
 @AutoConfigureRpcTest
 @ImportRpcClients(types = WordCount.class)

@@ -20,6 +20,7 @@ import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.util.ByteBufPayload;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import reactor.core.publisher.Flux;
@@ -44,6 +45,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for calls by bare rsocket-java, without a client certificate.
  */
+@Tag("whole")
+@Tag("whole")
 class RSocketJavaTests {
 
 	private static final Map<String, ObjectMapper> mappers = Map.of("application/cbor", new CBORMapper(),

@@ -23,6 +23,8 @@ import io.rpcnet.docs.moving.ShippingBoth;
  * Tests for the service that the guide moves from {@code @MessageMapping}. Its callers
  * stay as they are.
  */
+@Tag("whole")
+@Tag("whole")
 class MovedControllerTests {
 
 	@RegisterExtension
@@ -51,7 +53,6 @@ class MovedControllerTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void bothServersRunInOneApplication() {
 		try (ConfigurableApplicationContext both = before.start(ShippingBoth.class, "shop.yml",
 				"--spring.rsocket.server.port=0", "--spring.rsocket.server.address=127.0.0.1", "--rpcnet.server.port=0",

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.rsocket.RSocketErrorException;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
@@ -23,6 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for calls by an interface with {@code @RSocketExchange}, of a node of a cluster
  * by a client that is none.
  */
+@Tag("whole")
+@Tag("whole")
 class RSocketExchangeTests {
 
 	@RegisterExtension

@@ -1,6 +1,7 @@
 package io.rpcnet.docs.spring;
 
 import io.rsocket.RSocketErrorException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import reactor.test.StepVerifier;
 
@@ -15,6 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for calls by Spring's {@code RSocketRequester} that carry a token.
  */
+@Tag("whole")
+@Tag("whole")
 class TokenTests {
 
 	@RegisterExtension

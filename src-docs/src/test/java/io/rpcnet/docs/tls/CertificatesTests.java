@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -43,6 +44,7 @@ class CertificatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void otherFormsAreConverted() throws IOException, InterruptedException {
 		run("openssl", "x509", "-outform", "der", "-in", "shop.pem", "-out", "shop.cer");
 		run("openssl", "pkey", "-outform", "der", "-in", "shop-key.pem", "-out", "shop-key.der");

@@ -33,6 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the effect of a refresh by Spring Cloud on calls over an open connection.
  */
+@Tag("whole")
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class SecurityRefreshTests {
 
@@ -96,7 +98,6 @@ class SecurityRefreshTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void wrongSettingsChangeNothing(CapturedOutput output) throws IOException {
 		refresh("rpcnet.security.default-rule=deny");
 		for (String wrong : new String[] { "rpcnet.security.default-rule=open",
@@ -109,7 +110,6 @@ class SecurityRefreshTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void rulesOfTheClassThatAnswersNowCount() throws IOException {
 		assertThat(ask()).isEqualTo("open");
 		refresh("closed=true", "rpcnet.security.identities.till=ask");

@@ -6,6 +6,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Base64;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that this starter does not change how Spring Boot secures an application's HTTP
  * endpoints.
  */
+@Tag("whole")
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class HttpSecurityTests {
 

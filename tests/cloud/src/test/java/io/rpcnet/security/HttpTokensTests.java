@@ -45,6 +45,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that RPC accepts the same tokens as the HTTP endpoints of an application, and
  * reads the same caller from them.
  */
+@Tag("whole")
+@Tag("whole")
 class HttpTokensTests {
 
 	private static final RSAKey hooks = BothWays.rsa("hooks");
@@ -71,7 +73,6 @@ class HttpTokensTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
 	@EnumSource(names = { "SERVLET", "REACTIVE" })
 	void whenThereIsAConverterThatHttpLooksForThenItDecides(WebApplicationType type) throws Exception {
 		try (BothWays shop = new BothWays(type, WithConverter.class)) {
@@ -82,7 +83,6 @@ class HttpTokensTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
 	@EnumSource(names = { "SERVLET", "REACTIVE" })
 	void whenTheApplicationSecuresHttpThenAnyConverterDecides(WebApplicationType type) throws Exception {
 		try (BothWays shop = new BothWays(type, WithChain.class)) {
@@ -93,7 +93,6 @@ class HttpTokensTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whenRolesHaveNoPrefixThenNoScopeIsOne() throws Exception {
 		try (BothWays shop = new BothWays(WebApplicationType.SERVLET, WithBareRoles.class)) {
 			String token = shop.token((claims) -> claims.claim("scope", "ADMIN"));
@@ -102,7 +101,6 @@ class HttpTokensTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
 	@EnumSource(names = { "SERVLET", "REACTIVE" })
 	void whenSettingsSayWhereRolesAreThenBothReadThem(WebApplicationType type) throws Exception {
 		String prefix = "spring.security.oauth2.resourceserver.jwt.";

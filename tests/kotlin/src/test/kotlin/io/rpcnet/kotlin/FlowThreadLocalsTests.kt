@@ -16,6 +16,7 @@ import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.AfterAll
 import org.junit.jupiter.api.AfterEach
 import org.junit.jupiter.api.BeforeEach
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestInstance
 import org.springframework.context.annotation.Bean
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap
 private const val KEY = "tenant"
 
 /** Tests that a flow that suspends leaves no thread-locals on its threads. */
+@Tag("whole")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FlowThreadLocalsTests {
 

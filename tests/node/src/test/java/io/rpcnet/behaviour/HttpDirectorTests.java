@@ -33,6 +33,7 @@ import static org.awaitility.Awaitility.await;
  * Tests how a director describes, balances and retries HTTP calls while its workers
  * change.
  */
+@Tag("whole")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpDirectorTests {
 
@@ -182,7 +183,6 @@ class HttpDirectorTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void rejectionsDoNotWaitForTheRetryOfAFailedCatalog() {
 		AtomicInteger requests = new AtomicInteger();
 		Mono<String> broken = Mono.defer(() -> (requests.incrementAndGet() == 1) ? Mono.just("[") : Mono.never());

@@ -31,6 +31,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the drain and the graceful shutdown of the node whose web server is called.
  */
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class HttpShutdownTests {
 
@@ -53,7 +54,6 @@ class HttpShutdownTests {
 
 	@ParameterizedTest
 	@CsvSource({ "MVC, true", "WEBFLUX, false", "WEBFLUX, true" })
-	@Tag("whole")
 	void nodeFinishesAllCallsThatItAccepts(WebStack stack, boolean director) {
 		assertShutdownLosesNoCall(stack, director);
 	}
@@ -78,7 +78,6 @@ class HttpShutdownTests {
 
 	@ParameterizedTest
 	@CsvSource({ "MVC, false", "WEBFLUX, true" })
-	@Tag("whole")
 	void drainedNodeRejectsCallsUntilItResumes(WebStack stack, boolean director) {
 		ConfigurableApplicationContext node = start(stack, director);
 		HttpCaller http = new HttpCaller(node);
@@ -96,14 +95,12 @@ class HttpShutdownTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void openStreamsDoNotDelayTheShutdownOfWebFlux(CapturedOutput output) throws IOException {
 		assertOpenStreamsDoNotDelayShutdown(WebStack.WEBFLUX, false, output);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "MVC, false", "MVC, true", "WEBFLUX, true" })
-	@Tag("whole")
 	void openStreamsDoNotDelayTheShutdown(WebStack stack, boolean director, CapturedOutput output) throws IOException {
 		assertOpenStreamsDoNotDelayShutdown(stack, director, output);
 	}
@@ -129,7 +126,6 @@ class HttpShutdownTests {
 	// With the small window, the server waits for the client instead of the socket
 	@ParameterizedTest
 	@CsvSource({ "MVC, 65535", "MVC, 1000000000", "WEBFLUX, 65535", "WEBFLUX, 1000000000" })
-	@Tag("whole")
 	void stalledHttp2StreamDoesNotDelayTheShutdown(WebStack stack, int window, CapturedOutput output)
 			throws IOException {
 		ConfigurableApplicationContext node = start(stack, false, "--rpcnet.lifecycle.stream-drain-timeout=100ms",
@@ -144,7 +140,6 @@ class HttpShutdownTests {
 
 	@ParameterizedTest
 	@EnumSource
-	@Tag("whole")
 	void rejectedHttp2UploadDoesNotDelayTheShutdown(WebStack stack, CapturedOutput output) throws IOException {
 		ConfigurableApplicationContext node = start(stack, false, "--rpcnet.http.read-timeout=100ms",
 				"--server.http2.enabled=true");

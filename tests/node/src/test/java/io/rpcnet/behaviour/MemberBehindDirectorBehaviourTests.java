@@ -1,8 +1,11 @@
 package io.rpcnet.behaviour;
 
+import org.junit.jupiter.api.Tag;
+
 /**
  * Tests the behaviour of a member behind a director.
  */
+@Tag("whole")
 class MemberBehindDirectorBehaviourTests extends AbstractWorkerBehaviourTests {
 
 	MemberBehindDirectorBehaviourTests() {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -42,6 +43,7 @@ class TwoNodesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void testDoesNotJoinWhatRuns() {
 		NodeRegistry running = start();
 		NodeRegistry test = start(TEST, "rpcnet.cluster.seeds=127.0.0.1:" + port());

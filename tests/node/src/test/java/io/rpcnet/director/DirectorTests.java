@@ -145,6 +145,7 @@ class DirectorTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoWorkerIsLeftThenCallsFailAfterAWhile() {
 		ConfigurableApplicationContext director = this.nodes.start(DirectorApplication.class,
 				"--rpcnet.node.role=director", "--rpcnet.director.forward=forwarded.Echo",
@@ -168,6 +169,7 @@ class DirectorTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAWorkerDiesThenTheClientDecidesWhetherToCallAgain() throws Exception {
 		ConfigurableApplicationContext one = startWorker("one");
 		ConfigurableApplicationContext director = startDirector();

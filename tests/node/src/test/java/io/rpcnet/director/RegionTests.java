@@ -148,6 +148,7 @@ class RegionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void contractThatMayNotLeaveNeverDoes() {
 		startWorker(this.west, "west-1");
 		ConfigurableApplicationContext other = startDirector(this.west);

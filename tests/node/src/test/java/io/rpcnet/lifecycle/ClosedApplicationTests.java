@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that closed applications leave nothing behind when several ran in one JVM, as
  * with Spring's cache of test contexts.
  */
+@Tag("whole")
 class ClosedApplicationTests {
 
 	private final TestCertificates certificates = new TestCertificates();

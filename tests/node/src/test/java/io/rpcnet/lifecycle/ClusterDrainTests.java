@@ -39,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for draining in a real cluster, over mutual TLS: two workers and a director with
  * a web server.
  */
+@Tag("whole")
 class ClusterDrainTests {
 
 	@RegisterExtension
@@ -47,7 +48,6 @@ class ClusterDrainTests {
 	private final Path folder = this.nodes.newDirectory();
 
 	@Test
-	@Tag("whole")
 	void drainIsGossipedAndTakenBack() {
 		ConfigurableApplicationContext director = director();
 		ConfigurableApplicationContext one = worker(director, "one");
@@ -66,7 +66,6 @@ class ClusterDrainTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whenWebServerStopsThenItsRequestInFlightMayStillCall() throws Exception {
 		ConfigurableApplicationContext director = director();
 		worker(director, "one");

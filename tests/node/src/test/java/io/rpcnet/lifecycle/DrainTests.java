@@ -194,6 +194,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenChannelIsSentElsewhereThenItsEndAndItsBuffersGoAlong() {
 		calls(this.one).refuseNew();
 		for (int i = 0; i < CALLS; i++) {
@@ -272,6 +273,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenRequestTakesTooLongThenItIsCut(CapturedOutput output) {
 		this.nodes.close();
 		startAll("500ms");
@@ -300,6 +302,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenOnlyNodeDrainsThenCallWaitsForItToResume() {
 		this.drainOfOne.drain();
 		this.drainOfTwo.drain();

@@ -23,6 +23,7 @@ import io.rsocket.util.EmptyPayload;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.reactivestreams.Publisher;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for draining with a plain rsocket-java client.
  */
+@Tag("whole")
 class ForeignClientDrainTests {
 
 	private final Queue<byte[]> pushed = new ConcurrentLinkedQueue<>();

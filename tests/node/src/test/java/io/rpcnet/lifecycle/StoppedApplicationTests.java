@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that a stopped application holds no connection, and works when it is started
  * again.
  */
+@Tag("whole")
 class StoppedApplicationTests {
 
 	@RegisterExtension
@@ -50,7 +51,6 @@ class StoppedApplicationTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whenMembersStartAgainThenTheyCallEachOther() {
 		ConfigurableApplicationContext seed = start(Caller.class, "--rpcnet.cluster.enabled=true");
 		ConfigurableApplicationContext worker = start(CallingWorker.class, NodesExtension.seed(seed));
@@ -63,7 +63,6 @@ class StoppedApplicationTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whenPausedThenCallsWorkAndRestartBringsServicesBack() {
 		ConfigurableApplicationContext worker = start(CallingWorker.class);
 		ConfigurableApplicationContext caller = start(Caller.class, NodesExtension.seed(worker));
@@ -76,7 +75,6 @@ class StoppedApplicationTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whenDirectorsAndAttachedWorkerStartAgainThenCallsAreForwarded() throws Exception {
 		try (Relay toNear = new Relay(); Relay toFar = new Relay()) {
 			ConfigurableApplicationContext far = start(Director.class, "--rpcnet.node.role=director",
@@ -104,7 +102,6 @@ class StoppedApplicationTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whenStartedAgainThenCertificatesAreStillReloaded() {
 		TestCertificates authority = new TestCertificates();
 		ConfigurableApplicationContext worker = this.nodes.start(CallingWorker.class,

@@ -227,6 +227,7 @@ class CallMetersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whateverCallersNameThenNoSeriesComesOfIt() {
 		RSocket foreign = RSocketConnector.create()
 			.metadataMimeType(CallMetadata.COMPOSITE_MIME_TYPE)
@@ -283,6 +284,7 @@ class CallMetersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void eachCallIsCountedOnceWhenManyRunAtATime() {
 		Flux.range(0, 2000).flatMap((i) -> remote.echo("abc"), 64).blockLast(SOON);
 		assertSoon(this.server, """

@@ -120,6 +120,7 @@ class ForwardedCallerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenADirectorIsNotTrustedThenItsCallersAreAnonymousAndTheLogNamesIt(CapturedOutput output) throws Exception {
 		assertRefused(startDirector(), "owner.example.com", RpcStatus.UNAUTHENTICATED,
 				"'rpcnet.security.directors' does not list the director");

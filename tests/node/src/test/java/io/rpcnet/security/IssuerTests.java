@@ -57,6 +57,7 @@ class IssuerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheIssuerHasAnotherKeyThenItIsFetchedOnce() {
 		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
 			assertThat(caller.call("issuer.Clock.time", this.issuer.token("time"), "")).isEqualTo("1");
@@ -71,6 +72,7 @@ class IssuerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheIssuerIsAwayThenHisKeysAreStillKnown() {
 		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
 			assertThat(caller.call("issuer.Clock.time", this.issuer.token("time"), "")).isEqualTo("1");
@@ -95,6 +97,7 @@ class IssuerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheKeysOfTheIssuerHaveNoEndThenTheTokenCannotBeVerified() throws Exception {
 		HttpServer endless = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		endless.createContext("/", (exchange) -> {

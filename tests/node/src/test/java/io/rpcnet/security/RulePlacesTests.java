@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * have. Each combination is a service compiled from text, in which comments mark the
  * places.
  */
+@Tag("whole")
 class RulePlacesTests {
 
 	private static final Path GUIDE = Path.of("..", "..", "src-docs", "src", "docs", "asciidoc", "security.adoc");

@@ -17,6 +17,7 @@ import io.rsocket.util.DefaultPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -72,6 +73,7 @@ import static org.awaitility.Awaitility.await;
  * and one relays them. The shop and the kiosk are attached, and the kiosk trusts no
  * director. Every node grants all permissions to the certificates of directors.
  */
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class WithheldTokensTests {
 

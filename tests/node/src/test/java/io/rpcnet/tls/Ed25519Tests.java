@@ -1,6 +1,7 @@
 package io.rpcnet.tls;
 
 import io.netty.handler.ssl.OpenSsl;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for nodes with Ed25519 keys, which BoringSSL does not support.
  */
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class Ed25519Tests {
 

@@ -148,6 +148,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void withoutATokenTheCertificateSaysWhoCalls() {
 		assertThat(who(startClient())).isEqualTo("localhost");
 	}
@@ -160,6 +161,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void tokenOfAContractGoesToItAlone() {
 		ConfigurableApplicationContext client = startClient("--rpcnet.client.token.value=" + token("shop"),
 				"--rpcnet.client.contracts.[token.Others].token.value=" + token("till"));
@@ -168,6 +170,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void serversAtFixedAddressesGetTheirOwnTokenAlone() {
 		String address = this.server.getBean(RpcServer.class).advertisedAddress();
 		ConfigurableApplicationContext client = startClient("--rpcnet.client.token.value=" + token("shop"),
@@ -247,6 +250,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTokensAreRelayedThenCallsToFixedAddressesAreAnonymous() {
 		String address = this.server.getBean(RpcServer.class).advertisedAddress();
 		ConfigurableApplicationContext middle = start(MiddleApplication.class, "--rpcnet.client.token.relay=true",
@@ -265,6 +269,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoClientIsRegisteredThenTheStartFails() {
 		assertThatThrownBy(() -> startClient("--rpcnet.client.token.registration=shop")).rootCause()
 			.hasMessageContaining("'rpcnet.client.token.registration'");
@@ -305,6 +310,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAProviderFailsThenItsWordsStayInTheLog(CapturedOutput output) {
 		Vault.give(this.issuer, (number) -> {
 			throw new IllegalStateException("403 for the token\nhvs.SECRET");
@@ -318,6 +324,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheFileIsMissingThenCallsSaySo(CapturedOutput output) {
 		ConfigurableApplicationContext client = startClient("--rpcnet.client.token.file=" + this.folder.resolve("none"),
 				"--rpcnet.client.wait-for-worker=100ms");
@@ -330,6 +337,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheFileHasNoTokenThenCallsSaySoWithoutIt(CapturedOutput output) throws IOException {
 		Path file = Files.writeString(this.folder.resolve("token"), "top secret", StandardCharsets.UTF_8);
 		ConfigurableApplicationContext client = startClient(
@@ -350,6 +358,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTwoSourcesAreNamedThenTheStartFails() {
 		assertThatThrownBy(
 				() -> startClient("--rpcnet.client.token.value=top-secret", "--rpcnet.client.token.relay=true"))
@@ -359,6 +368,7 @@ class ClientTokenTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheProviderDoesNotExistThenTheStartFails() {
 		assertThatThrownBy(() -> startClient("--rpcnet.client.token.provider=tokens")).rootCause()
 			.hasMessageContainingAll("'rpcnet.client.token.provider'", "'tokens'");

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -238,6 +239,7 @@ class CallCommandTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatIsAcceptedArrivesUnchanged() {
 		Random random = new Random(Long.getLong("seed", 64));
 		int rounds = Integer.getInteger("rounds", 300);

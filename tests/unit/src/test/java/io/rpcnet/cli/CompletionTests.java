@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class CompletionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void worksInZsh() throws Exception {
 		// The line editor of zsh needs a terminal
 		assertCompletesIn("zsh", """

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,8 @@ import io.rpcnet.RpcService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for payloads that handlers and callers read in the received buffer, and keep. */
+@Tag("whole")
+@Tag("whole")
 class BorrowedPayloadTests {
 
 	private static final int CALLS = 500;

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.hamcrest.Matchers;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.DisposableBean;
@@ -50,6 +51,7 @@ class ClientShutdownTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void beanThatGetsItsClientLaterMayStillCallWhenItEnds() {
 		ConfigurableApplicationContext client = nodes.start(LateClientApplication.class);
 		LateCaller caller = client.getBean(LateCaller.class);
@@ -59,6 +61,7 @@ class ClientShutdownTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenStoppedApplicationClosesThenBeansMayStillCall() {
 		ConfigurableApplicationContext client = nodes.start(LateClientApplication.class);
 		LateCaller caller = client.getBean(LateCaller.class);
@@ -69,6 +72,7 @@ class ClientShutdownTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenApplicationFailsToStartThenBeansMayStillCall() {
 		AtomicReference<LateCaller> caller = new AtomicReference<>();
 		ApplicationListener<ContextRefreshedEvent> failing = new ApplicationListener<>() {

@@ -28,6 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests for calls to workers that have no room for them. */
+@Tag("whole")
+@Tag("whole")
 class FullWorkerTests {
 
 	private static final String CONTRACT = "full.Work";
@@ -94,7 +96,6 @@ class FullWorkerTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whatFindsNoPlaceInTheQueueGoesToAnotherWorker() {
 		join("full", "--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1");
 		fill("full");
@@ -119,7 +120,6 @@ class FullWorkerTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whatAHandlersOwnPoolRefusesIsNotRepeated() {
 		join("one");
 		join("two");
@@ -129,7 +129,6 @@ class FullWorkerTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whoseOwnCallIsRefusedIsNotCalledAgain() {
 		join("full", "--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1");
 		fill("full");

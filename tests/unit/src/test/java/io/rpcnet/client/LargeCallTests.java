@@ -49,6 +49,8 @@ import static org.hamcrest.Matchers.notNullValue;
  * Tests for calls with large payloads over one TLS connection: they must not delay small
  * calls, and are decoded on other threads.
  */
+@Tag("whole")
+@Tag("whole")
 class LargeCallTests {
 
 	/** Of {@link Remote#brief}, and a little more. */
@@ -86,7 +88,6 @@ class LargeCallTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void smallCallsAreAnsweredWhileLargeOnesAreUnderWay() {
 		AtomicBoolean over = new AtomicBoolean();
 		AtomicInteger answered = new AtomicInteger();
@@ -106,7 +107,6 @@ class LargeCallTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void streamsOfLargeItemsStayWholeAndInOrder() {
 		Flux<Integer> streams = Flux.merge(numbers(0), numbers(100));
 		List<Integer> numbers = streams.collectList().block(SOON);
@@ -176,7 +176,6 @@ class LargeCallTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void requestThatIsTooLateBeforeItIsReadCallsNoHandler() {
 		AtomicReference<Throwable> failure = new AtomicReference<>();
 		Gate gate = new Gate();

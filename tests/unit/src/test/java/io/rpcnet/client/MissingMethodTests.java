@@ -108,6 +108,7 @@ class MissingMethodTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoNodeHasTheMethodThenCallsFailUntilOneHas() {
 		joinOlder(2);
 		assertUnimplemented(this.orders.cancel("1"));
@@ -131,6 +132,7 @@ class MissingMethodTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenANodeComesBackWithTheMethodThenItGetsTheCalls() throws Exception {
 		try (Relay link = new Relay()) {
 			link.leadTo(older.getBean(RpcServer.class).address().getPort());
@@ -143,6 +145,7 @@ class MissingMethodTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whatAHandlerFailsAsUnimplementedIsExecutedOnce() {
 		joinNewer();
 		nodes.join("newer-2", newer, Map.of(), CONTRACT);
@@ -151,6 +154,7 @@ class MissingMethodTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void nodeOfAnEarlierVersionIsAskedForItsMethods() throws Exception {
 		try (EarlierNode earlier = new EarlierNode(CONTRACT, "place")) {
 			for (int i = 0; i < 5; i++) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -51,6 +52,8 @@ import static org.awaitility.Awaitility.await;
  * failure at once, the resources of the call are released, and other calls of the
  * connection continue.
  */
+@Tag("whole")
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class ThrowingCodeTests {
 

@@ -99,6 +99,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callsBeyondALimitAreCountedAndWarnedAbout(CapturedOutput output) {
 		Sales sales = start("--rpcnet.server.max-concurrent-requests=1");
 		occupyTheHandler(sales);
@@ -161,6 +162,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callThatADirectorCannotForwardIsCounted(CapturedOutput output) {
 		ConfigurableApplicationContext director = this.nodes.start(Director.class, "--rpcnet.node.role=director",
 				"--rpcnet.director.forward=" + CONTRACT, "--rpcnet.client.wait-for-worker=10ms");
@@ -173,6 +175,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callsThatAreUnsentWhenTheConnectionIsLostAreCounted(CapturedOutput output) throws Exception {
 		this.server = this.nodes.start(Server.class);
 		this.client = this.nodes.start(Client.class);
@@ -189,6 +192,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void interruptedThreadSendsNothing() {
 		Sales sales = start();
 		this.service.release.countDown();

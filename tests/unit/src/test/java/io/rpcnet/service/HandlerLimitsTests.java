@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -88,6 +89,7 @@ class HandlerLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void limitOfAMethodAppliesWithinThatOfItsContractAndCancellingFreesBoth() {
 		start(REPORTS + "max-concurrent-requests=2", REPORTS + "methods.stream.max-concurrent-requests=1");
 		Disposable first = this.reports.stream().subscribe();
@@ -103,6 +105,7 @@ class HandlerLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void cancelledHandlerCountsUntilItReturns() {
 		start(REPORTS + "max-concurrent-requests=1", REPORTS + "interrupt-on-cancel=false");
 		Disposable call = this.reports.blocking().subscribe();
@@ -115,6 +118,7 @@ class HandlerLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void handlerThatAnInterceptorInvokesAfterARejectionCountsAsExecuted() {
 		start(REPORTS + "max-concurrent-requests=1", "--retry=true");
 		Disposable first = this.reports.reactive().subscribe();
@@ -127,6 +131,7 @@ class HandlerLimitsTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@CsvSource({ "max-concurrent-requests=0, It must be at least 1",
 			"methods.stream.max-concurrent-requests=-1, It must be at least 1",
 			"max-concurent-requests=1, Did you mean 'max-concurrent-requests'" })

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -72,6 +73,7 @@ class HandlerThreadsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void mdcKeysOfAHandlerDoNotReachLaterCalls() {
 		Remote remote = start("--rpcnet.server.handlers.max-threads=1");
 		for (int i = 0; i < 2; i++) {
@@ -84,6 +86,7 @@ class HandlerThreadsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void reactiveHandlerThatBlocksItsEventLoopIsNamedOnce(CapturedOutput output) {
 		Remote remote = start();
 		String warning = "'threads.Remote.spinning' has blocked the event loop rpcnet-io-";

@@ -46,6 +46,7 @@ class ChunkerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12 })
 	void wordsOfTheChunksAreTheWordsOfTheDocument(long seed) {
 		Random random = new Random(seed);

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the effect of attacks on the gossip port: on the cluster, on calls, and on
  * resources.
  */
+@Tag("whole")
 class HostileGossipTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(HostileGossipTests.class);
@@ -61,7 +62,6 @@ class HostileGossipTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
 	@EnumSource(mode = Mode.MATCH_NONE, names = QUICK)
 	void otherAttacksLoseNobodyEither(GossipAttack attack) throws Exception {
 		nobodyIsLostAndNothingLeft(attack);

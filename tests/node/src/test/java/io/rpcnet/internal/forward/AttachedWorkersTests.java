@@ -104,6 +104,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whoMayNotServeIsToldWhatToSet(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext director = director("director-1.example.com");
 		run(Shop.class, "shop-2.example.com", "--rpcnet.node.attach-to=" + rpc(director));
@@ -151,6 +152,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenCertificateOfTheDirectorIsForAnotherHostThenTheShopDoesNotAttach(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext director = director("shop-2.example.com");
 		run(Shop.class, "shop-1.example.com", "--rpcnet.client.ssl.verify-host-names=true",

@@ -16,6 +16,7 @@ import ch.qos.logback.core.AppenderBase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -187,6 +188,7 @@ class CallLogTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void byDefaultNothingIsLoggedAtInfo() {
 		start(ServerApplication.class);
 		this.remote.fail().onErrorComplete().block(SOON);
@@ -204,6 +206,7 @@ class CallLogTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAskedForThenSlowCallsAreLoggedAtInfo() {
 		start(ServerApplication.class, INFO, SLOW);
 		this.remote.reactive(null).block(SOON);

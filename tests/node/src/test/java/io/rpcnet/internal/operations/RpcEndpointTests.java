@@ -186,6 +186,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void listenerThatIsNoMemberShowsItself() throws Exception {
 		ConfigurableApplicationContext node = start(Shop.class, "shop-1", "--rpcnet.cluster.enabled=false");
 		JsonNode overview = get(node, "");
@@ -239,6 +240,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void readOnlyAccessRefusesActions() throws Exception {
 		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1",
 				"--management.endpoint.rpcnet.access=read-only");
@@ -248,6 +250,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void everythingIsThereOverJmx() throws Exception {
 		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1");
 		assertThat(operations(node)).containsExactlyInAnyOrder("node", "view", "control", "describe");
@@ -265,6 +268,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void secretsAreNowhere() throws Exception {
 		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1");
 		StringBuilder all = new StringBuilder();

@@ -72,6 +72,7 @@ class AccessRulesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void withoutARuleEverybodyMayCallWhateverHeSends() {
 		ConfigurableApplicationContext server = run(OpenService.class, false);
 		assertThat(call(server, "Open.free", null)).isEqualTo("1");
@@ -79,12 +80,14 @@ class AccessRulesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void withoutARuleAndWithAnIssuerBadTokensDoNoHarm() {
 		ConfigurableApplicationContext server = start(OpenService.class);
 		assertThat(call(server, "Open.free", "garbage")).isEqualTo("1");
 	}
 
 	@Test
+	@Tag("whole")
 	void nearestRuleCounts() {
 		ConfigurableApplicationContext server = start(RuledService.class);
 		assertThat(call(server, "Ruled.ofClass", issuer.token("class"))).isEqualTo("1");
@@ -119,6 +122,7 @@ class AccessRulesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAnyMethodHasARuleThenTheOthersWantToKnowWhoCalls() {
 		ConfigurableApplicationContext server = start(OpenService.class,
 				"--rpcnet.security.contracts.[rules.Open].methods.kept.permissions=keep");
@@ -164,6 +168,7 @@ class AccessRulesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenARuleIsForNoMethodThenTheStartFails() {
 		assertThatThrownBy(
 				() -> start(OpenService.class, "--rpcnet.security.contracts.[rules.Open].methods.fee.permissions=a"))

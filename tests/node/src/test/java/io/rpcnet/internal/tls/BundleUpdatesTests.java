@@ -88,11 +88,13 @@ class BundleUpdatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheFilesAreTheSameThenNothingChanges() {
 		assertThat(reload()).extracting(Update::result).containsExactly(Result.UNCHANGED);
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheKeyIsNotThatOfTheCertificateThenTheOldOneServesOn() throws Exception {
 		BigInteger before = serial("server");
 		Files.writeString(this.files.resolve("key.pem"), this.authority.node("other").getPrivateKeyPEM());
@@ -107,6 +109,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheApplicationUpdatesABundleThenItsOtherUsersGetWhatRpcRefuses() throws Exception {
 		BigInteger before = serial("server");
 		SslBundle unusable = SslBundle.of(SslStoreBundle.NONE);
@@ -153,6 +156,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenOnlyTrustIsAddedThenTheCertificateServesSinceTheStart() throws Exception {
 		ChainCertificate before = certificate();
 		Files.writeString(this.files.resolve("ca.pem"), "\n" + new TestCertificates().authorityPem(),

@@ -1,6 +1,7 @@
 package io.rpcnet.docs.rest;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -20,6 +21,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for the service that the guide moves from REST.
  */
+@Tag("whole")
+@Tag("whole")
 class MovedFromRestTests {
 
 	@RegisterExtension

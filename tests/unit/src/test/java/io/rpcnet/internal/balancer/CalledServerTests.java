@@ -22,6 +22,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** Tests for how a client identifies the server at a fixed address. */
+@Tag("whole")
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class CalledServerTests {
 
@@ -68,7 +70,6 @@ class CalledServerTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void whenItsClockIsBehindThenBothSidesSayToCompareTheClocks(CapturedOutput output) throws Exception {
 		List<String> arguments = new ArrayList<>(List.of("--rpcnet.client.ssl.bundle=later"));
 		for (String property : authority.write(nodes.newDirectory(), "later", authority.notYetValid("client"))) {

@@ -108,6 +108,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheCallAsksForTagsThenMessageSaysThatAddressesHaveNone() {
 		RpcContext tagged = RpcContext.builder().tag("zone", "a").build();
 		StepVerifier
@@ -118,6 +119,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void anyRSocketServerMayServeAContract() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
@@ -127,6 +129,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAnotherServerAnswersWithoutDataThenItMeansNothing() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
@@ -136,6 +139,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void connectionToAFixedAddressAnnouncesTheContractsFormat() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
@@ -146,6 +150,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void requestToANodeAnnouncesTheContractsFormat() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
@@ -156,6 +161,7 @@ class FixedAddressTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void connectionToANodeAnnouncesTheClientsFormat() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);

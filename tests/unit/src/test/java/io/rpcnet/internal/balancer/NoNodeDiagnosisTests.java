@@ -51,24 +51,28 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoSeedIsThereThenSaysWhatCameBack() throws Exception {
 		assertThat(failure(authority, "--rpcnet.cluster.seeds=127.0.0.1:" + freePort())).contains("has not joined",
 				"connection refused");
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheSeedIsUnknownThenSaysSo() {
 		assertThat(failure(authority, "--rpcnet.cluster.seeds=no-such-host.invalid:7946"))
 			.contains("no-such-host.invalid:7946");
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheTimeIsOverBeforeThereIsANodeThenSaysWhatWasMissing() throws Exception {
 		assertThat(failure(authority, "--rpcnet.client.timeout=20ms", "--rpcnet.cluster.seeds=127.0.0.1:" + freePort()))
 			.contains("within 20 ms ('rpcnet.client.timeout')", "has not joined");
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheSeedSpeaksRpcThenNamesThePortOfGossip() {
 		assertThat(failure(authority, "--rpcnet.cluster.seeds=127.0.0.1:" + port("server")))
 			.contains("does not use the gossip protocol", "7946");
@@ -87,11 +91,13 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheAuthorityHasTheSameNameThenSaysTheSame() {
 		assertThat(failure(authority.impostor(), seed())).contains("does not trust");
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheCertificateIsNotValidYetThenBothSidesSayToCompareTheClocks(CapturedOutput output) {
 		// The shared one may have warned of another node a moment ago
 		try (ConfigurableApplicationContext seed = run(Server.class, authority, "server")) {
@@ -109,6 +115,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheSeedHasNoExpectedNameThenSaysWhichItHas() {
 		assertThat(failure(authority, seed(), "--rpcnet.cluster.ssl.peer-identities=spiffe://example.com/shop/*"))
 			.contains("[DNS:localhost, IP:127.0.0.1]", "'rpcnet.cluster.ssl.peer-identities'",
@@ -116,6 +123,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenOneSideSpeaksPlainTextThenAsksForTls() {
 		assertThat(failure(authority, seed(), "--rpcnet.cluster.ssl.enabled=false")).contains("TLS");
 	}
@@ -138,6 +146,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenABeanCallsWhileItIsMadeThenTheNodeJoinsForIt() {
 		try (ConfigurableApplicationContext client = run(EagerClient.class, authority, seed())) {
 			assertThat(client.getBean(Eager.class).answer).isEqualTo("placed");

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -80,6 +81,7 @@ class UnusedStarterFilterTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenPropertiesArriveLateThenNodeHasTheSameBeans() {
 		ApplicationContextRunner node = this.contextRunner.withUserConfiguration(Application.class, Service.class);
 		// This auto-configuration only applies to properties that are set early

@@ -156,6 +156,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenExpiredThenMakesAnew() throws IOException {
 		CertificateSet made = copyPrepared();
 		assertThat(getAt(EXPIRY.plus(Duration.ofDays(1)))).isNotEqualTo(made);
