@@ -58,6 +58,21 @@
 						</configuration>
 					</execution>
 					<execution>
+						<id>public-api</id>
+						<phase>validate</phase>
+						<goals>
+							<goal>check</goal>
+						</goals>
+						<configuration>
+							<configLocation>${config.dir}/checkstyle/public-api.xml</configLocation>
+							<propertyExpansion>config.dir=${config.dir}/checkstyle</propertyExpansion>
+							<includes>rpcnet-*/src/main/java/**/*.java</includes>
+							<excludes>**/io/rpcnet/internal/**,**/io/rpcnet/cli/**</excludes>
+							<cacheFile>${project.build.directory}/public-api-cachefile</cacheFile>
+							<failsOnError>true</failsOnError>
+						</configuration>
+					</execution>
+					<execution>
 						<id>nohttp</id>
 						<phase>validate</phase>
 						<goals>
@@ -65,6 +80,7 @@
 						</goals>
 						<configuration>
 							<configLocation>${config.dir}/checkstyle/nohttp.xml</configLocation>
+							<cacheFile>${project.build.directory}/nohttp-cachefile</cacheFile>
 							<includes>**/*</includes>
 							<excludes>**/target/**,**/.git/**,**/*.jks,**/*.p12,**/*.jar,**/*.log,LICENSE,mvnw,mvnw.cmd</excludes>
 						</configuration>
