@@ -541,6 +541,7 @@
 				<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<test.excluded-groups>soak | fuzz | hostile | (whole &amp; !aot)</test.excluded-groups>
+				<it.excluded-groups>prometheus | compose | hosts | kubernetes | browser | released | (whole &amp; !aot)</it.excluded-groups>
 				<!-- Verify bytecode, because it runs with other libraries than it was compiled against. -->
 				<test.jvm.verification/>
 			</properties>

@@ -1,5 +1,6 @@
 package io.rpcnet.changed;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.autoconfigure.json.JsonTest;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -44,6 +45,7 @@ class ContractListenerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenOnlyAPartIsStartedThenNothingIsMissing() {
 		assertThatNoException().isThrownBy(() -> run(new MockedService()));
 		assertThatNoException().isThrownBy(() -> run(new Slice()));

@@ -3,6 +3,7 @@ package io.rpcnet.docs.callspring;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for calls by a typed client of a plain Spring server, which knows nothing of us.
  */
+@Tag("whole")
 class CallingSpringTests {
 
 	@RegisterExtension

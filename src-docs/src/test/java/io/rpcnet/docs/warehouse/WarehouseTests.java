@@ -1,5 +1,6 @@
 package io.rpcnet.docs.warehouse;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the guide's example of a business error.
  */
+@Tag("whole")
 @SpringBootTest(classes = WarehouseTests.Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 @AutoConfigureRpcTest
 class WarehouseTests {

@@ -2,6 +2,7 @@ package io.rpcnet.http;
 
 import java.net.http.HttpResponse;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for calls over HTTP in a test with {@link AutoConfigureRpcTest}.
  */
+@Tag("whole")
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
 		properties = { "server.address=127.0.0.1", "rpcnet.http.contracts=web.Desk" })
 @AutoConfigureRpcTest

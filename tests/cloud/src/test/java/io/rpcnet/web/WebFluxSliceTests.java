@@ -1,5 +1,6 @@
 package io.rpcnet.web;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webflux.test.autoconfigure.WebFluxTest;
@@ -9,6 +10,7 @@ import org.springframework.test.web.reactive.server.WebTestClient;
 /**
  * Tests for {@link RpcProblemAutoConfiguration} in a {@link WebFluxTest}.
  */
+@Tag("whole")
 @WebFluxTest
 @ContextConfiguration(classes = ReactiveFailuresTests.Page.class)
 class WebFluxSliceTests {

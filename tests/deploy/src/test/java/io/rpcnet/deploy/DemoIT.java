@@ -47,6 +47,8 @@ import static org.awaitility.Awaitility.await;
  * operators against its nodes. Starting nodes takes most of the time, so one demo is kept
  * for all tests, with a last file that ends in the last of them.
  */
+@Tag("whole")
+@Tag("aot")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DemoIT {
 
@@ -227,7 +229,6 @@ class DemoIT {
 	}
 
 	@Test
-	@Tag("whole")
 	void workerIsWaitedForUntilItJoins() throws Exception {
 		Process waiting = Script.start(Map.of(), "check-worker-registered", url("director-1"), "--timeout=300",
 				"worker-3");

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,14 +21,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that attacks harm no other client, and leak no resources.
  */
+@Tag("whole")
 class HostileTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(HostileTests.class);
 
 	private static final int TIMES = 2;
-
-	// The attacks of the default build
-	private static final String QUICK = "GARBAGE_FOR_FRAMES|METADATA_BOMBS|FRAMES_OUT_OF_PLACE";
 
 	@TempDir
 	private static Path directory;
@@ -47,16 +44,9 @@ class HostileTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(mode = Mode.MATCH_ALL, names = QUICK)
+	@EnumSource
 	void nobodyIsHarmedAndNothingLeft(Attack attack) throws Exception {
 		assertThat(harm(victim, attack, TIMES)).isNotNull();
-	}
-
-	@ParameterizedTest
-	@Tag("whole")
-	@EnumSource(mode = Mode.MATCH_NONE, names = QUICK)
-	void otherAttacksHarmNobodyEither(Attack attack) throws Exception {
-		nobodyIsHarmedAndNothingLeft(attack);
 	}
 
 	@Test

@@ -7,6 +7,7 @@ import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class ClusterStartupTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(strings = { "wait", "fail-fast" })
 	void whenTheSeedComesLateThenTheStartHasWaitedForIt(String startup) throws Exception {
 		int port = ReservedPorts.reserve();
@@ -60,6 +62,7 @@ class ClusterStartupTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNobodyComesThenWaitGoesOnAndWarns(CapturedOutput output) throws Exception {
 		int port = ReservedPorts.reserve();
 		this.contextRunner
@@ -78,6 +81,7 @@ class ClusterStartupTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNobodyComesThenFailFastFailsAndNamesSeedsAndKeys() throws Exception {
 		int port = ReservedPorts.reserve();
 		this.contextRunner
@@ -134,6 +138,7 @@ class ClusterStartupTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void bothNodesOfAListStartInEitherOrder() throws Exception {
 		int first = ReservedPorts.reserve();
 		int second = ReservedPorts.reserve();

@@ -120,6 +120,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenItsLastCallIsOverThenItsConnectionIsClosed() {
 		hang(10);
 		this.drainOfOne.drain();

@@ -42,6 +42,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for the traces of calls over HTTP.
  */
+@Tag("whole")
 class HttpTracingTests {
 
 	private static final String TRACE_ID = "0af7651916cd43dd8448eb211c80319c";
@@ -68,7 +69,6 @@ class HttpTracingTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void directorWithoutTracerPassesTraceOn() throws Exception {
 		ConfigurableApplicationContext worker = this.nodes.start(Worker.class,
 				(builder) -> builder.web(WebApplicationType.NONE), "--rpcnet.http.contracts=");

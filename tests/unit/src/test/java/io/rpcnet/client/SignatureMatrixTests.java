@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
@@ -51,6 +52,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * use futures, and each client calls each service, in CBOR and in JSON, over real
  * connections.
  */
+@Tag("whole")
 @ParameterizedClass(name = "through a director: {0}")
 @ValueSource(booleans = { false, true })
 class SignatureMatrixTests {

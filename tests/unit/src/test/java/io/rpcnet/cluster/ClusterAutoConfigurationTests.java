@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -194,6 +195,7 @@ class ClusterAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNamespacesDifferThenNodesDoNotSeeEachOther() {
 		this.enabledRunner.run((context) -> this.contextRunner
 			.withPropertyValues("rpcnet.cluster.seeds=127.0.0.1:" + port(context), "rpcnet.cluster.namespace=other")

@@ -13,6 +13,7 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 
 import io.netty.handler.ssl.ClientAuth;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -199,6 +200,7 @@ class DevAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenPropertiesDefineTheSameNameThenOursStepsBack() throws Exception {
 		DevCertificates.in(preparedDirectory()).get();
 		Path copy = Files.copy(preparedDirectory().resolve("ca.pem"), this.temporary.resolve("mine.pem"));

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointProperties;
@@ -86,6 +87,7 @@ class BareStarterTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void webServerAndRpcListenerRunSideBySide() {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(WithServiceAndController.class).run(
 				"--server.port=0", "--rpcnet.server.port=0", "--rpcnet.server.ssl.enabled=false",

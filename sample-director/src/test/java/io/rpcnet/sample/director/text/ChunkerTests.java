@@ -59,6 +59,7 @@ class ChunkerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("whole")
 	@ValueSource(longs = { 1, 2, 3, 4 })
 	void noiseIsCutWithoutChangingItsWords(long seed) {
 		Random random = new Random(seed);

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +28,6 @@ class HostileGossipTests {
 	private static final Logger logger = LoggerFactory.getLogger(HostileGossipTests.class);
 
 	private static final int TIMES = 2;
-
-	// The attacks of the default build
-	private static final String QUICK = "NO_CERTIFICATE|LENGTHS_FORGED|MEMBERS_DECLARED_DEAD";
 
 	private static final Duration PING_TIMEOUT = Duration.ofMillis(250);
 
@@ -51,7 +47,7 @@ class HostileGossipTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(mode = Mode.MATCH_ALL, names = QUICK)
+	@EnumSource
 	void nobodyIsLostAndNothingLeft(GossipAttack attack) throws Exception {
 		Outcome outcome = harm(victim, attack, TIMES);
 		// On a busier machine, members are lost even without an attack
@@ -59,12 +55,6 @@ class HostileGossipTests {
 			assertThat(outcome.lost()).as("lost").isZero();
 		}
 		victim.awaitCompany();
-	}
-
-	@ParameterizedTest
-	@EnumSource(mode = Mode.MATCH_NONE, names = QUICK)
-	void otherAttacksLoseNobodyEither(GossipAttack attack) throws Exception {
-		nobodyIsLostAndNothingLeft(attack);
 	}
 
 	static Outcome harm(GossipVictim victim, GossipAttack attack, int times) throws Exception {

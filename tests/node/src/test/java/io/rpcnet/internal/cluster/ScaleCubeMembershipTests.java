@@ -248,6 +248,7 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenStoppedThenItCanStartAgain() {
 		TestMember a = start("a");
 		TestMember b = start("b", a.address());
@@ -284,16 +285,19 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenCertificateIsMissingThenDoesNotJoin() {
 		assertStranger(authority.bundleWithoutCertificate());
 	}
 
 	@Test
+	@Tag("whole")
 	void whenPlainTextThenDoesNotJoin() {
 		assertStranger(null);
 	}
 
 	@Test
+	@Tag("whole")
 	void whenPlainTextThenWarnsAtEachStart(CapturedOutput output) {
 		TestMember a = TestMember.start("a", null);
 		this.members.add(a);

@@ -183,6 +183,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenACertificateIsRevokedThenItsConnectionEndsAndNoOtherIsOpened() throws Exception {
 		this.application.close();
 		Path revoked = Files.writeString(this.files.resolve("revoked"), "# stolen\r\n");

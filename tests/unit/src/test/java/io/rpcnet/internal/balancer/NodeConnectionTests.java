@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
@@ -142,6 +143,7 @@ class NodeConnectionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenListenerComesBackThenIsCalledAgain() {
 		join(workers.get(0));
 		assertThat(this.remote.name().block(SOON)).isEqualTo("one");
@@ -259,6 +261,7 @@ class NodeConnectionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenKeepaliveIsNotAnsweredThenConnectionIsLost() throws Exception {
 		try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			this.membership.join(node("frozen", "127.0.0.1:" + listener.getLocalPort()));

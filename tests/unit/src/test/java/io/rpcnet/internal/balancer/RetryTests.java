@@ -142,6 +142,7 @@ class RetryTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNodeIsSilentThenIdempotentCallIsAnsweredByAnotherAndOthersWait() {
 		Contract remote = remote(PATIENT);
 		CompletableFuture<String> idempotent = hangAt(workers.get(0), remote::read);
