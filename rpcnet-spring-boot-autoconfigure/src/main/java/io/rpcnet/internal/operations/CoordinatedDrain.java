@@ -136,6 +136,8 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 		if (this.run != null) {
 			this.run = null;
 			this.node.calls().takeNew();
+			// Not only on the drain's thread, which the application's listeners may delay
+			this.node.notices().end();
 			this.executor.execute(this.node::retract);
 		}
 	}

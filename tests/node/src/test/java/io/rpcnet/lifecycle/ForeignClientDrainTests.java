@@ -2,6 +2,7 @@ package io.rpcnet.lifecycle;
 
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.netty.buffer.ByteBuf;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.reactivestreams.Publisher;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -118,6 +120,28 @@ class ForeignClientDrainTests {
 		connect(asking()).dispose();
 		answers();
 		assertThat(this.pushed).hasSize(2);
+	}
+
+	@Test
+	void whoConnectsAfterResumeIsNotToldWhileAReadinessListenerIsBusy() {
+		CompletableFuture<Void> listener = new CompletableFuture<>();
+		this.node.addApplicationListener((event) -> {
+			if (event instanceof AvailabilityChangeEvent<?>) {
+				listener.join();
+			}
+		});
+		try {
+			this.drain.drain();
+			Awaitility.await().atMost(SOON).until(() -> this.pushed.size() == 1);
+			this.drain.resume();
+			this.client.dispose();
+			this.client = connect(asking());
+			answers();
+			assertThat(this.pushed).hasSize(1);
+		}
+		finally {
+			listener.complete(null);
+		}
 	}
 
 	@Test
