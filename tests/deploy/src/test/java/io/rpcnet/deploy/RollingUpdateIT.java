@@ -60,6 +60,10 @@ class RollingUpdateIT {
 		await().atMost(Duration.ofMinutes(2))
 			.untilAsserted(() -> assertThat(clusterHealth()).extracting(Result::status).isEqualTo(0));
 		calls.awaitAnswers();
+		// On a busy machine, a node's first responses take longer than the script waits
+		for (UpdatedNode node : nodes.values()) {
+			await().atMost(Duration.ofMinutes(2)).until(() -> responds(node, "rpcnet") && responds(node, "prometheus"));
+		}
 	}
 
 	@Test
@@ -120,7 +124,7 @@ class RollingUpdateIT {
 		Result result = update(version, nodes.values().stream().filter((node) -> node.label().startsWith("worker")),
 				options);
 		assertThat(result.status()).as(result.toString()).isEqualTo(1);
-		assertThat(nodes.get("worker-1").version()).isEqualTo(version);
+		assertThat(nodes.get("worker-1").version()).as(result.toString()).isEqualTo(version);
 		assertThat(nodes.get("worker-2").version()).as(result.toString()).isEqualTo(before);
 		assertThat(nodes.get("worker-3").version()).isEqualTo(before);
 		return result;
@@ -152,6 +156,12 @@ class RollingUpdateIT {
 
 	private static Result clusterHealth() throws Exception {
 		return Script.run("cluster-health", "--min-workers=3", "--url", nodes.get("director-2").actuator());
+	}
+
+	private static boolean responds(UpdatedNode node, String endpoint) throws Exception {
+		ProcessBuilder curl = new ProcessBuilder("curl", "-fs", "-m", "2", "--noproxy", "*",
+				node.actuator() + "/" + endpoint);
+		return Script.result(curl.start()).status() == 0;
 	}
 
 	private static String seeds() throws IOException {
