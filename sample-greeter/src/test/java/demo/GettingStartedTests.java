@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assumptions.assumeThatCode;
  * Runs both applications with the certificates and the permission of the guide's Getting
  * started page, if OpenSSL is installed.
  */
+@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class GettingStartedTests {
 
@@ -50,7 +51,6 @@ class GettingStartedTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void callerWithoutThePermissionIsRejected() {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> call("other.example.org"))
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.PERMISSION_DENIED));

@@ -39,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for whole applications with only the starter and an {@code application.yml}. They
  * find each other by gossip and call each other, all over mutual TLS.
  */
+@Tag("whole")
 class ClusterIntegrationTests {
 
 	// The first node creates the keys for all
@@ -62,7 +63,6 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void workerThatStartedFirstIsFound() throws Exception {
 		int port = freePort();
 		run(WorkerApplication.class, "worker", "worker-1", "--integration.seeds=127.0.0.1:" + port);
@@ -73,7 +73,6 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void nodesTellWhoTheyAre() {
 		ConfigurableApplicationContext director = director();
 		ConfigurableApplicationContext worker = worker(director, "worker-1", "--rpcnet.node.zone=a",
@@ -95,7 +94,6 @@ class ClusterIntegrationTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void workerThatStopsGracefullyLeavesAtOnce() {
 		ConfigurableApplicationContext director = director();
 		ConfigurableApplicationContext worker = worker(director, "worker-1");

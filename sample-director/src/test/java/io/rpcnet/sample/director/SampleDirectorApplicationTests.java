@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Calls the director as a client does. The application also has the worker's service, so
  * it is a peer here.
  */
+@Tag("whole")
 @SpringBootTest(properties = { "rpcnet.node.label=d-#{1+1}", "rpcnet.node.role=peer" })
 @AutoConfigureRpcTest
 @ImportRpcClients(types = Analyzer.class)

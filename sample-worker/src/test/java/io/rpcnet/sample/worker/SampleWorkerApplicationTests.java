@@ -3,6 +3,7 @@ package io.rpcnet.sample.worker;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Starts the worker and calls it as another team would.
  */
+@Tag("whole")
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "rpcnet.node.label=worker-#{3+4}")
 @AutoConfigureRpcTest
 class SampleWorkerApplicationTests {

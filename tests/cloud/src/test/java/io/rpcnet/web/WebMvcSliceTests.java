@@ -1,5 +1,6 @@
 package io.rpcnet.web;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link RpcProblemAutoConfiguration} in a {@link WebMvcTest}.
  */
+@Tag("whole")
 @WebMvcTest
 @ContextConfiguration(classes = ReactiveFailuresTests.Page.class)
 class WebMvcSliceTests {

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +132,7 @@ class KustomizeIT {
 	}
 
 	@Test
+	@Tag("whole")
 	void httpIsPublishedOnlyByItsComponentAndOnASeparatePort() throws Exception {
 		assertThat(renderWith("outside").toString()).doesNotContain("8443");
 		List<Map<String, Object>> documents = renderWith("outside", "http");

@@ -11,12 +11,14 @@ import kotlinx.coroutines.flow.toList
 import kotlinx.coroutines.runBlocking
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.AfterAll
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestInstance
 import org.springframework.context.annotation.Bean
 import org.springframework.context.annotation.Configuration
 
 /** Tests for the observation of a call, which is current in its coroutine. */
+@Tag("whole")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ObservedCoroutineTests {
 

@@ -155,6 +155,7 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void workerWithoutThePeerIdentityOfAContractGetsNoneOfItsCalls() throws IOException {
 		Worker other = this.cluster.startWorkerOfOtherTeam();
 		Awaitility.await()

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 
@@ -78,6 +79,7 @@ class NodeDescriptionTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void threeHundredContractsAreTold() {
 		try (TestMember large = TestMember.create("large", (metadata) -> {
 			for (int i = 0; i < 300; i++) {

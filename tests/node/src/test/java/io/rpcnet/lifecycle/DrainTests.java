@@ -163,6 +163,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenStreamIsSentElsewhereThenWhatWasAskedForIsAskedForAgain() {
 		calls(this.one).refuseNew();
 		for (int i = 0; i < CALLS; i++) {
@@ -176,6 +177,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenChannelIsSentElsewhereThenNothingOfItIsLost() {
 		calls(this.one).refuseNew();
 		AtomicInteger subscriptions = new AtomicInteger();
@@ -248,6 +250,7 @@ class DrainTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenOnewayCallComesTooLateThenItIsExecuted() {
 		calls(this.one).refuseNew();
 		calls(this.two).refuseNew();

@@ -91,6 +91,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void broadcastReachesOnlyTheAllowedNodes(CapturedOutput output) {
 		try (ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--rpcnet.client.wait-for-worker=1m")) {
 			Awaitility.await()
@@ -106,6 +107,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void fixedAddressWithAnotherCertificateIsNotCalled() {
 		try (ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--rpcnet.client.wait-for-worker=100ms",
 				"--rpcnet.client.contracts[owners.Users].addresses=" + address(payroll))) {

@@ -122,6 +122,7 @@ class IssuerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTheTokenExpiresOnALivingConnectionThenTheNextCallIsRefused() {
 		ConfigurableApplicationContext server = start();
 		Date end = Date.from(Instant.now().plusSeconds(2));
@@ -170,6 +171,7 @@ class IssuerTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAnAddressIsSetThenAFileWithAnOldKeyDoesNotCount() throws Exception {
 		String old = keyFile();
 		this.issuer.rotate(TestIssuer.elliptic("second"));

@@ -10,6 +10,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -68,6 +69,7 @@ class TimeLimitTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAStreamIsLateThenTheFailureDoesNotDenyItsItems() {
 		assertLate(() -> remote.ticks().blockLast()).withMessageMatching(
 				"The (stream of 'limited.Remote.ticks' did not complete within 1 s .*|deadline of the call .*)");
@@ -106,6 +108,7 @@ class TimeLimitTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenACallerBlocksAnEventLoopThenTheLogNamesThePlace(CapturedOutput output) {
 		AtomicBoolean named = new AtomicBoolean();
 		CompletableFuture<String> result = remote.answer().doOnNext((answer) -> spinUntil(named)).toFuture();

@@ -88,6 +88,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void warnsAboutMistakesInConfiguration(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class,
 				(builder) -> builder.properties(WRITABLE_ENDPOINT),
@@ -132,6 +133,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenThereIsNoWebServerThenWarnsAndStarts(CapturedOutput output) {
 		this.nodes.start(Shop.class, (builder) -> builder.web(WebApplicationType.NONE), "--rpcnet.http.contracts=*");
 		assertThat(output).contains("'rpcnet.http.contracts' has no effect", "Add spring-boot-starter-webmvc");

@@ -111,6 +111,7 @@ class CancellationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenDeadlinePassesThenTransactionCompletes() {
 		// On a busy machine, the deadline may pass before the handler starts
 		Awaitility.await().atMost(SOON).until(() -> {
@@ -122,6 +123,7 @@ class CancellationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenConnectionIsLostThenTransactionCompletes() throws Exception {
 		try (Relay link = new Relay()) {
 			link.leadTo(usual.server().getBean(RpcServer.class).address().getPort());
@@ -185,6 +187,7 @@ class CancellationTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void failedFutureOfACancelledHandlerIsLogged(CapturedOutput output) {
 		cancel(usual.accounts().failLater());
 		usual.awaitCancelled();

@@ -100,6 +100,7 @@ class HandlerThreadsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void callThatFindsNoThreadAndNoPlaceInTheQueueIsShed() {
 		Remote remote = start("--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1");
 		List<RpcException> shed = new CopyOnWriteArrayList<>();

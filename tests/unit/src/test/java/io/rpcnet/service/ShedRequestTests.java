@@ -19,6 +19,7 @@ import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import org.springframework.boot.WebApplicationType;
@@ -83,6 +84,7 @@ class ShedRequestTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenAllHaveTooManyThenOneMoreIsRefusedButNotBuiltInServices() {
 		Disposable first = connect().requestResponse(request("shed.Slow.never")).subscribe();
 		RSocket vanishing = connect();

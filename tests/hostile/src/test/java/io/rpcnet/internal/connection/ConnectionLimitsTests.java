@@ -108,6 +108,7 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenHandshakeDoesNotComeThenCloses() throws Exception {
 		// Long enough for the handshake below, even on a busy machine
 		listen(true, 10, Duration.ofSeconds(3), LONG, LONG);
@@ -142,6 +143,7 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
+	@Tag("whole")
 	@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 	void whenOnlyTheServerSaysThatItIsThereThenCloses() throws Exception {
 		listen(false, 10, LONG, LONG, Duration.ofMillis(1500));

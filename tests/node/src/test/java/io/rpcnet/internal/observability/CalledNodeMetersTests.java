@@ -13,6 +13,7 @@ import io.netty.util.concurrent.EventExecutor;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -124,6 +125,7 @@ class CalledNodeMetersTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenNoNodeIsThereThenTheWaitIsCountedForNone() {
 		nodes.membership().nodes().all().forEach(nodes.membership()::leave);
 		work.echo("abc").onErrorComplete().block(SOON);

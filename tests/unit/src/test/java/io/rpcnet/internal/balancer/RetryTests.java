@@ -131,6 +131,7 @@ class RetryTests {
 	}
 
 	@Test
+	@Tag("whole")
 	void whenTwoConnectionsAreLostThenCallIsNotSentAgain() {
 		Contract remote = remote(PATIENT);
 		CompletableFuture<String> call = hangAt(workers.get(0), remote::read);
