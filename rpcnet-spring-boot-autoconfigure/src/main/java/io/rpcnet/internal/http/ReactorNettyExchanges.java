@@ -65,10 +65,11 @@ final class ReactorNettyExchanges {
 		}
 
 		static void close(@Nullable Object response) {
+			// A disposed connection no longer refers to its socket
+			Channel socket = sharedSocket(response);
 			if (response instanceof Connection connection) {
 				connection.dispose();
 			}
-			Channel socket = sharedSocket(response);
 			if (socket != null) {
 				closeIfStalled(socket);
 			}
