@@ -153,12 +153,13 @@
 	jackson-databind, jackson-datatype-jsr310 of Jackson 2 (tests, profile interop)  what the generated Java client needs
 	spring-security-config (tests)  @PreAuthorize on services
 	spring-messaging (tests)   listeners of messages, which are no methods for callers
-	spring-jdbc, h2 (tests)    a real transaction, which a cancelled call must not damage
+	spring-jdbc, spring-tx, h2 (tests)  a real transaction, which a cancelled call must not damage
 	jakarta.transaction-api (tests)  its @Transactional, which contradicts @RpcNonBlocking
 	kubernetes-client-api (tests)  Kubernetes' types, which manifests must fit
 	awaitility (tests)         waiting for conditions, never for time
 	opensearch, transport-netty4-client (tests, profile logs)  a server that takes the log lines of nodes
 	jackson-module-kotlin (tests)  data classes as payloads, in Kotlin
+	junit-platform-launcher (tests)  prints failures and totals, without two lines for each class
 	junit-platform-testkit (tests)  a test run inside a test, which must fail for a leak
 	-->
 	<dependencyManagement>
