@@ -4,7 +4,6 @@ import java.nio.file.Path;
 
 import demo.caller.CallerApplication;
 import demo.greeter.GreeterApplication;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Starts both applications through their main methods. A temporary development directory
  * and random ports isolate them from other nodes on this machine.
  */
-@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class GreeterSampleTests {
 

@@ -107,7 +107,6 @@ class ContractOwnersTests {
 	}
 
 	@Test
-	@Tag("whole")
 	void fixedAddressWithAnotherCertificateIsNotCalled() {
 		try (ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--rpcnet.client.wait-for-worker=100ms",
 				"--rpcnet.client.contracts[owners.Users].addresses=" + address(payroll))) {
