@@ -1,5 +1,6 @@
 package io.rpcnet.internal.frame;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -12,11 +13,15 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
+import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.rpcnet.internal.wire.FrameAllocator;
+import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * Sends the frames of one connection, each after its length in three bytes.
@@ -199,6 +204,11 @@ public final class FrameSender {
 			return;
 		}
 		int streamId = FrameHeaderCodec.streamId(toSend);
+		if (toSend.readableBytes() > FrameLimits.FRAGMENT_SIZE
+				&& FrameHeaderCodec.nativeFrameType(toSend) == FrameType.ERROR) {
+			append(shortened(streamId, toSend));
+			return;
+		}
 		// CANCEL from a responder ends what it receives, not what it sends
 		if (FrameHeaderCodec.nativeFrameType(toSend) == FrameType.CANCEL && this.streams.isLocal(streamId)) {
 			drop(streamId);
@@ -208,6 +218,19 @@ public final class FrameSender {
 		}
 		else {
 			write(toSend);
+		}
+	}
+
+	// The peer would close the connection because of a frame that is too long
+	private static ByteBuf shortened(int streamId, ByteBuf error) {
+		try {
+			byte[] data = WireErrors.shorten(ErrorFrameCodec.dataUtf8(error)).getBytes(StandardCharsets.UTF_8);
+			return FrameHeaderCodec.encode(FrameAllocator.INSTANCE, streamId, FrameType.ERROR, 0)
+				.writeInt(ErrorFrameCodec.errorCode(error))
+				.writeBytes(data);
+		}
+		finally {
+			error.release();
 		}
 	}
 

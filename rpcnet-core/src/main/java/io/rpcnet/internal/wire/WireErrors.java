@@ -3,6 +3,8 @@ package io.rpcnet.internal.wire;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -11,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.netty.buffer.ByteBufUtil;
 import io.rsocket.RSocketErrorException;
 import io.rsocket.exceptions.CustomRSocketException;
 import io.rsocket.frame.ErrorFrameCodec;
@@ -33,6 +36,17 @@ import io.rpcnet.RpcStatus;
  * and the other fields are JSON in its data.
  */
 public final class WireErrors {
+
+	/**
+	 * The most characters of a message that are sent. ERROR frames cannot be fragmented.
+	 * Even if JSON needs six bytes for each character, the frame fits into the 128 KiB
+	 * that every node accepts, together with the details.
+	 */
+	public static final int MAX_MESSAGE_LENGTH = 16 * 1024;
+
+	private static final int MAX_NAME_LENGTH = 256;
+
+	private static final String SHORTENED = "... (shortened from %d characters)";
 
 	// Details pass through a tree, which must keep every digit
 	private static final JsonMapper json = JsonMapper.builder()
@@ -186,9 +200,9 @@ public final class WireErrors {
 		node.put("message",
 				(id != null && HANDLER_FAILED.equals(failure.getMessage()))
 						? "The handler failed: look for the request id '%s' in the log of the server.".formatted(id)
-						: failure.getMessage());
-		node.put("requestId", id);
-		node.put("type", failure.type());
+						: shorten(failure.getMessage(), MAX_MESSAGE_LENGTH));
+		node.put("requestId", shorten(id, MAX_NAME_LENGTH));
+		node.put("type", shorten(failure.type(), MAX_NAME_LENGTH));
 		if (!(failure instanceof InterruptedCallException)) {
 			node.put("retryable", failure.isRetryable());
 		}
@@ -202,6 +216,37 @@ public final class WireErrors {
 			node.put("business", true);
 		}
 		return node;
+	}
+
+	private static @Nullable String shorten(@Nullable String text, int limit) {
+		if (text == null || text.length() <= limit) {
+			return text;
+		}
+		String notice = String.format(Locale.ROOT, SHORTENED, text.length());
+		int end = limit - notice.length();
+		return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + notice;
+	}
+
+	/**
+	 * Shorten the data of an ERROR frame that this class has not encoded, such as one
+	 * that a director passes on.
+	 * @param data the data, as JSON or as plain text
+	 * @return the data with a shortened message, and with the fields that decide about a
+	 * retry
+	 */
+	public static String shorten(String data) {
+		ObjectNode received = parse(data);
+		ObjectNode shortened = json.createObjectNode()
+			.put("message", shorten(received.path("message").asString(data), MAX_MESSAGE_LENGTH));
+		for (String name : List.of("status", "requestId", "type", "retryable", "retryAfterMillis", "executed",
+				"forwarded", "business", "details")) {
+			JsonNode value = received.get(name);
+			int limit = name.equals("details") ? MAX_MESSAGE_LENGTH : MAX_NAME_LENGTH;
+			if (value != null && ByteBufUtil.utf8Bytes(value.toString()) <= limit) {
+				shortened.set(name, value);
+			}
+		}
+		return shortened.toString();
 	}
 
 	/**
