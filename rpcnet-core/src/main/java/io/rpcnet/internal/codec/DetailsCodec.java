@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -71,10 +72,19 @@ public final class DetailsCodec {
 		if (details == null) {
 			return null;
 		}
-		String json = (details instanceof EncodedDetails encoded) ? encoded.json() : write(Object.class, details);
+		String json = (details instanceof EncodedDetails encoded) ? encoded.json()
+				: write(sealedBase(details.getClass()), details);
 		int size = ByteBufUtil.utf8Bytes(json);
 		Assert.isTrue(size <= MAX_BYTES, () -> "They have %d bytes, but the limit is %d.".formatted(size, MAX_BYTES));
 		return json;
+	}
+
+	// Only a value that is written as its sealed type has the name of its class
+	private static Class<?> sealedBase(Class<?> type) {
+		return Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+			.filter((base) -> SealedTypes.isNamed(base) && !type.isEnum() && !SealedTypes.hasJsonValue(type))
+			.findFirst()
+			.orElse(Object.class);
 	}
 
 	String write(Type type, @Nullable Object value) {

@@ -3,6 +3,8 @@ package io.rpcnet.internal.codec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.contract.ErrorProperty;
+import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -28,11 +31,18 @@ public final class MethodErrors {
 
 	private static final Logger logger = LoggerFactory.getLogger(MethodErrors.class);
 
+	/** How many exceptions of each class the server rebuilds, to check their values. */
+	private static final int CHECKED = 8;
+
+	private static final String KEEP_VALUES = "let each getter return its field unchanged, or exclude the property with @JsonIgnore";
+
 	private final List<DeclaredError> declared;
 
 	private final DetailsCodec details;
 
 	private final WarningThrottle warnings = new WarningThrottle(logger);
+
+	private final Map<String, AtomicInteger> checks = new ConcurrentHashMap<>();
 
 	/**
 	 * Prepare the codecs of all properties.
@@ -65,12 +75,45 @@ public final class MethodErrors {
 		for (DeclaredError error : this.declared) {
 			if (error.exception().isInstance(thrown)) {
 				String message = message(thrown, error.type());
-				return InternalRpcException.with(
+				RpcException sent = InternalRpcException.with(
 						new RpcException(error.status(), message, error.type(), false, null, thrown),
 						this.details.encoded(json(error, thrown)), true);
+				check(error, sent);
+				return sent;
 			}
 		}
 		return null;
+	}
+
+	/** Warn if callers will get other values than those that are sent. */
+	private void check(DeclaredError error, RpcException sent) {
+		AtomicInteger count = this.checks.computeIfAbsent(error.type(), (type) -> new AtomicInteger());
+		if (error.properties().isEmpty() || count.get() >= CHECKED || count.getAndIncrement() >= CHECKED) {
+			return;
+		}
+		try {
+			Map<String, @Nullable Object> values = values(error, sent);
+			List<String> changed = changed(error, error.create(sent.getMessage(), values), values);
+			if (!changed.isEmpty() && count.getAndSet(Integer.MAX_VALUE / 2) <= CHECKED) {
+				logger.warn("Callers receive {} with other values for the properties {} than it was thrown with: {}",
+						error.exception().getName(), changed, KEEP_VALUES);
+			}
+		}
+		catch (RuntimeException | LinkageError ex) {
+			// The caller gets an RpcException with this failure attached
+			logger.debug("Cannot rebuild {}", error.exception().getName(), Printable.thrown(ex));
+		}
+	}
+
+	private List<String> changed(DeclaredError error, Throwable rebuilt, Map<String, @Nullable Object> values) {
+		return error.properties()
+			.stream()
+			.filter((property) -> values.containsKey(property.name())
+					&& !property.has(rebuilt, values.get(property.name()))
+					&& !this.details.write(property.type(), property.get(rebuilt))
+						.equals(this.details.write(property.type(), values.get(property.name()))))
+			.map(ErrorProperty::name)
+			.toList();
 	}
 
 	/**

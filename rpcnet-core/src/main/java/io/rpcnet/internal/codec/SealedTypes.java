@@ -43,7 +43,7 @@ final class SealedTypes {
 				&& !hasJsonValue(type);
 	}
 
-	private static boolean hasJsonValue(Class<?> type) {
+	static boolean hasJsonValue(Class<?> type) {
 		return Arrays.stream(type.getMethods()).anyMatch((method) -> method.isAnnotationPresent(JsonValue.class));
 	}
 

@@ -137,6 +137,18 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 	 * @return the exception, which has another message if no constructor reproduces it
 	 */
 	public Throwable create(@Nullable String message, Map<String, @Nullable Object> values) {
+		Throwable created = construct(message, values);
+		// A constructor may change its arguments, or leave a field at its default
+		for (ErrorProperty property : this.properties) {
+			Object value = values.get(property.name());
+			if (values.containsKey(property.name()) && !property.has(created, value)) {
+				property.restore(created, value, this.properties);
+			}
+		}
+		return created;
+	}
+
+	private Throwable construct(@Nullable String message, Map<String, @Nullable Object> values) {
 		Throwable fallback = null;
 		RuntimeException failure = null;
 		for (ErrorConstructor constructor : this.constructors) {

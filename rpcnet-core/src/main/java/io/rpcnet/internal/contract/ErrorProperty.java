@@ -7,6 +7,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
@@ -147,6 +149,37 @@ public record ErrorProperty(String name, Type type, AccessibleObject getter, @Nu
 		this.getter.setAccessible(true);
 		return (this.getter instanceof Method method) ? ReflectionUtils.invokeMethod(method, exception)
 				: ReflectionUtils.getField((Field) this.getter, exception);
+	}
+
+	/**
+	 * Return whether this property has a value in an exception. Runs application code.
+	 */
+	public boolean has(Throwable exception, @Nullable Object value) {
+		return Objects.deepEquals(get(exception), value);
+	}
+
+	/**
+	 * Give this property a value through the field that its getter returns, if there is
+	 * one. Runs application code.
+	 * @param others the properties whose fields must not be tried
+	 */
+	void restore(Throwable exception, @Nullable Object value, List<ErrorProperty> others) {
+		List<Field> fields = new ArrayList<>();
+		ReflectionUtils.doWithFields(exception.getClass(), fields::add,
+				(field) -> isOfApplication(field.getDeclaringClass()) && !Modifier.isStatic(field.getModifiers())
+						&& others.stream().noneMatch((other) -> other != this && other.name.equals(field.getName()))
+						&& ClassUtils.isAssignableValue(field.getType(), value) && field.trySetAccessible());
+		for (Field field : fields) {
+			Object before = ReflectionUtils.getField(field, exception);
+			// A getter that only happens to follow the field does not return it
+			if (has(exception, before)) {
+				ReflectionUtils.setField(field, exception, value);
+				if (has(exception, value)) {
+					return;
+				}
+				ReflectionUtils.setField(field, exception, before);
+			}
+		}
 	}
 
 	/** Set this property, if it has a setter. Runs application code. */

@@ -3,6 +3,7 @@ package io.rpcnet.internal.codec;
 import java.io.IOException;
 import java.io.Serializable;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.rsocket.exceptions.CustomRSocketException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.NestedRuntimeException;
 import org.springframework.util.Assert;
 
@@ -47,7 +51,8 @@ class MethodErrorsTests {
 				settable, new WithAccessors("Sold \"out\"\n\uD83C\uDF75", "tea", true, Long.MAX_VALUE),
 				new WithAccessors("Nothing", null, false, 0), new ExtendingRpcException(3), new WithAlternatives(),
 				new WithAlternatives("Custom"), new WithAlternatives("tea", 2),
-				new WithOddMembers("tea", 7, "secret").setOpen(true), new Inheriting("Gone"), new Declined());
+				new WithOddMembers("tea", 7, "secret").setOpen(true), new Inheriting("Gone"), new Declined(),
+				new WithRenamedFields("Declined", 402).add("no address"), new ChangingItsArgument("closed"));
 	}
 
 	@ParameterizedTest
@@ -58,6 +63,25 @@ class MethodErrorsTests {
 			.hasSameClassAs(thrown)
 			.hasMessage(thrown.getMessage())
 			.hasToString(thrown.toString());
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void serverWarnsOnceAboutAValueThatCallersCannotRestore(CapturedOutput output) {
+		exceptionSurvivesTheWire().forEach(errors::encode);
+		errors.encode(new ChangingItsField("closed"));
+		errors.encode(new ChangingItsField("closed"));
+		assertThat(output).containsOnlyOnce("with other values")
+			.contains("ChangingItsField with other values for the properties [key]");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Reason.class, Reason.SoldOut.class })
+	void detailsOfASealedTypeCanBeRead(Class<?> type) {
+		RpcException sent = new RpcException(RpcStatus.INVALID_ARGUMENT, "No").withDetails(new Reason.SoldOut("tea"));
+		RpcException received = (RpcException) receive(
+				WireErrors.encode(sent, "id", errors.details().json(sent)).getMessage());
+		assertThat(received.details(type)).isEqualTo(new Reason.SoldOut("tea"));
 	}
 
 	@Test
@@ -153,7 +177,86 @@ class MethodErrorsTests {
 	interface Usable {
 
 		void call() throws WithMessage, Decorating, WithSetter, WithAccessors, ExtendingRpcException, WithAlternatives,
-				WithOddMembers, Inheriting, PaymentException;
+				WithOddMembers, Inheriting, PaymentException, WithRenamedFields, ChangingItsArgument, ChangingItsField;
+
+	}
+
+	sealed interface Reason {
+
+		record SoldOut(String item) implements Reason {
+
+		}
+
+	}
+
+	@RpcError(type = "renamed")
+	static class WithRenamedFields extends RuntimeException {
+
+		private final List<String> list = new ArrayList<>();
+
+		private int errorCode = 500;
+
+		WithRenamedFields(String message) {
+			super(message);
+		}
+
+		WithRenamedFields(String message, int errorCode) {
+			super(message);
+			this.errorCode = errorCode;
+		}
+
+		WithRenamedFields add(String problem) {
+			this.list.add(problem);
+			return this;
+		}
+
+		int getCode() {
+			return this.errorCode;
+		}
+
+		List<String> getProblems() {
+			return this.list;
+		}
+
+		@Override
+		public String toString() {
+			return this.errorCode + " " + this.list;
+		}
+
+	}
+
+	@RpcError(type = "argument")
+	static class ChangingItsArgument extends RuntimeException {
+
+		private final String key;
+
+		ChangingItsArgument(String key) {
+			this.key = "errors." + key;
+		}
+
+		String getKey() {
+			return this.key;
+		}
+
+		@Override
+		public String toString() {
+			return this.key;
+		}
+
+	}
+
+	@RpcError(type = "field")
+	static class ChangingItsField extends RuntimeException {
+
+		private final String key;
+
+		ChangingItsField(String key) {
+			this.key = key;
+		}
+
+		String getKey() {
+			return "errors." + this.key;
+		}
 
 	}
 
