@@ -1,28 +1,19 @@
 package io.rpcnet.internal.condition;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
-import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.StandardEnvironment;
-import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcService;
 import io.rpcnet.audit.AuditTrailAutoConfiguration;
@@ -38,9 +29,9 @@ import io.rpcnet.tls.RpcCertificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link UnusedStarterFilter} and {@link PostponedImports}.
+ * Tests for applications that have no {@code rpcnet} property, or get them late.
  */
-class UnusedStarterFilterTests {
+class UnusedStarterTests {
 
 	private static final String CLUSTER = ClusterAutoConfiguration.class.getName();
 
@@ -51,24 +42,13 @@ class UnusedStarterFilterTests {
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner();
 
 	@Test
-	void postponedAutoConfigurationsExistAndDefineNothingWithoutANode() {
-		assertThat(ImportCandidates.load(AutoConfiguration.class, null)).containsAll(UnusedStarterFilter.OF_NODES);
-		Class<?>[] postponed = UnusedStarterFilter.OF_NODES.stream()
-			.map((name) -> ClassUtils.resolveClassName(name, null))
-			.toArray(Class<?>[]::new);
-		this.contextRunner.withConfiguration(AutoConfigurations.of(postponed))
-			.run((context) -> assertThat(context.getBeanDefinitionNames())
-				.allMatch((name) -> name.startsWith("org.springframework.")));
-	}
-
-	@Test
 	void whenStarterIsUnusedThenReportExplainsWhyAndClientBeansRemain() {
 		this.contextRunner.withUserConfiguration(Application.class).run((context) -> {
 			assertThat(context).hasSingleBean(RpcClientFactory.class)
 				.hasSingleBean(RpcBroadcast.class)
 				.hasSingleBean(RpcCertificates.class);
 			assertThat(report(context).getConditionAndOutcomesBySource().get(CLUSTER)).singleElement()
-				.satisfies((entry) -> assertThat(entry.getOutcome().getMessage()).contains("no property under"));
+				.satisfies((entry) -> assertThat(entry.getOutcome().getMessage()).contains("no RPC listener"));
 		});
 	}
 
@@ -86,12 +66,12 @@ class UnusedStarterFilterTests {
 		ApplicationContextRunner node = this.contextRunner.withUserConfiguration(Application.class, Service.class);
 		// This auto-configuration only applies to properties that are set early
 		node.withPropertyValues("spring.autoconfigure.exclude=" + SettingsAutoConfiguration.class.getName())
-			.withInitializer(UnusedStarterFilterTests::addProperties)
+			.withInitializer(UnusedStarterTests::addProperties)
 			.run((early) -> node
 				.withInitializer((context) -> context.getBeanFactory()
 					.registerSingleton("late", (BeanFactoryPostProcessor) (beans) -> addProperties(context)))
 				.run((late) -> {
-					assertThat(late).hasSingleBean(PostponedImports.class);
+
 					assertThat(beans(late)).containsExactlyInAnyOrderElementsOf(beans(early)).contains(CLUSTER);
 					assertThat(report(late).getConditionAndOutcomesBySource().get(CLUSTER).isFullMatch()).isTrue();
 				}));
@@ -107,33 +87,12 @@ class UnusedStarterFilterTests {
 				.doesNotHaveBean(SnapshotAutoConfiguration.class));
 	}
 
-	@Test
-	void whenAnotherLibraryHasAnAutoConfigurationThenNothingIsPostponed() {
-		assertThat(match(CLUSTER, "org.springframework.AnyAutoConfiguration", null)).containsExactly(false, true, true);
-		assertThat(match(CLUSTER, "com.example.AnyAutoConfiguration", null)).containsOnly(true);
-	}
-
-	@Test
-	void duringAheadOfTimeProcessingNothingIsPostponed() {
-		TestPropertyValues.of(AbstractAotProcessor.AOT_PROCESSING + "=true")
-			.applyToSystemProperties(() -> assertThat(match(CLUSTER)).containsOnly(true));
-	}
-
-	private static boolean[] match(String... candidates) {
-		UnusedStarterFilter filter = new UnusedStarterFilter();
-		filter.setBeanFactory(new DefaultListableBeanFactory());
-		filter.setEnvironment(new StandardEnvironment());
-		return filter.match(candidates, null);
-	}
-
 	private static void addProperties(ConfigurableApplicationContext context) {
 		context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("node", NODE));
 	}
 
 	private static List<String> beans(ApplicationContext context) {
-		return Arrays.stream(context.getBeanDefinitionNames())
-			.filter((name) -> !name.equals(PostponedImports.class.getName()))
-			.toList();
+		return List.of(context.getBeanDefinitionNames());
 	}
 
 	private static ConditionEvaluationReport report(ConfigurableApplicationContext context) {
