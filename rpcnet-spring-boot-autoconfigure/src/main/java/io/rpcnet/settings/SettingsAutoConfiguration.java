@@ -14,6 +14,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
+import io.rpcnet.internal.condition.BuildTimeDecisions;
 import io.rpcnet.internal.condition.OnSettingsCondition;
 import io.rpcnet.internal.settings.BareTimesBindHandler;
 import io.rpcnet.internal.settings.BoundProperties;
@@ -35,6 +36,11 @@ public final class SettingsAutoConfiguration {
 	@Bean
 	static UnknownSettingsPostProcessor rpcUnknownSettingsPostProcessor(Environment environment) {
 		return new UnknownSettingsPostProcessor(environment);
+	}
+
+	@Bean
+	static BuildTimeDecisions rpcBuildTimeDecisions(Environment environment) {
+		return new BuildTimeDecisions(environment);
 	}
 
 	@Bean
