@@ -14,7 +14,6 @@ import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.WarningThrottle;
-import io.rpcnet.internal.observability.ObservedSpan;
 import io.rpcnet.internal.observability.PropagatedTrace;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.wire.TraceParent;
@@ -44,6 +43,7 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 	}
 
 	@Override
+	@SuppressWarnings("try")
 	public @Nullable CallSpan server(ContractMethod method, String requestId, SocketAddress peer,
 			@Nullable TraceParent caller, @Nullable String baggage) {
 		// Only an observation lets the propagator read the baggage
@@ -60,7 +60,15 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 			return (this.passed != null && caller != null && (caller.isSampled() || baggage != null))
 					? this.passed.pass(caller) : null;
 		}
-		return new ObservedSpan(observation.start(), context::ended);
+		try (RpcContext.Scope isolated = (this.passed != null) ? this.passed.isolate() : null) {
+			return new ServerSpan(observation.start(), context, this.passed);
+		}
+	}
+
+	@Override
+	public @Nullable CallSpan unobserved() {
+		return (this.passed != null && this.registry.getCurrentObservation() == null)
+				? this.passed.pass((Observation) null) : null;
 	}
 
 	@Override

@@ -42,4 +42,13 @@ public interface CallTracer {
 	 */
 	@Nullable CallSpan client(ContractMethod method, String requestId, ContextView reactor);
 
+	/**
+	 * Return the trace of this thread, if context propagation would miss it because it
+	 * has no observation.
+	 * @return the trace; null by default
+	 */
+	default @Nullable CallSpan unobserved() {
+		return null;
+	}
+
 }

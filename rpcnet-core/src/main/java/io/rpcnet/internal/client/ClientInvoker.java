@@ -39,17 +39,19 @@ public final class ClientInvoker {
 			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(method, arguments)
 					: await(method, single(method, arguments));
 		}
-		return adapter
-			.fromPublisher(method.contractMethod().result().many() ? withDeclaredErrors(method, many(method, arguments))
-					: withCallersContext(method, withDeclaredErrors(method, single(method, arguments))));
+		if (method.contractMethod().result().many()) {
+			return adapter.fromPublisher(withDeclaredErrors(method, many(method, arguments)));
+		}
+		Mono<Object> result = withDeclaredErrors(method, single(method, arguments));
+		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
+				? ContextualFuture.of(withCallersContext(result), method.tracer()) : adapter.fromPublisher(result);
 	}
 
 	// Automatic context propagation replaces the thread-locals by the subscriber's
 	// context.
 	// Unlike block(), a future does not capture them itself
-	private static Mono<Object> withCallersContext(ClientMethod method, Mono<Object> result) {
-		return (method.contractMethod().result().style() == ResultStyle.FUTURE
-				&& Hooks.isAutomaticContextPropagationEnabled()) ? result.contextCapture() : result;
+	private static Mono<Object> withCallersContext(Mono<Object> result) {
+		return Hooks.isAutomaticContextPropagationEnabled() ? result.contextCapture() : result;
 	}
 
 	private static Mono<Object> withDeclaredErrors(ClientMethod method, Mono<Object> result) {

@@ -14,8 +14,7 @@ import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
- * The span of a call, backed by an observation. That of a received call needs nothing
- * else.
+ * The span of a call, backed by an observation.
  */
 public class ObservedSpan implements CallSpan {
 
@@ -41,7 +40,7 @@ public class ObservedSpan implements CallSpan {
 	}
 
 	@Override
-	public final RpcContext.Scope makeCurrent() {
+	public RpcContext.Scope makeCurrent() {
 		return this.observation.openScope()::close;
 	}
 

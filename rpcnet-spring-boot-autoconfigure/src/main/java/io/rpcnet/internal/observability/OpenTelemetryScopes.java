@@ -1,6 +1,9 @@
 package io.rpcnet.internal.observability;
 
+import java.util.Map;
+
 import io.opentelemetry.api.baggage.Baggage;
+import io.opentelemetry.api.baggage.BaggageBuilder;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
@@ -30,6 +33,30 @@ final class OpenTelemetryScopes {
 		// Starts from the root context: whatever else is current on this thread does not
 		// belong to the call, and the bridge would use its span as the parent
 		return Context.root().with(Span.wrap(new Caller(trace))).makeCurrent()::close;
+	}
+
+	/**
+	 * Hide the span and the baggage of this thread.
+	 * @return the scope, to be closed on the same thread; null if there are none
+	 */
+	@SuppressWarnings("MustBeClosedChecker")
+	static RpcContext.@Nullable Scope clear() {
+		return (hasSpan() || hasBaggage()) ? Context.root().makeCurrent()::close : null;
+	}
+
+	/**
+	 * Replace the baggage of this thread.
+	 * @return the scope, to be closed on the same thread
+	 */
+	@SuppressWarnings("MustBeClosedChecker")
+	static RpcContext.Scope replaceBaggage(Map<String, String> entries) {
+		BaggageBuilder baggage = Baggage.builder();
+		entries.forEach(baggage::put);
+		// A copy of the span, because the bridge would take the baggage from the original
+		return Context.root()
+			.with(Span.wrap(Span.current().getSpanContext()))
+			.with(baggage.build())
+			.makeCurrent()::close;
 	}
 
 	/** Return whether this thread has a span. */

@@ -48,7 +48,12 @@ public final class PropagatedTrace implements CallSpan {
 		if (Hooks.isAutomaticContextPropagationEnabled()) {
 			// Context propagation takes the current trace to other threads as an
 			// observation
-			return observation().openScope()::close;
+			RpcContext.Scope isolated = this.traces.isolate();
+			Observation.Scope observed = observation().openScope();
+			return (isolated != null) ? () -> {
+				observed.close();
+				isolated.close();
+			} : observed::close;
 		}
 		return this.traces.open(this);
 	}

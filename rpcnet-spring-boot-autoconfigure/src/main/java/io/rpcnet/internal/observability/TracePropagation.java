@@ -1,5 +1,7 @@
 package io.rpcnet.internal.observability;
 
+import java.util.Map;
+
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.CurrentTraceContext;
@@ -19,6 +21,8 @@ import io.rpcnet.internal.wire.TraceParent;
 public final class TracePropagation {
 
 	private static final String OPEN_TELEMETRY = "io.micrometer.tracing.otel.bridge.OtelTracer";
+
+	private static final Object RECEIVED_BAGGAGE = new Object();
 
 	private final Tracer tracer;
 
@@ -148,8 +152,12 @@ public final class TracePropagation {
 		Span span = spanOf(parent);
 		CurrentTraceContext thread = this.tracer.currentTraceContext();
 		TraceContext current = thread.context();
-		if (span == null || (current != null && current.traceId().equals(span.context().traceId()))
-				|| !(hasCurrentBaggage() || (!isKnownWithoutBaggage(parent) && hasBaggage(span)))) {
+		if (span != null && current != null && current.traceId().equals(span.context().traceId())) {
+			Map<String, String> received = (parent instanceof PropagatedObservation) ? Map.of()
+					: parent.getContextView().get(RECEIVED_BAGGAGE);
+			return (received != null && isInsideOtherTrace(span)) ? OpenTelemetryScopes.replaceBaggage(received) : null;
+		}
+		if (span == null || !(hasCurrentBaggage() || (!isKnownWithoutBaggage(parent) && hasBaggage(span)))) {
 			return null;
 		}
 		// A new scope of OpenTelemetry would keep the baggage of the thread
@@ -159,6 +167,40 @@ public final class TracePropagation {
 			entered.close();
 			cleared.close();
 		};
+	}
+
+	/**
+	 * Remember the baggage of an incoming call, for {@link #enterForBaggage}.
+	 * @param observation the observation of the call, which has just started
+	 */
+	public void rememberBaggage(Observation observation) {
+		Span span = this.openTelemetry ? spanOf(observation) : null;
+		if (span != null) {
+			observation.getContext().put(RECEIVED_BAGGAGE, this.tracer.getAllBaggage(span.context()));
+		}
+	}
+
+	// Context propagation has restored the trace on a thread that works for another one,
+	// and OpenTelemetry's bridge has merged their baggage, even into the span's own
+	// context
+	private boolean isInsideOtherTrace(Span own) {
+		Observation.Scope scope = this.openTelemetry ? this.registry.getCurrentObservationScope() : null;
+		for (; scope != null; scope = scope.getPreviousObservationScope()) {
+			Span outer = spanOf(scope.getCurrentObservation());
+			if (outer != null && !outer.context().traceId().equals(own.context().traceId())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Hide what earlier work has left on this thread from an incoming call. A new scope
+	 * of OpenTelemetry would keep the baggage.
+	 * @return the scope, to be closed on the same thread; null if none is needed
+	 */
+	public RpcContext.@Nullable Scope isolate() {
+		return this.openTelemetry ? OpenTelemetryScopes.clear() : null;
 	}
 
 	private boolean isKnownWithoutBaggage(Observation parent) {

@@ -1,0 +1,141 @@
+package io.rpcnet.observability;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.BaggageInScope;
+import io.micrometer.tracing.Tracer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.micrometer.tracing.brave.autoconfigure.BraveAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcService;
+import io.rpcnet.client.RpcClientFactory;
+
+import static io.rpcnet.Timeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that OpenTelemetry's baggage stays with its call when calls share a thread.
+ */
+class SharedThreadBaggageTests {
+
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withGossip()
+		.properties("rpcnet.client.timeout=1m", "rpcnet.client.wait-for-worker=1m",
+				"rpcnet.server.handlers.max-threads=1", "management.tracing.baggage.remote-fields=tenant,language",
+				"spring.reactor.context-propagation=auto",
+				"spring.autoconfigure.exclude=" + BraveAutoConfiguration.class.getName());
+
+	private static ConfigurableApplicationContext node;
+
+	private static News news;
+
+	@BeforeAll
+	static void start() {
+		node = nodes.start(Application.class);
+		news = node.getBean(RpcClientFactory.class).create(News.class);
+	}
+
+	@AfterAll
+	static void disablePropagation() {
+		Hooks.disableAutomaticContextPropagation();
+	}
+
+	@Test
+	void streamThatASharedSinkFeedsSendsOnlyItsOwnBaggage() {
+		CompletableFuture<String> plain = news.follow().next().toFuture();
+		CompletableFuture<String> french = with("language", "fr",
+				() -> news.follow().next().contextCapture().toFuture());
+		Awaitility.await()
+			.atMost(SOON)
+			.until(() -> node.getBean(NewsService.class).items.currentSubscriberCount() == 2);
+		with("tenant", "acme", news::post);
+		assertThat(plain).succeedsWithin(SOON).isEqualTo("{}");
+		assertThat(french).succeedsWithin(SOON).isEqualTo("{language=fr}");
+	}
+
+	@Test
+	void baggageThatAHandlerLeavesOnItsThreadReachesNoLaterCall() {
+		news.leaveBaggage();
+		assertThat(news.leaveBaggage()).isEqualTo("{}");
+	}
+
+	@SuppressWarnings("try")
+	private static <T> T with(String key, String value, Supplier<T> call) {
+		return Observation.createNotStarted("request", node.getBean(ObservationRegistry.class)).observe(() -> {
+			try (BaggageInScope scope = node.getBean(Tracer.class).createBaggageInScope(key, value)) {
+				return call.get();
+			}
+		});
+	}
+
+	@RpcContract(name = "shared.News")
+	interface News {
+
+		Flux<String> follow();
+
+		boolean post();
+
+		Mono<String> baggage();
+
+		String leaveBaggage();
+
+	}
+
+	@RpcService
+	static class NewsService implements News {
+
+		private final Sinks.Many<String> items = Sinks.many().multicast().directBestEffort();
+
+		private final Tracer tracer;
+
+		NewsService(Tracer tracer) {
+			this.tracer = tracer;
+		}
+
+		@Override
+		public Flux<String> follow() {
+			return this.items.asFlux().flatMap((item) -> news.baggage());
+		}
+
+		@Override
+		public boolean post() {
+			return this.items.tryEmitNext("tea").isSuccess();
+		}
+
+		@Override
+		public Mono<String> baggage() {
+			return Mono.just(this.tracer.getAllBaggage().toString());
+		}
+
+		@Override
+		public String leaveBaggage() {
+			String found = this.tracer.getAllBaggage().toString();
+			this.tracer.createBaggageInScope("tenant", "forgotten");
+			return found;
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@Import(NewsService.class)
+	static class Application {
+
+	}
+
+}
