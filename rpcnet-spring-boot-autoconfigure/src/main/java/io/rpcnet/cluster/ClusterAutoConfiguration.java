@@ -28,6 +28,7 @@ import io.rpcnet.internal.dev.DevNodes;
 import io.rpcnet.internal.gossip.GossipRuntimeHints;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.readiness.Majority;
+import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.settings.LocalPorts;
 import io.rpcnet.internal.settings.OneMachine;
 import io.rpcnet.internal.settings.TestRun;
@@ -56,7 +57,7 @@ public final class ClusterAutoConfiguration {
 			ObjectProvider<LoggingSystem> loggingSystem, ObjectProvider<EarlierMembers> earlier,
 			ObjectProvider<DevNodes> nodes, ObjectProvider<RpcServer> server) {
 		loggingSystem.ifAvailable(ClusterAutoConfiguration::quietEngine);
-		boolean development = environment.getProperty("rpcnet.dev.enabled", Boolean.class, false);
+		boolean development = DevelopmentMode.isEnabled(environment);
 		boolean alone = TestRun.isUnawareOf("rpcnet.cluster.seeds", environment);
 		// With ahead-of-time processing, the bean is there if the build had the setting
 		DevNodes neighbours = development ? nodes.getIfAvailable() : null;

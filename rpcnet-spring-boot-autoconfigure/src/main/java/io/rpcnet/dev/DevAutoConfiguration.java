@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
@@ -25,6 +24,7 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.security.access.expression.method.MethodSecurityExpressionHandler;
 
+import io.rpcnet.internal.condition.OnDevelopmentModeCondition;
 import io.rpcnet.internal.dev.DevCertificates;
 import io.rpcnet.internal.dev.DevNodes;
 import io.rpcnet.internal.dev.DevStores;
@@ -48,7 +48,7 @@ import io.rpcnet.internal.tls.TlsContexts;
  */
 // After Boot's, which registers the bundles of 'spring.ssl.bundle'
 @AutoConfiguration(after = SslAutoConfiguration.class)
-@ConditionalOnBooleanProperty("rpcnet.dev.enabled")
+@Conditional(OnDevelopmentModeCondition.class)
 @EnableConfigurationProperties(DevProperties.class)
 public final class DevAutoConfiguration {
 

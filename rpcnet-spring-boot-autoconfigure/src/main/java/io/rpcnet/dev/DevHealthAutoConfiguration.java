@@ -1,7 +1,6 @@
 package io.rpcnet.dev;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
@@ -10,6 +9,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
+import io.rpcnet.internal.condition.OnDevelopmentModeCondition;
 import io.rpcnet.internal.dev.DevCertificates;
 import io.rpcnet.internal.dev.OnDevelopmentBundleCondition;
 
@@ -22,8 +22,7 @@ import io.rpcnet.internal.dev.OnDevelopmentBundleCondition;
  */
 @AutoConfiguration(after = DevAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)
-@ConditionalOnBooleanProperty("rpcnet.dev.enabled")
-@Conditional(OnDevelopmentBundleCondition.class)
+@Conditional({ OnDevelopmentModeCondition.class, OnDevelopmentBundleCondition.class })
 @ConditionalOnEnabledHealthIndicator("rpcnet-development")
 public final class DevHealthAutoConfiguration {
 

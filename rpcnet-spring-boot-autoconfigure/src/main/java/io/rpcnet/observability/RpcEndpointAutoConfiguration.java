@@ -39,6 +39,7 @@ import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.balancer.ClientConnections;
+import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.Suspects;
@@ -71,6 +72,7 @@ import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.internal.tls.ExpiryWatch;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -173,10 +175,10 @@ public final class RpcEndpointAutoConfiguration {
 		@Bean
 		PageAnswers rpcPageAnswers(ObjectProvider<NodeReport> report, ObjectProvider<OtherNodes> others,
 				ObjectProvider<NodeControl> control, ObjectProvider<WebEndpointsSupplier> endpoints,
-				Environment environment) {
-			boolean development = environment.getProperty("rpcnet.dev.enabled", Boolean.class, false);
+				Environment environment, ObjectProvider<ContractServers> servers) {
+			boolean development = DevelopmentMode.isEnabled(environment);
 			return new PageAnswers(new AllNodes(report::getObject, others::getObject, json),
-					new WebControl(endpoints, control::getObject), development);
+					new WebControl(endpoints, control::getObject), development, servers::getObject);
 		}
 
 		@Bean

@@ -22,6 +22,7 @@ import io.rpcnet.internal.connection.ListenerSettings;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.settings.LocalPorts;
 import io.rpcnet.internal.settings.OneMachine;
 import io.rpcnet.internal.tls.TlsContext;
@@ -57,8 +58,7 @@ final class ListenerSettingsReader {
 		int port = (properties.port() != null) ? port(properties.port(), "port", 0) : DEFAULT_PORT;
 		Integer advertised = (properties.advertisedPort() != null)
 				? Integer.valueOf(port(properties.advertisedPort(), "advertised-port", 1)) : null;
-		boolean anyPort = properties.port() == null
-				&& environment.getProperty("rpcnet.dev.enabled", Boolean.class, false);
+		boolean anyPort = properties.port() == null && DevelopmentMode.isEnabled(environment);
 		return new ListenerSettings(new InetSocketAddress(address(properties.address()), port), anyPort,
 				host(properties.advertisedAddress(), environment), advertised, tls(properties, loops, tlsContexts),
 				limits(properties), (bound) -> LocalPorts.publish(environment, "local.rpcnet.server.port", bound),

@@ -49,6 +49,7 @@ import io.rpcnet.internal.net.RequiredNetty;
 import io.rpcnet.internal.net.SuspendingLifecycle;
 import io.rpcnet.internal.operations.EndpointJsonPostProcessor;
 import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.tls.CertificateFollower;
 import io.rpcnet.internal.tls.RefusedPeerListener;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -70,8 +71,8 @@ public final class TransportAutoConfiguration {
 			ObjectProvider<CertificateFollower> followers, ObjectProvider<RefusedPeerListener> refused) {
 		String bundle = environment.getProperty("rpcnet.server.ssl.bundle");
 		TlsContexts contexts = new TlsContexts(bundles, StringUtils.hasText(bundle) ? bundle : null,
-				environment.getProperty("rpcnet.dev.enabled", Boolean.class, false), environment,
-				ApplicationResourceLoader.get(), (name) -> read(ssl.getIfAvailable(), name))
+				DevelopmentMode.isEnabled(environment), environment, ApplicationResourceLoader.get(),
+				(name) -> read(ssl.getIfAvailable(), name))
 			.refuse(() -> revoked(environment), ApplicationResourceLoader.get())
 			.tell(() -> refused.orderedStream().toList());
 		contexts.onUse((name) -> followers.forEach((follower) -> follower.follow(contexts)));

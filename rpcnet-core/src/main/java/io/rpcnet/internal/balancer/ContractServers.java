@@ -75,6 +75,12 @@ public final class ContractServers {
 		return null;
 	}
 
+	/** Return why a certificate may not serve a contract, or null if it may. */
+	public @Nullable String mismatch(String contract, List<String> names) {
+		Rule rule = rule(contract);
+		return (rule != null) ? rule.mismatch(names) : null;
+	}
+
 	/** Report a node that exports a contract, but may not serve it. */
 	void rejected(String contract, String reason) {
 		this.rejections.warn("Not calling {} on {}", "'" + contract + "'", reason);

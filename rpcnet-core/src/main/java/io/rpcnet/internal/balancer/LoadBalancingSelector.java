@@ -204,8 +204,12 @@ public final class LoadBalancingSelector implements NodeSelector {
 	@Override
 	public boolean permits(NodeConnection node, RSocket socket) {
 		// The directors of another region apply their own rules
-		return this.rule == null || node.region() != null
-				|| this.rule.mismatch(RpcConnectionFactory.serverNames(socket)) == null;
+		return this.rule == null || node.region() != null || permits(RpcConnectionFactory.serverNames(socket));
+	}
+
+	/** Return whether a certificate with these names may serve the contract. */
+	boolean permits(List<String> names) {
+		return this.rule == null || this.rule.mismatch(names) == null;
 	}
 
 	/**
@@ -309,6 +313,11 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 */
 	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing) {
 		return await(tags, () -> pick(tags, refusing), () -> this.candidates.firstAnswers(ofNodes(tags), refusing));
+	}
+
+	/** Wait until a selector finds a node, without a time limit. */
+	Mono<NodeConnection> await(Supplier<@Nullable NodeConnection> selector) {
+		return this.waiting.add(selector);
 	}
 
 	/** Wait for the node with the given id. */

@@ -1,5 +1,8 @@
 package io.rpcnet.internal.balancer;
 
+import java.util.List;
+import java.util.function.Predicate;
+
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -19,11 +22,12 @@ public record MemberConnector(RpcConnectionFactory factory, @Nullable CachedToke
 	/**
 	 * Connect to a node.
 	 * @param verifiedHost the name that its certificate must be for, or null for any
+	 * @param trusted tells by the names in its certificate whether it may get the token
 	 */
-	public Mono<RSocket> connect(String address, @Nullable String verifiedHost) {
+	public Mono<RSocket> connect(String address, @Nullable String verifiedHost, Predicate<List<String>> trusted) {
 		return (this.token == null) ? this.factory.connect(address, verifiedHost, null)
 				: this.token.current()
-					.flatMap((version) -> this.factory.connect(address, verifiedHost, version.token())
+					.flatMap((version) -> this.factory.connect(address, verifiedHost, version.token(), trusted)
 						.doOnNext((opened) -> replaceWith(version, opened)));
 	}
 

@@ -95,7 +95,8 @@ public final class MethodAwareSelector implements NodeSelector {
 
 	private boolean isUnfit(NodeConnection candidate) {
 		if (candidate.directors() != null) {
-			return false;
+			return this.oneWay && candidate.region() == null
+					&& OneWayDirectors.avoids(candidate, this.workers.candidates().all());
 		}
 		KnownMethods known = candidate.methods();
 		return !this.workers.exports(candidate.node(), this.method.version())
@@ -169,6 +170,11 @@ public final class MethodAwareSelector implements NodeSelector {
 			@Nullable String affinity) {
 		if (!isUnfit(found)) {
 			return Mono.just(found);
+		}
+		if (found.directors() != null) {
+			return this.workers.await(() -> pick(tags, refusing, affinity))
+				.take(NodeConnection.SETTLING)
+				.defaultIfEmpty(found);
 		}
 		return findFit(tags).then(Mono.fromSupplier(() -> pick(tags, refusing, affinity)))
 			.switchIfEmpty(Mono.error(this::missing));

@@ -48,6 +48,9 @@ public final class NodeConnection {
 	 */
 	private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(20);
 
+	/** How long a new client looks for a director with attached workers. */
+	static final Duration SETTLING = Duration.ofSeconds(2);
+
 	private volatile Node node;
 
 	private final Function<String, Mono<RSocket>> connector;
@@ -80,6 +83,8 @@ public final class NodeConnection {
 
 	/** Those of the last socket, so that they are known while the node reconnects. */
 	private volatile @Nullable List<String> serverNames;
+
+	private volatile long openedAt = this.created;
 
 	private volatile boolean retired;
 
@@ -144,6 +149,16 @@ public final class NodeConnection {
 		return (known != null) ? known.workers() : 0;
 	}
 
+	/** Return whether the node has not got the application's token in SETUP. */
+	public boolean lacksToken() {
+		return RpcConnectionFactory.lacksToken(this.socket);
+	}
+
+	/** Return whether the connection was opened less than {@link #SETTLING} ago. */
+	boolean isNew() {
+		return System.nanoTime() - this.openedAt < SETTLING.toNanos();
+	}
+
 	/** Return the names in the node's certificate, or null before it is connected. */
 	@Nullable List<String> serverNames() {
 		return this.serverNames;
@@ -196,6 +211,8 @@ public final class NodeConnection {
 		// Before calls can choose the socket
 		this.serverNames = RpcConnectionFactory.serverNames(opened);
 		this.listener.authenticated();
+		this.openedAt = System.nanoTime();
+		this.announced = RpcConnectionFactory.announced(opened);
 		this.socket = opened;
 		this.obstacle = null;
 		opened.onClose().onErrorComplete().doFinally((signal) -> lost(opened)).subscribe();
@@ -211,6 +228,9 @@ public final class NodeConnection {
 			completeFirstAnswer();
 			RpcConnectionFactory.expiring(opened).subscribe(null, null, () -> expires(opened));
 			identify(opened).subscribe((director) -> identified(opened, director));
+			if (this.directors != null && !this.timer.isShuttingDown()) {
+				this.timer.schedule(this.listener::settled, SETTLING.toNanos(), TimeUnit.NANOSECONDS);
+			}
 		}
 	}
 
@@ -497,6 +517,10 @@ public final class NodeConnection {
 
 		/** The director of the connection is known, or has announced a change. */
 		default void announced() {
+		}
+
+		/** The connection to a director is no longer {@link #isNew() new}. */
+		default void settled() {
 		}
 
 		/** The connection was lost. It is opened again unless it is retired. */

@@ -33,6 +33,7 @@ import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.ClosedMembership;
 import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.cluster.Reachability;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.Suspendable;
@@ -50,7 +51,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	private final @Nullable DirectorNodes directors;
 
-	private final BiFunction<String, @Nullable String, Mono<RSocket>> connector;
+	private final NodeConnector connector;
 
 	private final Supplier<EventLoops> loops;
 
@@ -99,20 +100,20 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	public NodeConnections(@Nullable ClusterMembership membership,
 			BiFunction<String, @Nullable String, Mono<RSocket>> connector, Supplier<EventLoops> loops,
 			OpenConnections open) {
-		this(membership, connector, loops, open, (label) -> NodeMonitor.NONE, Balancing.PLAIN);
+		this(membership, (address, mimeType, trusted) -> connector.apply(address, mimeType), loops, open,
+				(label) -> NodeMonitor.NONE, Balancing.PLAIN);
 	}
 
 	/**
 	 * Create the connections. Nothing is connected yet.
 	 * @param membership as above
-	 * @param connector as above
+	 * @param connector opens the connections
 	 * @param loops as above
 	 * @param open as above
 	 * @param monitors creates the monitor of the calls to each node
 	 * @param balancing how calls are spread over nodes
 	 */
-	public NodeConnections(@Nullable ClusterMembership membership,
-			BiFunction<String, @Nullable String, Mono<RSocket>> connector, Supplier<EventLoops> loops,
+	public NodeConnections(@Nullable ClusterMembership membership, NodeConnector connector, Supplier<EventLoops> loops,
 			OpenConnections open, NodeMonitor.Source monitors, Balancing balancing) {
 		this.membership = membership;
 		this.directors = (membership instanceof DirectorNodes nodes) ? nodes : null;
@@ -399,19 +400,29 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	}
 
 	private NodeConnection create(Node node, @Nullable String dataMimeType) {
-		return new NodeConnection(node, (address) -> connect(address, dataMimeType), this.loops.get().group().next(),
-				this.listener, this.monitors.monitor(node.label()), (dataMimeType != null) ? null : this.directors);
+		return new NodeConnection(node, (address) -> connect(node, address, dataMimeType),
+				this.loops.get().group().next(), this.listener, this.monitors.monitor(node.label()),
+				(dataMimeType != null) ? null : this.directors);
 	}
 
-	private Mono<RSocket> connect(String address, @Nullable String dataMimeType) {
+	// Not if all contracts for which the node is connected exclude its certificate
+	private boolean mayHaveToken(Node node, List<String> names) {
+		List<LoadBalancingSelector> calling = following()
+			.filter((selector) -> selector.wants(node) && !Contract.isBuiltIn(selector.contract()))
+			.toList();
+		return calling.isEmpty() || calling.stream().anyMatch((selector) -> selector.permits(names));
+	}
+
+	private Mono<RSocket> connect(Node node, String address, @Nullable String dataMimeType) {
 		if (this.directors != null) {
 			this.directors.refreshSoon();
 		}
-		return this.connector.apply(address, dataMimeType).doOnNext((opened) -> {
-			this.open.opened();
-			this.sockets.add(opened);
-			opened.onClose().onErrorComplete().doFinally((signal) -> closed(opened)).subscribe();
-		});
+		return this.connector.connect(address, dataMimeType, (names) -> mayHaveToken(node, names))
+			.doOnNext((opened) -> {
+				this.open.opened();
+				this.sockets.add(opened);
+				opened.onClose().onErrorComplete().doFinally((signal) -> closed(opened)).subscribe();
+			});
 	}
 
 	private void closed(RSocket socket) {
@@ -511,10 +522,19 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		@Override
 		public void announced() {
 			NodeConnections.this.spreader.changed();
+			settled();
+		}
+
+		@Override
+		public void settled() {
+			NodeConnections.this.countChange();
+			NodeConnections.this.selectors.forEach(LoadBalancingSelector::wake);
 		}
 
 		@Override
 		public void lost() {
+			// One-way calls may have avoided the other directors
+			NodeConnections.this.countChange();
 			NodeConnections.this.changed.run();
 		}
 

@@ -22,6 +22,7 @@ import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.cluster.AttachedMembers;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.wire.BearerToken;
@@ -105,8 +106,10 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 	 */
 	void send(@Nullable NodeConnection given, long now) {
 		NodeConnection picked = !tryAuthenticate() ? null : (given != null) ? given : pickNode();
-		CorePublisher<Payload> responses = (picked != null && tryWithholdToken(picked)) ? sendTo(picked, now)
-				: ((picked != null) ? Mono.just(picked) : awaitTokenAndNode()).flatMap(this::withholdToken)
+		CorePublisher<Payload> responses = (picked != null && tryAddToken(picked) && tryWithholdToken(picked))
+				? sendTo(picked, now)
+				: ((picked != null) ? Mono.just(picked) : awaitTokenAndNode()).flatMap(this::addToken)
+					.flatMap(this::withholdToken)
 					.flatMapMany(this::sendAfterWaiting);
 		responses.subscribe(this);
 	}
@@ -120,6 +123,32 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 			this.attempt.authenticate(tokens.now());
 		}
 		return tokens == null || this.attempt.token() != null;
+	}
+
+	/**
+	 * Add the application's token if the connection lacks it. Return false if it is not
+	 * available yet.
+	 */
+	private boolean tryAddToken(NodeConnection connection) {
+		CallToken own = missingToken();
+		if (own == null || !connection.lacksToken()) {
+			return true;
+		}
+		this.attempt.authenticate(own.now());
+		return this.attempt.token() != null;
+	}
+
+	private Mono<NodeConnection> addToken(NodeConnection connection) {
+		return tryAddToken(connection) ? Mono.just(connection)
+				: Objects.requireNonNull(missingToken())
+					.get()
+					.doOnNext(this.attempt::authenticate)
+					.thenReturn(connection);
+	}
+
+	/** Return the application's token, if the attempt relies on that of a connection. */
+	private @Nullable CallToken missingToken() {
+		return (this.attempt.token() == null) ? this.call.clientMethod().ownToken() : null;
 	}
 
 	/**
@@ -193,7 +222,8 @@ abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
 		if (socket != null) {
 			this.attempt.hold(connection);
 		}
-		if (socket == null || !this.call.clientMethod().selector().permits(connection, socket)) {
+		if (socket == null || !this.call.clientMethod().selector().permits(connection, socket)
+				|| (missingToken() != null && RpcConnectionFactory.lacksToken(socket))) {
 			this.attempt.release();
 			if (request != null) {
 				request.release();

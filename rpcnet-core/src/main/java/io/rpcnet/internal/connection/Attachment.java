@@ -113,11 +113,12 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 	 * @param ids their ids; empty from a director of an earlier version, which takes no
 	 * changes of the description
 	 * @param workers how many workers are attached to the director; sent only to clients
+	 * @param attaches whether workers may attach to it; sent only to clients
 	 */
-	public record Confirmation(String director, int directors, Set<String> ids, int workers) {
+	public record Confirmation(String director, int directors, Set<String> ids, int workers, boolean attaches) {
 
 		public Confirmation(String director, int directors, Set<String> ids) {
-			this(director, directors, ids, 0);
+			this(director, directors, ids, 0, false);
 		}
 
 		/**
@@ -136,14 +137,14 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 
 		/** Return this confirmation with the number of attached workers. */
 		public Confirmation withWorkers(int workers) {
-			return new Confirmation(this.director, this.directors, this.ids, workers);
+			return new Confirmation(this.director, this.directors, this.ids, workers, true);
 		}
 
 		ByteBuf encode() {
 			ByteBuf out = writeLines(Unpooled.buffer(), CONFIRMATION,
 					Stream.concat(Stream.of(this.director, String.valueOf(this.directors)), this.ids.stream())
 						.toList());
-			return (this.workers > 0) ? writeLines(out, WORKERS, List.of(String.valueOf(this.workers))) : out;
+			return this.attaches ? writeLines(out, WORKERS, List.of(String.valueOf(this.workers))) : out;
 		}
 
 		/**
@@ -161,14 +162,11 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 			if (lines == null || lines.size() < 2 || !lines.get(1).matches("[1-9][0-9]{0,3}")) {
 				return null;
 			}
-			return new Confirmation(lines.get(0), Integer.parseInt(lines.get(1)),
-					Set.copyOf(lines.subList(2, lines.size())), readWorkers(metadata));
-		}
-
-		private static int readWorkers(ByteBuf metadata) {
-			List<String> lines = readLines(metadata, WORKERS);
-			return (lines != null && !lines.isEmpty() && lines.get(0).matches("[0-9]{1,9}"))
-					? Integer.parseInt(lines.get(0)) : 0;
+			Confirmation read = new Confirmation(lines.get(0), Integer.parseInt(lines.get(1)),
+					Set.copyOf(lines.subList(2, lines.size())));
+			List<String> workers = readLines(metadata, WORKERS);
+			return (workers != null && !workers.isEmpty() && workers.get(0).matches("[0-9]{1,9}"))
+					? read.withWorkers(Integer.parseInt(workers.get(0))) : read;
 		}
 
 	}

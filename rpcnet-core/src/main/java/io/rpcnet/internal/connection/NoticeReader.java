@@ -2,6 +2,7 @@ package io.rpcnet.internal.connection;
 
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -20,6 +21,8 @@ final class NoticeReader implements RSocket {
 
 	private final Sinks.Many<Attachment.Confirmation> directors = Sinks.many().replay().latest();
 
+	private volatile Attachment.@Nullable Confirmation announced;
+
 	/** Report a drain, as if the server had sent the notice. */
 	void drain() {
 		this.draining.tryEmitEmpty();
@@ -37,6 +40,7 @@ final class NoticeReader implements RSocket {
 		}
 		Attachment.Confirmation announced = Attachment.Confirmation.decode(payload.metadata());
 		if (announced != null) {
+			this.announced = announced;
 			this.directors.tryEmitNext(announced);
 		}
 		payload.release();
@@ -62,6 +66,10 @@ final class NoticeReader implements RSocket {
 
 	Flux<Attachment.Confirmation> directors() {
 		return this.directors.asFlux();
+	}
+
+	Attachment.@Nullable Confirmation announced() {
+		return this.announced;
 	}
 
 }

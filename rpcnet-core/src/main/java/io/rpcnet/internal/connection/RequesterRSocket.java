@@ -39,6 +39,9 @@ class RequesterRSocket extends RSocketProxy {
 
 	private final List<String> serverNames;
 
+	/** Set before the connection is published. */
+	private boolean lacksToken;
+
 	/**
 	 * Create the requester.
 	 * @param source rsocket-java's requester
@@ -52,8 +55,7 @@ class RequesterRSocket extends RSocketProxy {
 		this.connection = connection;
 		this.requester = requester;
 		this.notices = notices;
-		X509Certificate certificate = connection.peerCertificate();
-		this.serverNames = (certificate != null) ? ChainCertificate.alternativeNames(certificate) : List.of();
+		this.serverNames = serverNames(connection);
 	}
 
 	/**
@@ -69,6 +71,19 @@ class RequesterRSocket extends RSocketProxy {
 
 	List<String> serverNames() {
 		return this.serverNames;
+	}
+
+	static List<String> serverNames(FrameConnection connection) {
+		X509Certificate certificate = connection.peerCertificate();
+		return (certificate != null) ? ChainCertificate.alternativeNames(certificate) : List.of();
+	}
+
+	boolean lacksToken() {
+		return this.lacksToken;
+	}
+
+	void setLacksToken(boolean lacksToken) {
+		this.lacksToken = lacksToken;
 	}
 
 	void watchSilence(RpcConnectionFactory.SilenceListener listener) {

@@ -3,6 +3,7 @@ package io.rpcnet.internal.connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.netty.buffer.ByteBuf;
@@ -92,7 +93,22 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * @throws IllegalArgumentException if the address is malformed
 	 */
 	public Mono<RSocket> connect(String address, @Nullable String verifiedHost, @Nullable BearerToken token) {
-		return connect(target(address), this.dataMimeType, verifiedHost, token);
+		return connect(address, verifiedHost, token, (names) -> true);
+	}
+
+	/**
+	 * Open a connection whose server gets the token only if its certificate is trusted.
+	 * @param trusted receives the {@link #serverNames names} in the certificate
+	 * @return as {@link #connect(String)}
+	 * @see #lacksToken
+	 */
+	public Mono<RSocket> connect(String address, @Nullable String verifiedHost, @Nullable BearerToken token,
+			Predicate<List<String>> trusted) {
+		return open(target(address), verifiedHost).flatMap((channel) -> {
+			boolean withheld = token != null && !trusted.test(RequesterRSocket.serverNames(channel));
+			return setUp(channel, this.dataMimeType, Unpooled.EMPTY_BUFFER, withheld ? null : token, true)
+				.doOnNext((opened) -> opened.setLacksToken(withheld));
+		});
 	}
 
 	/**
@@ -105,7 +121,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public Mono<RSocket> connect(String address, String dataMimeType, boolean verifyHost) {
 		HostAndPort target = target(address);
-		return connect(target, dataMimeType, verifyHost ? target.host() : null, null);
+		return open(target, verifyHost ? target.host() : null).flatMap((channel) -> setUp(channel, dataMimeType, null));
 	}
 
 	private static HostAndPort target(String address) {
@@ -116,11 +132,10 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		return target;
 	}
 
-	private Mono<RSocket> connect(HostAndPort target, String dataMimeType, @Nullable String verifiedHost,
-			@Nullable BearerToken token) {
-		NettyClientTransport transport = new NettyClientTransport(this.loops.get(), target.host(), target.port(),
-				this.tls.get(), verifiedHost, this.limits);
-		return transport.open().flatMap((channel) -> setUp(channel, dataMimeType, token));
+	private Mono<FrameConnection> open(HostAndPort target, @Nullable String verifiedHost) {
+		return new NettyClientTransport(this.loops.get(), target.host(), target.port(), this.tls.get(), verifiedHost,
+				this.limits)
+			.open();
 	}
 
 	/**
@@ -227,6 +242,15 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	}
 
 	/**
+	 * Return the last of the {@link #directors announcements}.
+	 * @param connection the connection, opened by any factory
+	 * @return the announcement, or null if there is none so far
+	 */
+	public static Attachment.@Nullable Confirmation announced(RSocket connection) {
+		return (connection instanceof RequesterRSocket requester) ? requester.notices().announced() : null;
+	}
+
+	/**
 	 * Return the alternative names in the certificate of a connection's server.
 	 * @param connection the connection, opened by any factory
 	 * @return the names with their kinds, such as {@code DNS:localhost}; empty without
@@ -234,6 +258,15 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public static List<String> serverNames(RSocket connection) {
 		return (connection instanceof RequesterRSocket requester) ? requester.serverNames() : List.of();
+	}
+
+	/**
+	 * Return whether the token was withheld when a connection was set up, so that each
+	 * request must carry it.
+	 * @param connection the connection, opened by any factory
+	 */
+	public static boolean lacksToken(@Nullable RSocket connection) {
+		return connection instanceof RequesterRSocket requester && requester.lacksToken();
 	}
 
 	/**

@@ -65,6 +65,11 @@ public final class AttachGrants {
 		return covering((identity.contains("://") ? "URI:" : "DNS:") + identity).findAny().isPresent();
 	}
 
+	/** Return whether no worker may attach. */
+	boolean isEmpty() {
+		return this.ofAnybody.isEmpty() && this.exact.isEmpty() && this.wildcards.isEmpty();
+	}
+
 	private Stream<Grant> covering(String alternativeName) {
 		List<Grant> same = this.exact.getOrDefault(withoutKind(alternativeName).toLowerCase(Locale.ROOT), List.of());
 		return Stream.concat(same.stream(), this.wildcards.stream())

@@ -74,7 +74,8 @@ public final class AttachedWorkers implements Attachments {
 		this.admission = new WorkerAdmission(grants, this.warnings);
 		this.members = (membership instanceof AttachedMembers known) ? known : null;
 		this.directors = new DirectorList(membership);
-		this.notices = new DirectorNotices(() -> this.directors.confirmation().withWorkers(this.workers.size()));
+		this.notices = new DirectorNotices(() -> grants.isEmpty() ? this.directors.confirmation()
+				: this.directors.confirmation().withWorkers(this.workers.size()));
 		this.connections = connections;
 		this.directors.onChange(this::announce);
 	}

@@ -1,11 +1,15 @@
 package io.rpcnet.internal.forward;
 
+import java.util.List;
+import java.util.function.Predicate;
+
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.DirectorNodes;
 import io.rpcnet.internal.balancer.MemberConnector;
+import io.rpcnet.internal.balancer.NodeConnector;
 
 /**
  * Opens the right kind of connection to an address: to an attached worker, a fixed
@@ -17,13 +21,10 @@ import io.rpcnet.internal.balancer.MemberConnector;
  * @param attached the workers that are attached to this director, or null
  */
 public record RoutingConnector(MemberConnector members, boolean verifyHostNames, @Nullable DirectorNodes directors,
-		@Nullable AttachedWorkers attached) {
+		@Nullable AttachedWorkers attached) implements NodeConnector {
 
-	/**
-	 * Connect to a node.
-	 * @param fixedMimeType the payload format of a fixed address, or null for other nodes
-	 */
-	public Mono<RSocket> connect(String address, @Nullable String fixedMimeType) {
+	@Override
+	public Mono<RSocket> connect(String address, @Nullable String fixedMimeType, Predicate<List<String>> trusted) {
 		Mono<RSocket> worker = (this.attached != null) ? this.attached.connect(address) : null;
 		if (worker != null) {
 			return worker;
@@ -33,7 +34,7 @@ public record RoutingConnector(MemberConnector members, boolean verifyHostNames,
 		}
 		// Members may move to other hosts, so their host names are not verified
 		String host = (this.directors != null && this.verifyHostNames) ? this.directors.host(address) : null;
-		return this.members.connect(address, host);
+		return this.members.connect(address, host, trusted);
 	}
 
 }

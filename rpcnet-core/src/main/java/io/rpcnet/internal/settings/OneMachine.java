@@ -37,7 +37,7 @@ public final class OneMachine {
 	}
 
 	static @Nullable String host(String listener, Environment environment, BooleanSupplier container) {
-		boolean local = environment.getProperty("rpcnet.dev.enabled", Boolean.class, false) && Stream
+		boolean local = DevelopmentMode.isEnabled(environment) && Stream
 			// Others may have the certificates if their directory is chosen
 			.of("rpcnet.dev.directory", "rpcnet.cluster.seeds", "rpcnet.cluster.seeds[0]", listener + ".address",
 					listener + ".advertised-address")

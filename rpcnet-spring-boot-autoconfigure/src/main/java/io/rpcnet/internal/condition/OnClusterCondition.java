@@ -10,6 +10,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -40,7 +41,7 @@ public final class OnClusterCondition extends SpringBootCondition implements Con
 		if (hasServer(context)) {
 			return ConditionOutcome.match(message.because("there is an RPC listener"));
 		}
-		if (context.getEnvironment().getProperty("rpcnet.dev.enabled", Boolean.class, false)) {
+		if (DevelopmentMode.isEnabled(context.getEnvironment())) {
 			return ConditionOutcome.match(message.because("development mode enables service discovery"));
 		}
 		return new ConditionOutcome(!BoundProperties.list(SEEDS, context.getEnvironment()).isEmpty(),

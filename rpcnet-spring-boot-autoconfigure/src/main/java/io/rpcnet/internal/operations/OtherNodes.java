@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -19,6 +20,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
@@ -113,14 +115,18 @@ public final class OtherNodes {
 	 * @param route the route, with the version of the contract
 	 * @param arguments the payload, as JSON
 	 * @param stream whether the method returns a stream
+	 * @param check receives the names in the node's certificate, and throws to prevent
+	 * the call
 	 * @return the answers as JSON, or an {@link RpcException}
 	 */
-	public Flux<byte[]> call(Member node, RouteMetadata route, byte[] arguments, boolean stream) {
+	public Flux<byte[]> call(Member node, RouteMetadata route, byte[] arguments, boolean stream,
+			Consumer<List<String>> check) {
 		InternalRequest request = new InternalRequest(route, arguments, CallMetadata.newRequestId(), CALL, Map.of(),
 				null);
 		String address = Objects.requireNonNull(node.rpcAddress());
 		return send(node.id(), node.label(), address,
-				(connection) -> stream ? request.stream(connection) : request.send(connection))
+				(connection) -> Mono.fromRunnable(() -> check.accept(RpcConnectionFactory.serverNames(connection)))
+					.thenMany(Flux.defer(() -> stream ? request.stream(connection) : request.send(connection))))
 			.onErrorMap((ex) -> !(ex instanceof RpcException),
 					(ex) -> WireErrors.decode(ex, request.requestId(), true));
 	}

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Supplier;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -16,6 +17,7 @@ import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.CallResult;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.AllNodes;
@@ -27,8 +29,9 @@ import io.rpcnet.internal.wire.RouteMetadata;
  *
  * @param nodes finds and calls the nodes
  * @param catalog describes their methods
+ * @param servers decides which nodes may serve a contract
  */
-record MethodForm(AllNodes nodes, PageCatalog catalog) {
+record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<ContractServers> servers) {
 
 	private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
@@ -36,9 +39,7 @@ record MethodForm(AllNodes nodes, PageCatalog catalog) {
 		boolean bytes = this.catalog.returnsBytes(call);
 		CallResult result = new CallResult();
 		try {
-			Member node = find(call);
-			result.calledNode(node.label());
-			collect(send(node, call), bytes, result);
+			collect(sendToAllowedNode(call, result), bytes, result);
 		}
 		catch (RpcException ex) {
 			result.fail(ErrorFields.of(ex));
@@ -46,7 +47,29 @@ record MethodForm(AllNodes nodes, PageCatalog catalog) {
 		return result.json();
 	}
 
-	private Member find(MethodCall call) {
+	private List<Signal<byte[]>> sendToAllowedNode(MethodCall call, CallResult result) {
+		RpcException failure = new RpcException(RpcStatus.UNAVAILABLE,
+				"No node serves '%s' in version %d.".formatted(Printable.text(call.contract()), call.version()));
+		for (Member node : find(call)) {
+			List<Signal<byte[]>> signals = send(node, call);
+			if (signals.isEmpty() || !(signals.get(0).getThrowable() instanceof ExcludedNodeException excluded)) {
+				result.calledNode(node.label());
+				return signals;
+			}
+			failure = excluded;
+		}
+		throw failure;
+	}
+
+	private void requireAllowed(Member node, String contract, List<String> names) {
+		String mismatch = this.servers.get().mismatch(contract, names);
+		if (mismatch != null) {
+			throw new ExcludedNodeException(
+					"Node '%s' may not serve '%s': %s.".formatted(node.label(), contract, mismatch));
+		}
+	}
+
+	private List<Member> find(MethodCall call) {
 		NodeContract contract = new NodeContract(call.contract(), call.version());
 		return this.nodes.report()
 			.get()
@@ -54,9 +77,7 @@ record MethodForm(AllNodes nodes, PageCatalog catalog) {
 			.stream()
 			.filter((node) -> node.state() == NodeState.UP && node.rpcAddress() != null && !"client".equals(node.role())
 					&& node.contracts() != null && node.contracts().contains(contract))
-			.findFirst()
-			.orElseThrow(() -> new RpcException(RpcStatus.UNAVAILABLE,
-					"No node serves '%s' in version %d.".formatted(Printable.text(call.contract()), call.version())));
+			.toList();
 	}
 
 	/** Return the signals until the call ends or reaches a limit. */
@@ -64,7 +85,8 @@ record MethodForm(AllNodes nodes, PageCatalog catalog) {
 		byte[] payload = (call.arguments() != null) ? call.arguments().getBytes(StandardCharsets.UTF_8) : new byte[0];
 		Flux<byte[]> items = this.nodes.others()
 			.get()
-			.call(node, new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON), payload, call.stream());
+			.call(node, new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON), payload, call.stream(),
+					(names) -> requireAllowed(node, call.contract(), names));
 		return items.materialize()
 			.take(CallResult.MAX_ITEMS + 1)
 			.takeUntilOther(Mono.delay(TIME_LIMIT))
@@ -106,6 +128,14 @@ record MethodForm(AllNodes nodes, PageCatalog catalog) {
 
 	private static Json base64(byte[] item) {
 		return Json.of(Base64.getEncoder().encodeToString(item));
+	}
+
+	private static final class ExcludedNodeException extends RpcException {
+
+		private ExcludedNodeException(String message) {
+			super(RpcStatus.UNAVAILABLE, message);
+		}
+
 	}
 
 }

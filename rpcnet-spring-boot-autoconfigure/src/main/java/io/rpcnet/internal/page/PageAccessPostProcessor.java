@@ -7,6 +7,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
+import io.rpcnet.internal.settings.DevelopmentMode;
+
 /**
  * Gives access to the page of the cluster in development mode. Whether it is exposed
  * remains a setting of the application, and so does the access if the application sets
@@ -19,8 +21,7 @@ final class PageAccessPostProcessor implements EnvironmentPostProcessor {
 	// Has no order, so that it runs after the application's files have been read
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		if ("true".equalsIgnoreCase(environment.getProperty("rpcnet.dev.enabled"))
-				&& !environment.containsProperty(DEFAULT_ACCESS)) {
+		if (DevelopmentMode.isEnabled(environment) && !environment.containsProperty(DEFAULT_ACCESS)) {
 			environment.getPropertySources()
 				.addLast(new MapPropertySource("rpcnetDevelopmentPage",
 						Map.of("management.endpoint.rpcnetui.access", "unrestricted")));

@@ -12,6 +12,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
+import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.operations.NodeControl;
@@ -54,12 +55,13 @@ public final class PageAnswers {
 	 * HTTP
 	 * @param development whether browsers on this machine may call methods
 	 */
-	public PageAnswers(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development) {
+	public PageAnswers(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development,
+			Supplier<ContractServers> servers) {
 		this.report = nodes.report();
 		this.nodes = nodes.summaries().cache(FRESH);
 		this.control = control;
 		this.catalog = new PageCatalog(nodes);
-		this.form = development ? new MethodForm(nodes, this.catalog) : null;
+		this.form = development ? new MethodForm(nodes, this.catalog, servers) : null;
 	}
 
 	Answer page(Requester who) {

@@ -57,7 +57,9 @@ final class PageCatalog {
 
 	private Json request(Json node, String contract) {
 		byte[] name = Json.of(contract).toString().getBytes(StandardCharsets.UTF_8);
-		return Flux.defer(() -> this.nodes.others().get().call(member(node), CatalogRoutes.CONTRACT, name, false))
+		return Flux
+			.defer(() -> this.nodes.others().get().call(member(node), CatalogRoutes.CONTRACT, name, false, (names) -> {
+			}))
 			.next()
 			.map((response) -> JsonReader.read(new String(response, StandardCharsets.UTF_8)))
 			.timeout(TIMEOUT,

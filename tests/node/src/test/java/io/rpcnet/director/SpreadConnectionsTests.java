@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -24,6 +26,7 @@ import reactor.core.publisher.Sinks;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.cluster.ClusterMembership;
@@ -120,6 +123,9 @@ class SpreadConnectionsTests {
 			.stream()
 			.allMatch(ClientConnections.Connection::connected));
 		await(() -> counter.process() != 0 && forwardedCalls(second) > 0);
+		// A director cannot reject one-way calls, so they must not go to the second
+		IntStream.range(0, 100).forEach((i) -> counter.add());
+		await(() -> worker.getBean(CounterService.class).added.get() == 100);
 		worker.close();
 	}
 
@@ -184,6 +190,9 @@ class SpreadConnectionsTests {
 
 		int process();
 
+		@RpcMethod(oneway = true)
+		void add();
+
 		Flux<Integer> numbers();
 
 	}
@@ -192,6 +201,13 @@ class SpreadConnectionsTests {
 	static class CounterService implements Counter {
 
 		private final Sinks.Many<Integer> numbers = Sinks.many().replay().all();
+
+		private final AtomicInteger added = new AtomicInteger();
+
+		@Override
+		public void add() {
+			this.added.incrementAndGet();
+		}
 
 		@Override
 		public int process() {

@@ -1,10 +1,13 @@
 package io.rpcnet.security;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -25,8 +29,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.CallIdentity;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -35,6 +41,7 @@ import io.rpcnet.client.NodeAnswer;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.cluster.WorkerRegistry;
+import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 
@@ -87,6 +94,20 @@ class ContractOwnersTests {
 			assertThat(output.getOut())
 				.containsOnlyOnce("The applications [payroll, shop] all export the contract 'owners.Users'")
 				.contains(PROPERTY);
+		}
+	}
+
+	@Test
+	void excludedNodeGetsTheTokenOnlyWithCallsThatItMayServe() {
+		try (ConfigurableApplicationContext both = nodes.start(WorkerOfBoth.class,
+				nodes.certificate("both.example.com"), "--rpcnet.node.role=worker", "--spring.application.name=payroll",
+				NodesExtension.seed(shop));
+				ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--rpcnet.client.token.value=secret",
+						"--rpcnet.client.wait-for-worker=1m")) {
+			assertThat(caller.getBean(Users.class).owner()).isEqualTo("shop");
+			Awaitility.await().atMost(SOON).until(() -> !both.getBean(WorkerOfBoth.class).setups.isEmpty());
+			assertThat(caller.getBean(RpcClientFactory.class).create(Tokens.class).token()).isEqualTo("secret");
+			assertThat(both.getBean(WorkerOfBoth.class).setups).noneMatch((setup) -> setup.contains("secret"));
 		}
 	}
 
@@ -244,6 +265,43 @@ class ContractOwnersTests {
 	@EnableAutoConfiguration
 	@Import(UserService.class)
 	static class Worker {
+
+	}
+
+	@RpcContract(name = "owners.Tokens")
+	interface Tokens {
+
+		String token();
+
+	}
+
+	@RpcService
+	static class TokenService implements Tokens {
+
+		@Override
+		public String token() {
+			return ((io.rpcnet.internal.security.Caller) CallIdentity.of(RpcContext.current())).token().reveal();
+		}
+
+	}
+
+	/** Records the metadata of each SETUP frame. */
+	@EnableAutoConfiguration
+	@Import({ UserService.class, TokenService.class })
+	static class WorkerOfBoth implements BeanPostProcessor {
+
+		private final List<String> setups = new CopyOnWriteArrayList<>();
+
+		@Override
+		public Object postProcessAfterInitialization(Object bean, String name) {
+			if (!(bean instanceof ConnectionAcceptor acceptor)) {
+				return bean;
+			}
+			return (ConnectionAcceptor) (setup, peer) -> {
+				this.setups.add(setup.sliceMetadata().toString(StandardCharsets.ISO_8859_1));
+				return acceptor.accept(setup, peer);
+			};
+		}
 
 	}
 

@@ -115,7 +115,7 @@ class NodeConnectionTests {
 		RpcConnectionFactory factory = new RpcConnectionFactory(() -> loops, () -> null, "application/cbor", KEEPALIVE,
 				LIFETIME, 1024 * 1024);
 		this.connections = new NodeConnections(this.membership,
-				(address, mimeType) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,
+				(address, mimeType, trusted) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,
 				new OpenConnections(), (label) -> NodeMonitor.NONE, balancing);
 		this.remote = remote(SOON);
 		this.hasty = remote(HASTE);

@@ -1,0 +1,24 @@
+package io.rpcnet.internal.balancer;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+import io.rsocket.RSocket;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/**
+ * Opens the connections of {@link NodeConnections}.
+ */
+@FunctionalInterface
+public interface NodeConnector {
+
+	/**
+	 * Open a connection.
+	 * @param fixedMimeType the payload format of a fixed address, or null for other nodes
+	 * @param trusted tells by the names in its certificate whether the node may get the
+	 * application's token in SETUP
+	 */
+	Mono<RSocket> connect(String address, @Nullable String fixedMimeType, Predicate<List<String>> trusted);
+
+}
