@@ -79,6 +79,24 @@ public final class InternalRpcContext {
 	}
 
 	/**
+	 * Link the context of an incoming call to that call.
+	 * @param context the context
+	 * @param call the call, or null when it has ended
+	 */
+	public static void link(RpcContext context, @Nullable IncomingCall call) {
+		context.call(call);
+	}
+
+	/**
+	 * Return the call that a context is linked to.
+	 * @param context the context of an incoming call
+	 * @return the call, or null if it has ended
+	 */
+	public static @Nullable IncomingCall call(RpcContext context) {
+		return context.call();
+	}
+
+	/**
 	 * Mark an incoming call as cancelled.
 	 * @param call the context of the call
 	 */
@@ -135,9 +153,14 @@ public final class InternalRpcContext {
 		if (call.labels() == null || RpcContext.handled() != null) {
 			return null;
 		}
-		RpcContext.Scope scope = CallLabels.saveMdc();
+		RpcContext.Scope mdc = CallLabels.saveMdc();
+		RpcContext before = propagated.get();
+		propagated.set(call);
 		call.putKeys();
-		return scope;
+		return () -> {
+			mdc.close();
+			propagated.set(before);
+		};
 	}
 
 	/**
@@ -161,6 +184,7 @@ public final class InternalRpcContext {
 	/**
 	 * Let a task log with the MDC keys of the current call when another thread runs it.
 	 * The rest of the context is not propagated, because the task may outlive the call.
+	 * If the task dies of an {@link Error}, the call fails instead of waiting for it.
 	 * @param task the task
 	 * @return the task to run, which is the given task if this thread handles no call
 	 */
@@ -170,20 +194,17 @@ public final class InternalRpcContext {
 		return (call != null && call.labels() != null) ? () -> runWithMdc(task, call) : task;
 	}
 
-	private static void runWithMdc(Runnable task, RpcContext call) {
-		if (hasMdc()) {
-			task.run();
-			return;
-		}
-		RpcContext.Scope mdc = CallLabels.saveMdc();
-		propagated.set(call);
-		call.putKeys();
-		try {
+	@SuppressWarnings("try")
+	private static void runWithMdc(Runnable task, RpcContext context) {
+		try (RpcContext.Scope mdc = hasMdc() ? null : putMdc(context)) {
 			task.run();
 		}
-		finally {
-			mdc.close();
-			propagated.remove();
+		catch (Throwable ex) {
+			IncomingCall call = context.call();
+			if (call != null) {
+				call.failIfFatal(ex);
+			}
+			throw ex;
 		}
 	}
 

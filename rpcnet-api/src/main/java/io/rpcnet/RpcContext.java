@@ -67,6 +67,9 @@ public final class RpcContext {
 
 	private volatile boolean cancelled;
 
+	/** Null once the call has ended, because applications may keep the context. */
+	private @Nullable IncomingCall call;
+
 	RpcContext(@Nullable String requestId, Map<String, String> tags, Map<String, String> metadata,
 			@Nullable String affinity, @Nullable SocketAddress peer, @Nullable CallLabels labels,
 			@Nullable CallIdentity identity, boolean limited, long deadlineNanos, @Nullable RpcContext handled,
@@ -236,6 +239,14 @@ public final class RpcContext {
 
 	void cancel() {
 		this.cancelled = true;
+	}
+
+	void call(@Nullable IncomingCall call) {
+		this.call = call;
+	}
+
+	@Nullable IncomingCall call() {
+		return (this.origin != null) ? this.origin.call : this.call;
 	}
 
 	private boolean isLimited() {

@@ -16,7 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * threads are busy, additional calls wait in a queue. Has no effect if
  * 'spring.threads.virtual.enabled' is true, because each call then runs on its own
  * virtual thread. Must be at least 1. Defaults to 10 per processor, plus 8 reserve
- * threads for other contracts when one contract has filled the pool.
+ * threads for other contracts when one contract has filled the pool, plus up to 256 that
+ * replace threads while they wait for RpcNet responses.
  * @param queueCapacity Maximum number of calls to blocking handlers that can wait in the
  * queue, per thread. Additional calls fail with a retryable 'RESOURCE_EXHAUSTED' error.
  * Has no effect if 'spring.threads.virtual.enabled' is true. Must be at least 1.
@@ -29,17 +30,33 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * 'rpcnet.server.handlers.interrupt-on-cancel', and 'methods', a map keyed by method name
  * whose entries support the same two properties. Case, dashes and dots in names are
  * ignored.
+ * @param earlyRejection Whether to reject a call to a blocking handler with a retryable
+ * 'RESOURCE_EXHAUSTED' error as soon as it is expected to miss its deadline. If false,
+ * calls wait until their deadline.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.server.handlers")
 public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("10000") int queueCapacity,
-		@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Contract> contracts) {
+		@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Contract> contracts,
+		@DefaultValue("true") boolean earlyRejection) {
 
 	/**
 	 * Create an instance.
 	 */
 	@ConstructorBinding
 	public HandlerProperties {
+	}
+
+	/**
+	 * Create an instance with early rejection.
+	 * @param maxThreads the maximum number of threads, or null for 10 per processor
+	 * @param queueCapacity the maximum number of queued calls per thread
+	 * @param interruptOnCancel whether to interrupt handlers, or null for the default
+	 * @param contracts the properties of individual contracts
+	 */
+	public HandlerProperties(@Nullable Integer maxThreads, int queueCapacity, @Nullable Boolean interruptOnCancel,
+			Map<String, Contract> contracts) {
+		this(maxThreads, queueCapacity, interruptOnCancel, contracts, true);
 	}
 
 	/**

@@ -151,10 +151,11 @@ public final class RpcServiceAutoConfiguration {
 			ObjectProvider<ClusterMembership> membership, NodeProperties node, ObjectProvider<AccessRules> rules,
 			ObjectProvider<CallGate> gate, ObjectProvider<RefusedCallListener> refusals,
 			ObjectProvider<RouteForwarder> forwarder, Environment environment, ConfigurableListableBeanFactory beans,
-			Callers callers, HandlerProperties handlers) {
+			Callers callers, HandlerProperties handlers, @Qualifier("rpcHandlerScheduler") Scheduler scheduler) {
 		rules.ifAvailable(routes::protect);
 		HandlerSettings settings = HandlerSettings.read(environment, routes);
-		routes.apply(InterruptPolicy.read(handlers, settings, beans, routes), new HandlerLimits(settings));
+		routes.apply(InterruptPolicy.read(handlers, settings, beans, routes, HandlerSchedulers.isVirtual(scheduler)),
+				new HandlerLimits(settings), handlers.earlyRejection());
 		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
 				new FailureMapper(mappers.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),

@@ -55,7 +55,11 @@ public final class Overload extends Tool {
 	private Overload(Arguments given) {
 		super("overload");
 		boolean quick = given.has("--quick");
-		this.contenders = Entrant.all(given.some("--only", WorkContender.values()));
+		this.contenders = Entrant.all(given.some("--only", WorkContender.values())
+			.stream()
+			.filter((one) -> one != WorkContender.RPCNET_VIRTUAL || Runtime.version().feature() >= 21
+					|| given.has("--only"))
+			.toList());
 		this.workers = given.some("--work", Worker.values());
 		this.rounds = given.number("--rounds", 99, quick ? 1 : 3);
 		this.duration = Duration.ofSeconds(given.number("--seconds", 600, quick ? 3 : 8));

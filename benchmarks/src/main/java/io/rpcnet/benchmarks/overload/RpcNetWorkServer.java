@@ -6,6 +6,7 @@ import java.util.List;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.util.Assert;
 
 import io.rpcnet.RpcService;
 import io.rpcnet.benchmarks.harness.BootApplications;
@@ -21,12 +22,16 @@ final class RpcNetWorkServer implements WorkServer {
 
 	private final boolean limited;
 
+	private final boolean virtual;
+
 	/**
 	 * Create the server.
 	 * @param limited whether it admits only as many requests at once as the work needs
+	 * @param virtual whether its handlers run on virtual threads
 	 */
-	RpcNetWorkServer(boolean limited) {
+	RpcNetWorkServer(boolean limited, boolean virtual) {
 		this.limited = limited;
+		this.virtual = virtual;
 	}
 
 	@Override
@@ -34,6 +39,11 @@ final class RpcNetWorkServer implements WorkServer {
 		RpcNetWorkServer.worker = worker;
 		List<String> arguments = new ArrayList<>(List.of("--spring.grpc.server.enabled=false", "--rpcnet.server.port=0",
 				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.bundle=node"));
+		if (this.virtual) {
+			Assert.state(Runtime.version().feature() >= 21, "Virtual threads need JDK 21 or later");
+			arguments.addAll(List.of("--spring.threads.virtual.enabled=true",
+					"--rpcnet.server.handlers.interrupt-on-cancel=true"));
+		}
 		if (this.limited) {
 			arguments.add("--rpcnet.server.max-concurrent-requests=" + worker.limit());
 		}

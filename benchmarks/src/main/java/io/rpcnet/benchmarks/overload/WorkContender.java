@@ -11,12 +11,17 @@ enum WorkContender {
 	/**
 	 * This starter, with {@code rpcnet.server.max-concurrent-requests}.
 	 */
-	RPCNET("rpcnet", () -> new RpcNetWorkServer(true), RpcNetWorkClient::new),
+	RPCNET("rpcnet", () -> new RpcNetWorkServer(true, false), RpcNetWorkClient::new),
 
 	/**
 	 * This starter with its default properties.
 	 */
-	RPCNET_DEFAULT("rpcnet-default", () -> new RpcNetWorkServer(false), RpcNetWorkClient::new),
+	RPCNET_DEFAULT("rpcnet-default", () -> new RpcNetWorkServer(false, false), RpcNetWorkClient::new),
+
+	/**
+	 * This starter on virtual threads, without a limit.
+	 */
+	RPCNET_VIRTUAL("rpcnet-virtual", () -> new RpcNetWorkServer(false, true), RpcNetWorkClient::new),
 
 	/**
 	 * Boot's gRPC starter, as it is.

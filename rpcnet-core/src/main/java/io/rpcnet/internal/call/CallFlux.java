@@ -143,6 +143,13 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 		}
 	}
 
+	// An abort may come from another thread than the signals of the source
+	private synchronized boolean finish() {
+		boolean first = !this.done;
+		this.done = true;
+		return first;
+	}
+
 	private boolean isOver() {
 		return this.done || this.broken || this.cancelled;
 	}
@@ -167,18 +174,18 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 		}
 	}
 
-	private void abort(Throwable thrown) {
+	@Override
+	public final void abort(Throwable thrown) {
 		this.broken = true;
 		UserCodeErrors.unwind(thrown, () -> tell(thrown));
 	}
 
 	private void tell(Throwable thrown) {
-		if (this.done) {
+		if (!finish()) {
 			Operators.onErrorDropped(thrown, this.context);
 			return;
 		}
 		// Even if cancelled: Flux.next() cancels before it passes on its item
-		this.done = true;
 		UserCodeErrors.cancel(this.upstream, this);
 		if (this.upstream == null) {
 			onSubscribe(Operators.emptySubscription());
@@ -188,11 +195,10 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 
 	@Override
 	public final void onError(Throwable failure) {
-		if (isOver()) {
+		if (isOver() || !finish()) {
 			Operators.onErrorDropped(failure, this.context);
 			return;
 		}
-		this.done = true;
 		Throwable told = failure(failure);
 		if (told != null) {
 			UserCodeErrors.fail(actual(), told, this);
@@ -204,8 +210,7 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 
 	@Override
 	public final void onComplete() {
-		if (!isOver()) {
-			this.done = true;
+		if (!isOver() && finish()) {
 			completed();
 			UserCodeErrors.complete(actual(), this);
 		}

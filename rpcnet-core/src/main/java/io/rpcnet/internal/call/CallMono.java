@@ -241,18 +241,23 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 		return true;
 	}
 
+	/**
+	 * Decide whether the call ends, now that its deadline has passed.
+	 * @return true by default
+	 */
+	protected boolean tryExpire() {
+		return true;
+	}
+
 	final void expire() {
-		if (end(false)) {
+		if (tryExpire() && end(false)) {
 			UserCodeErrors.cancel(this.upstream, this);
 			UserCodeErrors.fail(actual(), tooLate(), this);
 		}
 	}
 
-	/**
-	 * End the call because of an exception.
-	 * @param thrown the exception that was thrown
-	 */
-	protected final void abort(Throwable thrown) {
+	@Override
+	public final void abort(Throwable thrown) {
 		UserCodeErrors.unwind(thrown, () -> {
 			if (end(false)) {
 				tell(thrown);

@@ -15,8 +15,9 @@ import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.log.WarningThrottle;
 
 /**
- * Reports one-way calls that never reach a handler, because their callers cannot be told.
- * Counts each call, and warns about each status at a limited rate. Thread-safe.
+ * Reports one-way calls that never reach a handler or are interrupted, because their
+ * callers cannot be told. Counts each call, and warns about each status at a limited
+ * rate. Thread-safe.
  */
 public final class DroppedOneWayCalls {
 
@@ -27,6 +28,8 @@ public final class DroppedOneWayCalls {
 	private final CallMonitor monitor;
 
 	private final Map<RpcStatus, WarningThrottle> warnings = new EnumMap<>(RpcStatus.class);
+
+	private final WarningThrottle interruptions = new WarningThrottle(logger);
 
 	/**
 	 * Create the reporter of one side.
@@ -69,6 +72,17 @@ public final class DroppedOneWayCalls {
 	public void report(SocketAddress peer, RpcException reason) {
 		report(this.monitor.monitor(this.side, CallMonitor.UNKNOWN, CallMonitor.UNKNOWN, Interaction.FIRE_AND_FORGET),
 				((this.side == Side.SERVER) ? "from " : "to ") + CallLabels.peer(peer), reason);
+	}
+
+	/**
+	 * Report a call whose handler was stopped before it had finished.
+	 * @param route the route
+	 * @param requestId the id of the call
+	 * @param reason why it was stopped, and how to prevent that
+	 */
+	public void reportInterrupted(String route, String requestId, String reason) {
+		this.interruptions.warn("Interrupted the handler of a one-way call {}: {}",
+				"to '%s', request id %s".formatted(route, requestId), reason);
 	}
 
 	private void report(MethodMonitor method, String call, RpcException reason) {

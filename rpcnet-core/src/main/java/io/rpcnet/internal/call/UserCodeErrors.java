@@ -180,9 +180,22 @@ public final class UserCodeErrors {
 	}
 
 	/**
+	 * A call that any thread can end.
+	 */
+	public interface Abortable {
+
+		/**
+		 * End the call because of an exception, unless it has ended.
+		 * @param thrown the exception that was thrown
+		 */
+		void abort(Throwable thrown);
+
+	}
+
+	/**
 	 * A call whose source or subscriber is the application's code.
 	 */
-	interface Call extends Subscription {
+	interface Call extends Subscription, Abortable {
 
 		/**
 		 * Convert an exception to the failure for the subscriber, or return null to

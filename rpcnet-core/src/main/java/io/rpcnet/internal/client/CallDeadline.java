@@ -20,9 +20,11 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param configured whether the settings limit the call, and not the caller
  * @param begun when the call was made, in nanoseconds of {@code System.nanoTime()}
  * @param firstItem the time limit for the first item of a stream, or null for none
+ * @param onlyToStart whether it limits only the wait of a one-way call for its handler,
+ * because no timeout was set for the call
  */
 record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boolean configured, long begun,
-		@Nullable Duration firstItem) {
+		@Nullable Duration firstItem, boolean onlyToStart) {
 
 	/**
 	 * Return the deadline that the caller chose, or else the configured one. It is never
@@ -39,18 +41,21 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 		Duration inherited = (handled != null) ? handled.remaining() : null;
 		Duration own = whole ? timeout : null;
 		Duration limit = earlier(own, inherited);
-		return in(limit, explicit == null && limit == own, whole ? null : timeout);
+		return in(limit, explicit == null && limit == own, whole ? null : timeout,
+				interaction == Interaction.FIRE_AND_FORGET && explicit == null
+						&& method.settings().hasDefaultTimeout());
 	}
 
 	/** Return the deadline of a request that is passed on. */
 	static CallDeadline of(CallMetadata received) {
-		return in(received.remaining(), false, null);
+		return in(received.remaining(), false, null, received.defaultTimeout());
 	}
 
-	private static CallDeadline in(@Nullable Duration limit, boolean configured, @Nullable Duration firstItem) {
+	private static CallDeadline in(@Nullable Duration limit, boolean configured, @Nullable Duration firstItem,
+			boolean onlyToStart) {
 		long now = System.nanoTime();
 		return new CallDeadline(limit != null, (limit != null) ? now + limit.toNanos() : 0, limit, configured, now,
-				firstItem);
+				firstItem, onlyToStart);
 	}
 
 	private static @Nullable Duration earlier(@Nullable Duration one, @Nullable Duration other) {
@@ -69,8 +74,8 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 		if (this.limited ? InternalRpcContext.hasDeadline(context, this.nanos) : remaining == null) {
 			return this;
 		}
-		CallDeadline chosen = in(remaining, false, this.limited ? this.firstItem : null);
-		return new CallDeadline(chosen.limited, chosen.nanos, remaining, false, this.begun, chosen.firstItem);
+		CallDeadline chosen = in(remaining, false, this.limited ? this.firstItem : null, false);
+		return new CallDeadline(chosen.limited, chosen.nanos, remaining, false, this.begun, chosen.firstItem, false);
 	}
 
 	/** Return the later one of two deadlines. */

@@ -15,8 +15,19 @@ import java.util.Map;
 public record CallSettings(Duration timeout, String timeoutKey, boolean wholeStream, Map<String, String> tags,
 		RetryPolicy retry) {
 
+	/** The default of {@code rpcnet.client.timeout}. */
+	public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+
+	/** The property of the timeout that applies last. */
+	static final String CLIENT_TIMEOUT = ContractSettingsReader.CLIENT + ".timeout";
+
 	public CallSettings {
 		tags = Map.copyOf(tags);
+	}
+
+	/** Return whether neither a property nor an annotation has changed the timeout. */
+	boolean hasDefaultTimeout() {
+		return this.timeoutKey.equals(CLIENT_TIMEOUT) && this.timeout.equals(DEFAULT_TIMEOUT);
 	}
 
 }

@@ -109,6 +109,11 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	}
 
 	@Override
+	@Nullable RpcContext handled() {
+		return this.handled;
+	}
+
+	@Override
 	public int version() {
 		return clientMethod().version();
 	}

@@ -16,7 +16,7 @@ import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.Baggage;
 import io.rpcnet.internal.wire.OwnedPayload;
-import io.rpcnet.internal.wire.RouteMetadata;
+import io.rpcnet.internal.wire.RouteMetadata.Destination;
 import io.rpcnet.internal.wire.Voucher;
 
 /**
@@ -66,12 +66,15 @@ final class ClientPayloads {
 		return entries;
 	}
 
-	private static RouteMetadata.Destination destination(ClientCall call, @Nullable NodeConnection chosen) {
-		if (chosen == null || chosen.region() == null) {
-			return RouteMetadata.Destination.THIS_REGION;
+	private static Destination destination(ClientCall call, @Nullable NodeConnection chosen) {
+		boolean local = chosen == null || chosen.region() == null;
+		if (call.clientMethod().contractMethod().interaction() != Interaction.FIRE_AND_FORGET) {
+			return local ? Destination.THIS_REGION : Destination.OTHER_REGION;
 		}
-		return (call.clientMethod().contractMethod().interaction() == Interaction.FIRE_AND_FORGET)
-				? RouteMetadata.Destination.OTHER_REGION_ONE_WAY : RouteMetadata.Destination.OTHER_REGION;
+		if (call.deadline().onlyToStart()) {
+			return local ? Destination.THIS_REGION_DEFAULT_TIMEOUT : Destination.OTHER_REGION_DEFAULT_TIMEOUT;
+		}
+		return local ? Destination.THIS_REGION : Destination.OTHER_REGION_ONE_WAY;
 	}
 
 	private static ByteBuf encodeArguments(ClientCall call) {

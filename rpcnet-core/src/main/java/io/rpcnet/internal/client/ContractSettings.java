@@ -59,7 +59,7 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		}
 		Duration annotated = method.timeout();
 		return (annotated != null) ? new CallSettings(annotated, "@RpcMethod(timeout)", true, used, policy)
-				: new CallSettings(this.clientTimeout, ContractSettingsReader.CLIENT + ".timeout", false, used, policy);
+				: new CallSettings(this.clientTimeout, CallSettings.CLIENT_TIMEOUT, false, used, policy);
 	}
 
 	private static String key(ContractMethod method) {

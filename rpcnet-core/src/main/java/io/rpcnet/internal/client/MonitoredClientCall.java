@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.IncomingCall;
+import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.Attempt;
@@ -68,11 +71,17 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	/** Null unless the call may have several attempts, which is rare. */
 	private volatile @Nullable Supplier<Attempt> decisiveAttempt;
 
+	/** Tells the handler that makes this call that it has ended. */
+	private @Nullable Runnable endWait;
+
 	MonitoredClientCall(ClientMethod method, String requestId, @Nullable MonitoredClientCall original) {
 		this.method = method;
 		this.requestId = requestId;
 		this.original = original;
 	}
+
+	/** Return the context of the incoming call whose handler makes this call. */
+	abstract @Nullable RpcContext handled();
 
 	final ClientMethod clientMethod() {
 		return this.method;
@@ -137,13 +146,17 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		CallSpan started = (tracer != null) ? tracer.client(this.method.contractMethod(), this.requestId, reactor)
 				: null;
 		this.span = started;
+		RpcContext handled = handled();
+		IncomingCall incoming = (handled != null) ? InternalRpcContext.call(handled) : null;
+		this.endWait = (incoming != null) ? incoming.beginWait() : null;
 		if (PROGRESS.compareAndSet(this, NEW, BEGUN)) {
 			this.method.monitor().begun();
 			this.method.budget().count(now);
 		}
-		else if (started != null) {
+		else {
 			// Another thread cancelled the call before it could see the span
-			started.end(RpcStatus.CANCELLED, null);
+			endSpan(RpcStatus.CANCELLED, null);
+			endWait();
 		}
 	}
 
@@ -223,6 +236,7 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		int before = PROGRESS.getAndSet(this, ENDED);
 		if (before == BEGUN) {
 			endSpan(failure, cause);
+			endWait();
 		}
 		try {
 			if (before == BEGUN) {
@@ -238,6 +252,12 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		}
 		catch (Throwable ex) {
 			UserCodeErrors.log(this, ex);
+		}
+	}
+
+	private void endWait() {
+		if (this.endWait != null) {
+			this.endWait.run();
 		}
 	}
 

@@ -88,7 +88,7 @@ final class ContractQueue {
 		long timeout = task.call.deadline() - now;
 		double spare = timeout - task.method.time.fastest();
 		double work = waits ? queuedWork() : 0;
-		if (waits && isLasting(timeout, now) && shortestWait(work, this.waiting) > spare) {
+		if (waits && isLasting(task, timeout, now) && shortestWait(work, this.waiting) > spare) {
 			this.overload.begin(timeout, now);
 			return false;
 		}
@@ -108,14 +108,15 @@ final class ContractQueue {
 			return this.first;
 		}
 		PoolTask tail = this.last;
-		return (tail.call != null && isLasting(tail.call.deadline() - tail.arrival, now)
+		return (tail.call != null && isLasting(tail, tail.call.deadline() - tail.arrival, now)
 				&& isLate(tail, shortestWait(queuedWork() - tail.method.time.mean(), this.waiting - 1), now)) ? tail
 						: null;
 	}
 
 	// The first calls of a burst may be much slower than the rest, as with a cold cache
-	private boolean isLasting(long timeout, long now) {
-		return now - this.backlogBegan >= timeout / 2;
+	private boolean isLasting(PoolTask task, long timeout, long now) {
+		// If a slow dependency recovers in time, all queued calls still succeed
+		return now - this.backlogBegan >= (task.method.time.hasSlowedDown() ? timeout : timeout / 2);
 	}
 
 	private boolean isLate(PoolTask task, double wait, long now) {
@@ -128,7 +129,8 @@ final class ContractQueue {
 
 	// All running calls may be about to finish, so that the first round starts at once
 	private double shortestWait(double workAhead, int callsAhead) {
-		return (callsAhead < this.threads) ? 0 : workAhead / callsAhead * (callsAhead / this.threads);
+		int parallel = Math.max(this.threads, this.running);
+		return (callsAhead < parallel) ? 0 : workAhead / callsAhead * (callsAhead / parallel);
 	}
 
 	private double queuedWork() {

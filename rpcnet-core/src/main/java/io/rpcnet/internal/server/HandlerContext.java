@@ -3,7 +3,10 @@ package io.rpcnet.internal.server;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
+import reactor.core.Exceptions;
+import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
@@ -11,9 +14,9 @@ import io.rpcnet.internal.call.DerivedContext;
 import io.rpcnet.internal.call.DroppedErrors;
 
 /**
- * The Reactor context of a handler. To the subscriber's context it adds a hook for errors
- * after the end of the call, and the values of {@link RpcContext}, {@link CallSpan} and
- * {@code CallerContexts}, most of them only when first read.
+ * The Reactor context of a handler. To the subscriber's context it adds hooks for errors
+ * that Reactor does not signal, and the values of {@link RpcContext}, {@link CallSpan}
+ * and {@code CallerContexts}, most of them only when first read.
  */
 final class HandlerContext extends DerivedContext {
 
@@ -35,14 +38,50 @@ final class HandlerContext extends DerivedContext {
 	protected Context whole() {
 		Context known = this.whole;
 		if (known == null) {
-			Consumer<Throwable> late = (failure) -> ServerFailures.logLate(this.call, failure);
-			known = this.call.putSecurityInto(this.call.context().putInto(this.caller.put(DroppedErrors.KEY, late)));
+			Consumer<Throwable> dropped = this::dropped;
+			known = this.caller.put(DroppedErrors.KEY, dropped).putAll(operatorErrorHook());
+			known = this.call.putSecurityInto(this.call.context().putInto(known));
 			if (this.span != null) {
 				known = this.span.putInto(known);
 			}
 			this.whole = known;
 		}
 		return known;
+	}
+
+	private void dropped(Throwable failure) {
+		if (Exceptions.isFatal(failure) && !this.call.hasEnded()) {
+			this.call.failIfFatal(failure);
+		}
+		else {
+			ServerFailures.logLate(this.call, failure);
+		}
+	}
+
+	/**
+	 * Return the context in which operators report their exceptions to this call, on any
+	 * thread. The predicate of {@code onErrorContinue} is the only hook that Reactor
+	 * calls before it rethrows a fatal error. It never lets an operator continue.
+	 */
+	private ContextView operatorErrorHook() {
+		ContextView[] hook = { Context.empty() };
+		Mono.deferContextual((context) -> {
+			hook[0] = context;
+			return Mono.empty();
+		}).onErrorContinue((thrown) -> {
+			if (Exceptions.isFatal(thrown) && !isSignalled()) {
+				this.call.failIfFatal(thrown);
+			}
+			return false;
+		}, (thrown, item) -> {
+		}).subscribe(null, null, null, Context.empty());
+		return hook[0];
+	}
+
+	// The error of an inner publisher goes downstream, where the handler may recover
+	private static boolean isSignalled() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.anyMatch((frame) -> frame.getMethodName().equals("onNextInnerError")));
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.server;
 
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 
 import io.micrometer.context.ContextSnapshot;
@@ -77,7 +78,10 @@ final class HandlerInvoker {
 		ServiceMethod method = call.serviceMethod();
 		ContractMethod.Result result = method.contractMethod().result();
 		if (!result.many()) {
-			return result(call, arguments).flux();
+			// The call cancels a future before it cancels this subscription
+			return result(call, arguments)
+				.onErrorResume((ex) -> ex instanceof CancellationException && call.isAbandoned(), (ex) -> Mono.never())
+				.flux();
 		}
 		if (result.style() == ResultStyle.SUSPENDING) {
 			return method.invokeSuspending(arguments).flatMapMany(method::publisher);
@@ -95,12 +99,12 @@ final class HandlerInvoker {
 			try (RpcContext.Scope security = call.setSecurity(false);
 					ContextSnapshot.Scope snapshot = snapshots.setThreadLocalsFrom(subscriber.currentContext());
 					RpcContext.Scope keys = call.labels().log(call.requestId())) {
-				method.publisher(method.invoke(arguments)).subscribe(subscriber);
+				method.publisher(call.invoke(arguments)).subscribe(subscriber);
 			}
 		}
 		else {
 			try (RpcContext.Scope scope = call.makeCurrent(call.context(), false)) {
-				method.publisher(method.invoke(arguments)).subscribe(subscriber);
+				method.publisher(call.invoke(arguments)).subscribe(subscriber);
 			}
 		}
 	}
@@ -128,7 +132,7 @@ final class HandlerInvoker {
 	private static Flux<Object> reactiveResults(ServerCall call, Supplier<@Nullable Object[]> arguments) {
 		ServiceMethod method = call.serviceMethod();
 		return new HandlerResultFlux(call, (context) -> method.publisher(call.isIntercepted()
-				? invokeWithThreadLocals(call, arguments.get(), context) : method.invoke(arguments.get())));
+				? invokeWithThreadLocals(call, arguments.get(), context) : call.invoke(arguments.get())));
 	}
 
 	private static Mono<Object> blockingResult(ServerCall call, Supplier<@Nullable Object[]> arguments) {
@@ -145,7 +149,7 @@ final class HandlerInvoker {
 			}
 		}
 		try (RpcContext.Scope scope = call.makeCurrent(call.context(), true)) {
-			return call.serviceMethod().invoke(arguments);
+			return call.invoke(arguments);
 		}
 	}
 
@@ -155,7 +159,7 @@ final class HandlerInvoker {
 			ContextView context) {
 		try (ContextSnapshot.Scope snapshot = snapshots.setThreadLocalsFrom(context);
 				RpcContext.Scope keys = call.labels().log(call.requestId())) {
-			return call.serviceMethod().invoke(arguments);
+			return call.invoke(arguments);
 		}
 	}
 

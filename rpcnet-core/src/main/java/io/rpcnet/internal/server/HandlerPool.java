@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -37,6 +36,8 @@ final class HandlerPool implements Scheduler {
 
 	private final HandlerQueue queue;
 
+	private final StalledPoolWarning stalled;
+
 	/** The method of the tasks that an application submits itself. */
 	private final ContractQueue.Method other;
 
@@ -58,14 +59,25 @@ final class HandlerPool implements Scheduler {
 
 	HandlerPool(HandlerQueue queue, ThreadFactory threads, Duration idleTime, Scheduler general) {
 		this.queue = queue;
+		this.stalled = new StalledPoolWarning(queue, this);
 		this.other = queue.addMethod("");
 		this.threads = threads;
 		this.idleNanos = idleTime.toNanos();
 		this.general = general;
 	}
 
-	synchronized ContractQueue.Method addMethod(String contract) {
-		return this.queue.addMethod(contract);
+	synchronized HandlerExecutor addMethod(String contract) {
+		return new MethodExecutor(this, this.queue.addMethod(contract));
+	}
+
+	private void setWaiting(boolean waiting) {
+		PoolThread chosen;
+		synchronized (this) {
+			this.queue.setWaiting(waiting);
+			this.stalled.check();
+			chosen = (waiting && !this.disposed) ? chooseThread() : null;
+		}
+		wake(chosen);
 	}
 
 	@Override
@@ -73,14 +85,7 @@ final class HandlerPool implements Scheduler {
 		return schedule(this.other, task, null, null);
 	}
 
-	/**
-	 * Schedule a handler.
-	 * @param call is rejected, now or later, if it would miss its deadline; null if the
-	 * handler must run however long it waits
-	 * @param lent a thread that may run the handler, or null
-	 * @throws RejectedExecutionException if the queue is full, or the pool is disposed
-	 */
-	Disposable schedule(ContractQueue.Method method, Runnable handler, PoolTask.@Nullable Sheddable call,
+	private Disposable schedule(ContractQueue.Method method, Runnable handler, PoolTask.@Nullable Sheddable call,
 			@Nullable LentThread lent) {
 		PoolTask task = new PoolTask(this, method, Schedulers.onSchedule(handler), call);
 		long now = System.nanoTime();
@@ -91,6 +96,7 @@ final class HandlerPool implements Scheduler {
 				throw Exceptions.failWithRejected();
 			}
 			admitted = this.queue.offer(task, now);
+			this.stalled.check();
 			if (lent != null && lent.isAvailable() && this.queue.peek() == task) {
 				this.queue.start();
 				lent.assign(() -> runOnLentThread(task));
@@ -129,7 +135,7 @@ final class HandlerPool implements Scheduler {
 		wake(chosen);
 	}
 
-	private static void runSafely(Runnable step) {
+	static void runSafely(Runnable step) {
 		try {
 			step.run();
 		}
@@ -201,6 +207,20 @@ final class HandlerPool implements Scheduler {
 	@Override
 	public boolean isDisposed() {
 		return this.disposed;
+	}
+
+	private record MethodExecutor(HandlerPool pool, ContractQueue.Method method) implements HandlerExecutor {
+
+		@Override
+		public Disposable schedule(Runnable handler, PoolTask.@Nullable Sheddable call, @Nullable LentThread lent) {
+			return this.pool.schedule(this.method, handler, call, lent);
+		}
+
+		@Override
+		public void setWaiting(boolean waiting) {
+			this.pool.setWaiting(waiting);
+		}
+
 	}
 
 	private final class PoolThread implements Runnable {

@@ -18,6 +18,9 @@ import reactor.core.Exceptions;
  * threads than are left in the reserve. So the contract that has filled the pool gets
  * none, each other contract at most half of the rest, and a contract without a thread
  * gets even the last one.
+ * <p>
+ * Up to a bound, a thread that waits for the response of another call does not count.
+ * Otherwise, services that call each other back would deadlock.
  */
 final class HandlerQueue {
 
@@ -26,6 +29,8 @@ final class HandlerQueue {
 	private final int threads;
 
 	private final int reserve;
+
+	private final int compensated;
 
 	private final long capacity;
 
@@ -40,15 +45,22 @@ final class HandlerQueue {
 
 	private int running;
 
+	/** The running handlers that wait for a response. */
+	private int blocked;
+
+	private long endedWaits;
+
 	/**
 	 * Create an empty queue.
 	 * @param threads the number of regular threads
 	 * @param reserve the number of reserve threads
+	 * @param compensated the number of waiting threads that further threads replace
 	 * @param capacity the number of calls that may wait
 	 */
-	HandlerQueue(int threads, int reserve, long capacity, int processors) {
+	HandlerQueue(int threads, int reserve, int compensated, long capacity, int processors) {
 		this.threads = threads;
 		this.reserve = reserve;
+		this.compensated = compensated;
 		this.capacity = capacity;
 		this.processors = processors;
 	}
@@ -67,7 +79,7 @@ final class HandlerQueue {
 	boolean offer(PoolTask task, long now) {
 		ContractQueue contract = task.method.contract;
 		boolean idle = contract.first() == null;
-		long beyond = (long) this.queued + this.running - this.threads;
+		long beyond = (long) this.queued + busy() - this.threads;
 		boolean waits = beyond >= 0 && !(idle && mayUseReserve(contract));
 		if (waits && beyond >= this.capacity) {
 			throw Exceptions.failWithRejected("The queue of blocking handlers is full");
@@ -92,7 +104,30 @@ final class HandlerQueue {
 	}
 
 	private boolean mayUseReserve(ContractQueue contract) {
-		return contract.running() < Math.min(this.reserve, (long) this.threads + this.reserve - this.running);
+		return contract.running() < Math.min(this.reserve, (long) this.threads + this.reserve - busy());
+	}
+
+	private int busy() {
+		return this.running - Math.min(this.blocked, this.compensated);
+	}
+
+	int running() {
+		return this.running;
+	}
+
+	/** Record that a running handler begins or ends to wait for responses. */
+	void setWaiting(boolean waiting) {
+		this.blocked += waiting ? 1 : -1;
+		this.endedWaits += waiting ? 0 : 1;
+	}
+
+	long endedWaits() {
+		return this.endedWaits;
+	}
+
+	/** Return whether no queued call can start before a response arrives. */
+	boolean isStalled() {
+		return this.queued > 0 && this.blocked == this.running && busy() >= this.threads;
 	}
 
 	/** Return the task that may start next, or null if there is none. */
@@ -104,7 +139,7 @@ final class HandlerQueue {
 				best = candidate;
 			}
 		}
-		return (best != null && (this.running < this.threads || mayUseReserve(best.method.contract))) ? best : null;
+		return (best != null && (busy() < this.threads || mayUseReserve(best.method.contract))) ? best : null;
 	}
 
 	private static boolean precedes(PoolTask one, PoolTask other) {

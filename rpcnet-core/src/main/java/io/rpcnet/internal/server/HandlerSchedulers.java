@@ -25,23 +25,36 @@ public final class HandlerSchedulers {
 
 	private static final int RESERVE_THREADS = 8;
 
+	private static final int COMPENSATING_THREADS = 256;
+
 	private HandlerSchedulers() {
 	}
 
 	public static Scheduler virtual() {
-		return Schedulers.fromExecutorService(executor(new VirtualThreadTaskExecutor(NAME + "-")), NAME);
+		TaskExecutor threads = new VirtualThreadTaskExecutor(NAME + "-");
+		int carriers = Integer.getInteger("jdk.virtualThreadScheduler.parallelism",
+				Runtime.getRuntime().availableProcessors());
+		return new VirtualHandlers(threads, new CarrierQueue(carriers),
+				Schedulers.fromExecutorService(executor(threads), NAME));
+	}
+
+	/** Return whether a scheduler is RpcNet's own for virtual threads. */
+	public static boolean isVirtual(Scheduler scheduler) {
+		return scheduler instanceof VirtualHandlers;
 	}
 
 	/**
 	 * Create a pool of platform threads.
-	 * @param maxThreads a hard limit, or null for the default size and a reserve
+	 * @param maxThreads a hard limit, or null for the default size and further threads on
+	 * demand
 	 * @param queueCapacity how many calls may wait for each thread
 	 */
 	public static Scheduler bounded(@Nullable Integer maxThreads, int queueCapacity) {
 		int threads = (maxThreads != null) ? maxThreads : Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE;
 		ThreadFactory factory = threadFactory();
 		return new HandlerPool(
-				new HandlerQueue(threads, (maxThreads != null) ? 0 : RESERVE_THREADS, (long) threads * queueCapacity,
+				new HandlerQueue(threads, (maxThreads != null) ? 0 : RESERVE_THREADS,
+						(maxThreads != null) ? 0 : COMPENSATING_THREADS, (long) threads * queueCapacity,
 						Runtime.getRuntime().availableProcessors()),
 				factory, Duration.ofSeconds(IDLE_SECONDS),
 				Schedulers.newBoundedElastic(threads, queueCapacity, factory, IDLE_SECONDS));

@@ -33,6 +33,13 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	/** Frees the slots of a cancelled handler. Published by the change to CANCELLED. */
 	private @Nullable Runnable release;
 
+	/** The calls of the handler that have not ended. Changed only with this monitor. */
+	private int nested;
+
+	private volatile boolean returned;
+
+	private volatile boolean hasWaited;
+
 	private HandlerTask(ServerCall call, Callable<@Nullable Object> handler, MonoSink<Object> sink) {
 		this.call = call;
 		this.handler = handler;
@@ -54,8 +61,9 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	private Disposable submit() {
 		try {
 			// The caller of a one-way call would not learn of a rejection
-			return this.call.serviceMethod()
-				.schedule(this, (this.call.isLimited() && !this.call.isOneWay()) ? this : null, this.call.lentThread());
+			ServiceMethod method = this.call.serviceMethod();
+			boolean sheddable = this.call.isLimited() && !this.call.isOneWay() && method.isRejectedEarly();
+			return method.executor().schedule(this, sheddable ? this : null, this.call.lentThread());
 		}
 		catch (RejectedExecutionException ex) {
 			this.call.recordHandlerRejected();
@@ -105,6 +113,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		}
 		else if (compareAndSet(QUEUED, RUNNING)) {
 			this.call.recordHandlerStarted();
+			this.call.track(this);
 			invoke();
 		}
 	}
@@ -118,6 +127,11 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		catch (Throwable ex) {
 			failure = ex;
 		}
+		this.returned = true;
+		// beginWait() writes and reads in the opposite order
+		if (this.hasWaited) {
+			endWaits(Integer.MAX_VALUE);
+		}
 		if (!compareAndSet(RUNNING, DONE)) {
 			endCancelled(result, failure);
 		}
@@ -126,6 +140,27 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		}
 		else {
 			this.sink.success(result);
+		}
+	}
+
+	/** Record that the handler has made a call, and return what ends the wait for it. */
+	synchronized @Nullable Runnable beginWait() {
+		this.hasWaited = true;
+		if (this.returned) {
+			return null;
+		}
+		if (this.nested++ == 0) {
+			this.call.serviceMethod().executor().setWaiting(true);
+		}
+		return () -> endWaits(1);
+	}
+
+	private synchronized void endWaits(int count) {
+		if (this.nested > 0) {
+			this.nested = Math.max(0, this.nested - count);
+			if (this.nested == 0) {
+				this.call.serviceMethod().executor().setWaiting(false);
+			}
 		}
 	}
 

@@ -38,15 +38,23 @@ public final class InterruptPolicy {
 	}
 
 	/**
-	 * Read the policy, and log it if the default applies because of a database.
+	 * Read the policy. Log it if the default applies because of a database, or is risky.
+	 * @param virtual whether blocking handlers run on virtual threads
 	 */
 	public static InterruptPolicy read(HandlerProperties properties, HandlerSettings settings,
-			ConfigurableListableBeanFactory beans, RouteTable routes) {
+			ConfigurableListableBeanFactory beans, RouteTable routes, boolean virtual) {
 		Boolean configured = properties.interruptOnCancel();
 		String database = (configured != null) ? null : findDatabaseBean(beans);
 		InterruptPolicy policy = new InterruptPolicy((configured != null) ? configured : (database == null), settings);
-		if (database != null && routes.applicationMethods()
-			.anyMatch((method) -> method.mayBlock() && policy.configured(method.contractMethod()) == null)) {
+		boolean defaulted = configured == null && routes.applicationMethods()
+			.anyMatch((method) -> method.mayBlock() && policy.configured(method.contractMethod()) == null);
+		if (defaulted && database == null && virtual) {
+			logger.warn("Blocking handlers run on virtual threads, and are interrupted when their call is cancelled "
+					+ "or times out. An interrupt closes the socket that a virtual thread is using, even if other "
+					+ "calls share it. Set 'rpcnet.server.handlers.interrupt-on-cancel' to false if handlers share "
+					+ "connections, or to true to remove this warning");
+		}
+		else if (defaulted && database != null) {
 			logger.info("Blocking handlers are not interrupted when their call is cancelled, because the application "
 					+ "has a DataSource or a transaction manager (bean '{}'). To interrupt them, set "
 					+ "'rpcnet.server.handlers.interrupt-on-cancel' to true", database);

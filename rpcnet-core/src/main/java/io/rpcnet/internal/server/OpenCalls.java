@@ -47,8 +47,8 @@ public final class OpenCalls {
 	}
 
 	/**
-	 * Return the blocking handlers that are still running although their call has ended.
-	 * A handler is added here before its call stops being open.
+	 * Return the blocking handlers and futures that are still running although their call
+	 * has ended. A handler is added here before its call stops being open.
 	 * @return the number of handlers, by route
 	 */
 	public Map<String, Integer> cancelledHandlers() {

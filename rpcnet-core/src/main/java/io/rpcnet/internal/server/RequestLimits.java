@@ -60,12 +60,25 @@ public final class RequestLimits {
 		 * @return frees the slots, to be run once
 		 */
 		Runnable hold(ServiceMethod called) {
+			this.own.takeBeyondLimit();
+			Runnable others = holdForFuture(called);
+			return () -> {
+				this.own.giveBack();
+				others.run();
+			};
+		}
+
+		/**
+		 * Take the same slots, except that of the connection. A future may never
+		 * complete, and must not use up a limit that the application has not set.
+		 * @return frees the slots, to be run once
+		 */
+		Runnable holdForFuture(ServiceMethod called) {
 			ContractMethod method = called.contractMethod();
 			HandlerLimits.Limit limit = called.limit();
 			boolean counted = method.interaction() != Interaction.REQUEST_CHANNEL
 					&& !Contract.isBuiltIn(method.route());
 			Slots total = counted ? this.shared : null;
-			this.own.takeBeyondLimit();
 			if (total != null) {
 				total.takeBeyondLimit();
 			}
@@ -74,7 +87,6 @@ public final class RequestLimits {
 			}
 			this.open.addCancelledHandler(method.route());
 			return () -> {
-				this.own.giveBack();
 				if (total != null) {
 					total.giveBack();
 				}

@@ -224,13 +224,14 @@ public final class RouteTable {
 	}
 
 	/**
-	 * Choose which blocking handlers are interrupted when their call is cancelled, and
-	 * how many calls each method handles at once.
+	 * Choose which blocking handlers are interrupted when their call is cancelled, how
+	 * many calls each method handles at once, and whether slow queues reject calls.
 	 */
-	public void apply(InterruptPolicy policy, HandlerLimits limits) {
+	public void apply(InterruptPolicy policy, HandlerLimits limits, boolean earlyRejection) {
 		methods().forEach((method) -> {
 			method.interruptOnCancel(policy.interrupts(method.contractMethod()));
 			method.limit(limits.of(method.contractMethod()));
+			method.rejectEarly(earlyRejection);
 		});
 	}
 

@@ -2,13 +2,12 @@ package io.rpcnet.internal.server;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import java.util.concurrent.CompletionStage;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
-import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
@@ -26,6 +25,7 @@ import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CallerContexts;
@@ -37,10 +37,7 @@ import io.rpcnet.service.RpcServerInterceptor;
  * One incoming call: its method, caller, context and deadline. {@link RpcResponder} opens
  * the call, and {@link ServerCallMono} or {@link ServerCallFlux} runs it.
  */
-final class ServerCall extends MonitoredServerCall implements RpcServerInterceptor.Call {
-
-	private static final AtomicReferenceFieldUpdater<ServerCall, HandlerLimits.@Nullable Limit> TAKEN = AtomicReferenceFieldUpdater
-		.newUpdater(ServerCall.class, HandlerLimits.Limit.class, "taken");
+final class ServerCall extends RunningCall implements RpcServerInterceptor.Call {
 
 	private final ServerRuntime runtime;
 
@@ -49,8 +46,6 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 	private final ConnectionLabels connection;
 
 	private final CallAdmission admission;
-
-	private final RequestLimits.Connection limits;
 
 	private @Nullable CallMetadata metadata;
 
@@ -66,7 +61,11 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 
 	private boolean oneWay;
 
-	private boolean limited;
+	/** Changes after the call is opened only if the deadline limits just the start. */
+	private volatile boolean limited;
+
+	/** Whether the deadline has passed before the handler of a one-way call started. */
+	private boolean expiredBeforeStart;
 
 	private long deadline;
 
@@ -76,18 +75,14 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 
 	private volatile boolean callerFailed;
 
-	private volatile boolean abandoned;
-
-	/** The limit of the method or its contract, while this call holds a slot of it. */
-	private volatile HandlerLimits.@Nullable Limit taken;
-
 	ServerCall(ServerRuntime runtime, RpcPeer peer, ConnectionLabels connection, CallAdmission admission,
 			RequestLimits.Connection limits) {
+		super(limits);
 		this.runtime = runtime;
 		this.peer = peer;
 		this.connection = connection;
 		this.admission = admission;
-		this.limits = limits;
+
 	}
 
 	/**
@@ -162,8 +157,10 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 	}
 
 	private RpcContext context(CallLabels named, CallMetadata read) {
-		return InternalRpcContext.incoming(named, read.requestId(), read.entries(), this.peer.address(),
+		RpcContext created = InternalRpcContext.incoming(named, read.requestId(), read.entries(), this.peer.address(),
 				this.admission.identity(this.caller, read.token()), this.limited, this.deadline);
+		InternalRpcContext.link(created, this);
+		return created;
 	}
 
 	/**
@@ -220,6 +217,7 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 		return opened(this.context);
 	}
 
+	@Override
 	ServiceMethod serviceMethod() {
 		return opened(this.method);
 	}
@@ -249,16 +247,12 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 	@Override
 	void onEnd() {
 		giveBackSlot();
-		if (this.limited && !this.abandoned && this.context != null) {
-			InternalRpcContext.liftDeadline(this.context);
+		if (this.context != null) {
+			InternalRpcContext.link(this.context, null);
+			if (this.limited && !isAbandoned()) {
+				InternalRpcContext.liftDeadline(this.context);
+			}
 		}
-	}
-
-	/**
-	 * Return whether the call was cancelled or its deadline has passed.
-	 */
-	boolean isAbandoned() {
-		return this.abandoned;
 	}
 
 	/**
@@ -304,8 +298,37 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 
 	/** Record that the arguments are read, so that the handler is invoked next. */
 	void acceptArguments() {
+		if (limitsOnlyStart()) {
+			liftDeadline();
+		}
 		recordArgumentsRead();
 		this.admission.origin().confirm();
+	}
+
+	private boolean limitsOnlyStart() {
+		return this.oneWay && opened(this.metadata).defaultTimeout();
+	}
+
+	private synchronized void liftDeadline() {
+		if (this.expiredBeforeStart) {
+			throw deadlineExceeded();
+		}
+		this.limited = false;
+		InternalRpcContext.liftDeadline(context());
+	}
+
+	/**
+	 * Decide whether the call ends because its deadline has passed. A one-way call with
+	 * the default timeout either expires or starts, but never both.
+	 */
+	boolean tryExpire() {
+		if (!limitsOnlyStart()) {
+			return true;
+		}
+		synchronized (this) {
+			this.expiredBeforeStart = this.limited;
+			return this.limited;
+		}
 	}
 
 	/** Return a thread that may run the blocking handler, or null. */
@@ -346,63 +369,21 @@ final class ServerCall extends MonitoredServerCall implements RpcServerIntercept
 		return payload;
 	}
 
-	/**
-	 * Mark the call as cancelled or timed out.
-	 */
+	@Override
 	void abandon() {
-		this.abandoned = true;
 		InternalRpcContext.cancel(context());
+		super.abandon();
 	}
 
-	/**
-	 * Count this call for the concurrency limits of its method and contract, until it
-	 * ends.
-	 * @return the failure if a limit is reached, or null
-	 */
-	@Nullable RpcException takeSlot() {
-		HandlerLimits.Limit limit = serviceMethod().limit();
-		// An interceptor may invoke the handler more than once
-		if (limit == null || this.taken != null) {
-			return null;
+	/** Invoke the Java method on this thread. */
+	@Nullable Object invoke(@Nullable Object[] arguments) {
+		ServiceMethod called = serviceMethod();
+		Object result = called.invoke(arguments);
+		if (called.contractMethod().result().style() == ResultStyle.FUTURE
+				&& result instanceof CompletionStage<?> future) {
+			track(future);
 		}
-		HandlerLimits.Limit reached = limit.tryTake();
-		if (reached != null) {
-			return reject(reached.message());
-		}
-		if (!TAKEN.compareAndSet(this, null, limit)) {
-			limit.giveBack();
-		}
-		else if (hasEnded()) {
-			giveBackSlot();
-		}
-		return null;
-	}
-
-	private void giveBackSlot() {
-		HandlerLimits.Limit limit = (this.taken != null) ? TAKEN.getAndSet(this, null) : null;
-		if (limit != null) {
-			limit.giveBack();
-		}
-	}
-
-	/** Record that the handler will not run, and return the failure for the caller. */
-	RpcException reject(String message) {
-		recordHandlerRejected();
-		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message, RpcStatus.RESOURCE_EXHAUSTED.type(), true, null,
-				null);
-	}
-
-	/**
-	 * Let the handler count for the limits and the drain after the end of this call.
-	 * @return frees the slots, to be run once when the handler has returned
-	 */
-	Runnable holdSlots() {
-		return this.limits.hold(serviceMethod());
-	}
-
-	/** Interrupt the running handler of this cancelled call. */
-	void interrupt(Disposable handler) {
-		this.limits.open().interrupt(handler::dispose);
+		return result;
 	}
 
 	private Payload encode(ValueCodec codec, Object value) {

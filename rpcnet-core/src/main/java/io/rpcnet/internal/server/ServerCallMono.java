@@ -90,6 +90,11 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	}
 
 	@Override
+	protected final boolean tryExpire() {
+		return this.call.tryExpire();
+	}
+
+	@Override
 	protected final void ended(boolean answered) {
 		if (!answered) {
 			this.call.abandon();
@@ -136,6 +141,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected Context context(Context context) {
+			call().respondWith(this);
 			return new HandlerContext(context, call());
 		}
 

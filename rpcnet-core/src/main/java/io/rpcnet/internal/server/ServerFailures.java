@@ -2,6 +2,7 @@ package io.rpcnet.internal.server;
 
 import java.io.InterruptedIOException;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,6 +61,12 @@ final class ServerFailures {
 		if (!call.hasReachedHandler() || isRejection(mapped)) {
 			reportDropped(call, mapped);
 		}
+		else if (call.isAbandoned() && mapped.status() == RpcStatus.DEADLINE_EXCEEDED) {
+			reportInterrupted(call,
+					("Its timeout of %d ms has passed. Raise the timeout of the caller or the method, "
+							+ "or leave it at its default to let the handler finish")
+						.formatted(TimeUnit.NANOSECONDS.toMillis(call.deadline() - call.started())));
+		}
 		else {
 			logger.debug("One-way call to '{}' failed with {}, request id {}: {}", Printable.text(call.route()),
 					mapped.status(), call.requestId(), Printable.text(mapped.getMessage()));
@@ -78,6 +85,15 @@ final class ServerFailures {
 		call.recordCancellation();
 		if (!call.hasReachedHandler()) {
 			reportDropped(call, DroppedOneWayCalls.cutOff());
+		}
+		else {
+			reportInterrupted(call, "It was still running when 'rpcnet.lifecycle.drain-timeout' elapsed");
+		}
+	}
+
+	private static void reportInterrupted(ServerCall call, String reason) {
+		if (call.serviceMethod().isStoppedOnCancel()) {
+			call.runtime().dropped().reportInterrupted(call.route(), call.requestId(), reason);
 		}
 	}
 

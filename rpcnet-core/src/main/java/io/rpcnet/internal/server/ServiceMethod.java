@@ -7,14 +7,14 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
-import reactor.core.Disposable;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -52,10 +52,9 @@ final class ServiceMethod {
 
 	private final MethodCodecs codecs;
 
-	private final Scheduler handlers;
+	private final HandlerExecutor executor;
 
-	/** Null unless the handlers run on RpcNet's own pool. */
-	private final ContractQueue.@Nullable Method queue;
+	private final boolean async;
 
 	private final MethodMonitor monitor;
 
@@ -66,6 +65,8 @@ final class ServiceMethod {
 	private volatile @Nullable AccessRule rule;
 
 	private volatile boolean interruptedOnCancel;
+
+	private volatile boolean rejectedEarly = true;
 
 	private volatile HandlerLimits.@Nullable Limit limit;
 
@@ -78,8 +79,10 @@ final class ServiceMethod {
 		this.handle = handle(method.javaMethod(), service);
 		this.codecs = new MethodCodecs(method, formats);
 		this.codecs.check(method);
-		this.handlers = handlers;
-		this.queue = (handlers instanceof HandlerPool pool && this.mayBlock) ? pool.addMethod(method.service()) : null;
+		// Only methods that use the pool get a place in its queue
+		this.executor = this.mayBlock ? HandlerExecutor.of(handlers, method.service())
+				: (handler, call, lent) -> handlers.schedule(handler);
+		this.async = method.result().style() == ResultStyle.FUTURE && isAsync(method.javaMethod(), service);
 		this.monitor = monitor.monitor(Side.SERVER, method);
 		this.contract = method.service();
 		this.name = method.name();
@@ -101,6 +104,12 @@ final class ServiceMethod {
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException("Method %s is not accessible".formatted(method), ex);
 		}
+	}
+
+	private static boolean isAsync(Method method, Object service) {
+		Class<?> type = AopUtils.getTargetClass(service);
+		return AnnotatedElementUtils.hasAnnotation(AopUtils.getMostSpecificMethod(method, type), Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(type, Async.class);
 	}
 
 	ContractMethod contractMethod() {
@@ -147,15 +156,17 @@ final class ServiceMethod {
 		return this.monitor;
 	}
 
-	/**
-	 * Run a blocking handler on the handler scheduler.
-	 * @param call the call if it may be rejected because of its deadline, or null
-	 * @param lent a thread that may run the handler, or null
-	 * @throws RejectedExecutionException if the scheduler is at capacity
-	 */
-	Disposable schedule(Runnable handler, PoolTask.@Nullable Sheddable call, @Nullable LentThread lent) {
-		return (this.queue != null) ? ((HandlerPool) this.handlers).schedule(this.queue, handler, call, lent)
-				: this.handlers.schedule(handler);
+	HandlerExecutor executor() {
+		return this.executor;
+	}
+
+	void rejectEarly(boolean reject) {
+		this.rejectedEarly = reject;
+	}
+
+	/** Return whether a call that would miss its deadline is rejected. */
+	boolean isRejectedEarly() {
+		return this.rejectedEarly;
 	}
 
 	void limit(HandlerLimits.@Nullable Limit limit) {
@@ -174,6 +185,20 @@ final class ServiceMethod {
 	/** Return whether cancelling a call interrupts the method if it blocks. */
 	boolean isInterruptedOnCancel() {
 		return this.interruptedOnCancel;
+	}
+
+	/**
+	 * Return whether cancelling a call cancels the future of its handler. That skips the
+	 * remaining stages, but would not stop an {@code @Async} method, and hide its end.
+	 */
+	boolean cancelsFuture() {
+		return this.interruptedOnCancel && !this.async;
+	}
+
+	/** Return whether cancelling a call stops its handler. */
+	boolean isStoppedOnCancel() {
+		return (this.method.result().style() == ResultStyle.FUTURE) ? cancelsFuture()
+				: !this.mayBlock || this.interruptedOnCancel;
 	}
 
 	/**
@@ -218,8 +243,8 @@ final class ServiceMethod {
 		if (style == ResultStyle.PLAIN || (style == ResultStyle.FUTURE && result == null)) {
 			return Mono.justOrEmpty(result);
 		}
-		// Cancelling a future skips its remaining stages, and hides their failure
-		if (style == ResultStyle.FUTURE && !this.interruptedOnCancel && result instanceof CompletionStage<?> stage) {
+		// The call decides whether to cancel the future
+		if (style == ResultStyle.FUTURE && result instanceof CompletionStage<?> stage) {
 			return Mono.fromFuture(stage.toCompletableFuture(), true);
 		}
 		ReactiveAdapter adapter = this.method.result().adapter();

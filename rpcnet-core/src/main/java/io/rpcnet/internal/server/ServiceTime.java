@@ -15,6 +15,9 @@ final class ServiceTime {
 	/** The mean of a backlog follows about this many calls. */
 	private static final int AVERAGED = 100;
 
+	/** By this factor, calls are too slow for the load alone to be the cause. */
+	private static final int SLOWDOWN = 10;
+
 	private final int roundSize;
 
 	/** The mean of each recent round, in nanoseconds. 0 until it is measured. */
@@ -29,6 +32,9 @@ final class ServiceTime {
 	private long sum;
 
 	private long minimum = Long.MAX_VALUE;
+
+	/** The mean when the backlog began, or 0 if it is unknown. */
+	private long usual;
 
 	private int backlogCount;
 
@@ -65,9 +71,15 @@ final class ServiceTime {
 
 	/** Estimate 0 until further calls have finished, because a new backlog has begun. */
 	void beginBacklog() {
+		this.usual = lowest(this.means, Long.MAX_VALUE);
 		this.backlogCount = 0;
 		this.backlogMean = 0;
 		this.backlogBound = 0;
+	}
+
+	/** Return whether calls take many times as long as before the backlog. */
+	boolean hasSlowedDown() {
+		return this.usual > 0 && mean() / SLOWDOWN > this.usual;
 	}
 
 	/** Return the mean time of a call in nanoseconds, or 0 if it is unknown. */

@@ -37,13 +37,15 @@ import io.rpcnet.RpcException;
  * which only confirms that the call was passed on
  * @param repeatable whether the call may be sent to several nodes, although one may have
  * executed it
+ * @param defaultTimeout whether the remaining time of a one-way call is only the default,
+ * and so does not limit a handler that has started
  * @see RouteMetadata
  * @see "RSocket extensions: Composite Metadata, Routing, Per-Stream Data MIME Types"
  */
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
 		@Nullable Duration remaining, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
-		boolean fromRegion, boolean oneWay, boolean repeatable) {
+		boolean fromRegion, boolean oneWay, boolean repeatable, boolean defaultTimeout) {
 
 	/**
 	 * The MIME type of composite metadata, the only supported type.
@@ -87,6 +89,8 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 	static final int REGION_ITEM = 7;
 
 	static final int ONE_WAY_ITEM = 8;
+
+	static final int DEFAULT_TIMEOUT_ITEM = 9;
 
 	/**
 	 * Create a random request id.

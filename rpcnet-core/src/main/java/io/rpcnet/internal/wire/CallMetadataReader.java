@@ -73,6 +73,8 @@ final class CallMetadataReader {
 
 	private boolean repeatable;
 
+	private boolean defaultTimeout;
+
 	CallMetadataReader(byte[] bytes, RouteNames known) {
 		this.bytes = bytes;
 		this.known = known;
@@ -86,7 +88,7 @@ final class CallMetadataReader {
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remaining,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
-				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable);
+				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.defaultTimeout);
 	}
 
 	private int entry(int start, int end) {
@@ -244,6 +246,9 @@ final class CallMetadataReader {
 		}
 		else if (type == CallMetadata.ONE_WAY_ITEM) {
 			this.oneWay = true;
+		}
+		else if (type == CallMetadata.DEFAULT_TIMEOUT_ITEM) {
+			this.defaultTimeout = true;
 		}
 	}
 

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.rsocket.frame.FrameLengthCodec;
 import io.rsocket.metadata.WellKnownMimeType;
 import org.jspecify.annotations.Nullable;
 
@@ -176,22 +177,35 @@ public final class RouteMetadata {
 
 	private static void writeEntry(ByteBuf out, String mimeType, String text) {
 		byte[] content = text.getBytes(StandardCharsets.UTF_8);
+		if (content.length > FrameLengthCodec.FRAME_LENGTH_MASK) {
+			throw new RpcException(RpcStatus.INVALID_ARGUMENT, "The metadata entry '%s' is longer than %d bytes."
+				.formatted(mimeType, FrameLengthCodec.FRAME_LENGTH_MASK));
+		}
 		MetadataEntry.writeHeader(out, mimeType, content.length).writeBytes(content);
 	}
 
 	/**
-	 * Where a request goes.
+	 * Where a request goes, and how its receiver must treat it.
 	 */
 	public enum Destination {
 
 		/** To a node of the caller's region. */
 		THIS_REGION(new byte[0]),
 
+		/**
+		 * To a node of the caller's region, as a one-way call with the default timeout.
+		 */
+		THIS_REGION_DEFAULT_TIMEOUT(new byte[] { CallMetadata.DEFAULT_TIMEOUT_ITEM, 0 }),
+
 		/** To a director of another region. */
 		OTHER_REGION(new byte[] { CallMetadata.REGION_ITEM, 0 }),
 
 		/** To a director of another region, which confirms this one-way call. */
-		OTHER_REGION_ONE_WAY(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0 });
+		OTHER_REGION_ONE_WAY(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0 }),
+
+		/** The same, for a call with the default timeout. */
+		OTHER_REGION_DEFAULT_TIMEOUT(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0,
+				CallMetadata.DEFAULT_TIMEOUT_ITEM, 0 });
 
 		private final byte[] items;
 

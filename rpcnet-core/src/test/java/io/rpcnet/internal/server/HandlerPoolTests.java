@@ -159,7 +159,7 @@ class HandlerPoolTests {
 	}
 
 	private void start(Duration idleTime, int capacity) {
-		this.pool = new HandlerPool(new HandlerQueue(THREADS, 0, capacity, 2), (task) -> {
+		this.pool = new HandlerPool(new HandlerQueue(THREADS, 0, 0, capacity, 2), (task) -> {
 			Thread thread = new Thread(task);
 			this.threads.removeIf((known) -> known.getState() == Thread.State.TERMINATED);
 			this.threads.add(thread);

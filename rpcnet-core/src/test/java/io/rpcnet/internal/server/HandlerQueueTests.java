@@ -159,6 +159,35 @@ class HandlerQueueTests {
 		assertThat(count(offer(1500, 1, 35, () -> 4), Outcome.IN_TIME)).isGreaterThan((int) (0.8 * 500 * 5));
 	}
 
+	@Test
+	void slowDependencyThatRecoversWithinTheTimeoutCostsNoCall() {
+		assertThat(count(slowSpell(6), Outcome.IN_TIME)).isEqualTo(2000);
+	}
+
+	@Test
+	void rejectionsStopAsSoonAsASlowDependencyHasRecovered() {
+		List<Call> calls = slowSpell(15);
+		assertThat(count(calls.subList(0, 1500), Outcome.SHED)).isPositive();
+		// The last slow calls hold their threads for another 1.6 s
+		assertThat(count(calls.subList(1660, 2000), Outcome.IN_TIME)).isEqualTo(340);
+	}
+
+	/**
+	 * Send 100 calls a second for 20 seconds, the first of which meet a slow dependency.
+	 */
+	private List<Call> slowSpell(int seconds) {
+		this.node.burst("a", 100, NO_DEADLINE, () -> 10);
+		this.node.finishAll();
+		this.node.slowUntil = this.node.now + seconds * 1000 * MILLIS;
+		List<Call> calls = new ArrayList<>();
+		for (int i = 0; i < 2000; i++) {
+			calls.addAll(this.node.burst("a", 1, 10_000, () -> 10));
+			this.node.advance(10 * MILLIS);
+		}
+		this.node.finishAll();
+		return calls;
+	}
+
 	/** Send calls at random times for five seconds. */
 	private List<Call> offer(int perSecond, int contracts, int timeout, IntSupplier millis) {
 		List<Call> calls = new ArrayList<>();
@@ -224,8 +253,11 @@ class HandlerQueueTests {
 
 		private long now = -5000 * MILLIS;
 
+		/** Until then, a call takes 1.6 s. */
+		private long slowUntil = Long.MIN_VALUE;
+
 		Simulation(int threads, int reserve, int capacity) {
-			this.queue = new HandlerQueue(threads, reserve, capacity, PROCESSORS);
+			this.queue = new HandlerQueue(threads, reserve, 0, capacity, PROCESSORS);
 		}
 
 		List<Call> burst(String contract, int count, int timeout, IntSupplier millis) {
@@ -251,6 +283,7 @@ class HandlerQueueTests {
 				Call call = this.calls.remove(task);
 				call.outcome = Outcome.RUNNING;
 				call.started = this.now;
+				call.work = (this.now < this.slowUntil) ? 1600 * MILLIS : call.work;
 				call.end = this.now + (this.computes
 						? call.work * Math.max(PROCESSORS, this.running.size() + 1) / PROCESSORS : call.work);
 				task.cpuNanos = this.computes ? call.work : 0;

@@ -44,7 +44,7 @@ class CallMetadataTests {
 				Map.of("text/x.tenant", "acme"));
 		assertThat(CallMetadata.decode(written))
 			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json", Duration.ofMillis(1500), null, null,
-					Map.of(), Map.of("text/x.tenant", "acme"), null, null, null, false, false, true));
+					Map.of(), Map.of("text/x.tenant", "acme"), null, null, null, false, false, true, false));
 	}
 
 	@Test
@@ -93,7 +93,7 @@ class CallMetadataTests {
 	@Test
 	void whatIsNotSaidIsNotRead() {
 		assertThat(CallMetadata.decode(metadata())).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, null, null,
-				null, Map.of(), Map.of(), null, null, null, false, false, false));
+				null, Map.of(), Map.of(), null, null, null, false, false, false, false));
 	}
 
 	@Test

@@ -16,12 +16,14 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.client.CallSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.server.HttpAcceptor;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.RouteMetadata;
+import io.rpcnet.internal.wire.RouteMetadata.Destination;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -94,6 +96,11 @@ final class HttpCall {
 		return this.timeout != null || method.interaction() != Interaction.REQUEST_STREAM;
 	}
 
+	private boolean hasDefaultTimeout(OfferedMethod method) {
+		return method.interaction() == Interaction.FIRE_AND_FORGET && this.timeout == null
+				&& this.parts.settings().timeout().equals(CallSettings.DEFAULT_TIMEOUT);
+	}
+
 	private Mono<Request> readRequest(OfferedMethod method) {
 		this.head.requireNoArgumentInQuery(method.parameters().keySet());
 		return this.responder.body()
@@ -121,7 +128,7 @@ final class HttpCall {
 		ByteBuf metadata = method.route()
 			.encode(this.responder.requestId(), hasDeadline(method) ? remaining().toMillis() : RouteMetadata.ANY_TIME,
 					this.head.trace(), Map.of(), Map.of(), (this.caller == null) ? this.head.token() : null,
-					RouteMetadata.Destination.THIS_REGION);
+					hasDefaultTimeout(method) ? Destination.THIS_REGION_DEFAULT_TIMEOUT : Destination.THIS_REGION);
 		return new Request(method, OwnedPayload.of(data, metadata));
 	}
 

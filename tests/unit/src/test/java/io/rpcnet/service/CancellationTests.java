@@ -200,8 +200,10 @@ class CancellationTests {
 		Disposable call = usual.accounts().failElsewhere().subscribe();
 		Awaitility.await().atMost(SOON).until(() -> usual.gate().elsewhere.getNumberOfDependents() > 0);
 		call.dispose();
-		usual.finishHandlers();
+		Awaitility.await().atMost(SOON).until(() -> usual.calls().requests() == 0);
+		assertThat(usual.calls().cancelledHandlers()).containsKey("bank.Accounts.failElsewhere");
 		usual.gate().elsewhere.completeExceptionally(new IllegalStateException("The export has failed"));
+		usual.finishHandlers();
 		awaitLog(output, "'bank.Accounts.failElsewhere' " + LATE_FAILURE, "The export has failed");
 	}
 

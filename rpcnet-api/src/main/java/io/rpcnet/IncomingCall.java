@@ -1,0 +1,29 @@
+package io.rpcnet;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An incoming call that has not ended, as its handler's threads and outgoing calls reach
+ * it. Not for applications.
+ *
+ * @since 0.1.0
+ */
+@Internal
+public interface IncomingCall {
+
+	/**
+	 * Fail the call if an exception has broken its reactive pipeline. Reactor rethrows
+	 * such an exception on the current thread, instead of signalling it to the
+	 * subscriber.
+	 * @param thrown any exception that was thrown while a thread worked for the call
+	 */
+	void failIfFatal(Throwable thrown);
+
+	/**
+	 * Record that the handler has made a call, and may be waiting for its response.
+	 * @return ends the wait, to be run once; null if the handler holds no thread of a
+	 * pool
+	 */
+	@Nullable Runnable beginWait();
+
+}

@@ -1,0 +1,157 @@
+package io.rpcnet.internal.server;
+
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.Exceptions;
+
+import io.rpcnet.IncomingCall;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.UserCodeErrors;
+
+/**
+ * The part of a {@link ServerCall} that tracks the work of its handler: the slots that it
+ * holds, its thread and its future. A superclass, so that a call stays one allocation.
+ */
+abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
+
+	private static final AtomicReferenceFieldUpdater<RunningCall, HandlerLimits.@Nullable Limit> TAKEN = AtomicReferenceFieldUpdater
+		.newUpdater(RunningCall.class, HandlerLimits.Limit.class, "taken");
+
+	private static final AtomicReferenceFieldUpdater<RunningCall, @Nullable Object> WORK = AtomicReferenceFieldUpdater
+		.newUpdater(RunningCall.class, Object.class, "work");
+
+	private final RequestLimits.Connection limits;
+
+	private volatile boolean abandoned;
+
+	/** The limit of the method or its contract, while this call holds a slot of it. */
+	private volatile HandlerLimits.@Nullable Limit taken;
+
+	/** The {@link HandlerTask} of a blocking handler, and then the future it returned. */
+	private volatile @Nullable Object work;
+
+	private UserCodeErrors.@Nullable Abortable response;
+
+	RunningCall(RequestLimits.Connection limits) {
+		this.limits = limits;
+	}
+
+	abstract ServiceMethod serviceMethod();
+
+	/** Return whether the call was cancelled or its deadline has passed. */
+	final boolean isAbandoned() {
+		return this.abandoned;
+	}
+
+	/** Mark the call as cancelled or timed out. */
+	void abandon() {
+		this.abandoned = true;
+		if (this.work instanceof CompletionStage<?> future) {
+			abandon(future);
+		}
+	}
+
+	/** Set the publisher that sends the response. Call before the handler is invoked. */
+	final void respondWith(UserCodeErrors.Abortable response) {
+		this.response = response;
+	}
+
+	@Override
+	public final void failIfFatal(Throwable thrown) {
+		// The tasks of a blocking handler are not part of its response
+		if (Exceptions.isFatal(thrown) && this.response != null && !hasEnded()
+				&& serviceMethod().contractMethod().result().style().isReactive()) {
+			this.response.abort(thrown);
+		}
+	}
+
+	/** Record that a thread has begun to run the blocking handler. */
+	final void track(HandlerTask task) {
+		WORK.lazySet(this, task);
+	}
+
+	@Override
+	public final @Nullable Runnable beginWait() {
+		return (this.work instanceof HandlerTask task) ? task.beginWait() : null;
+	}
+
+	/** Record the future that the handler has returned. */
+	final void track(CompletionStage<?> future) {
+		this.work = future;
+		// abandon() writes and reads in the opposite order
+		if (this.abandoned) {
+			abandon(future);
+		}
+	}
+
+	private void abandon(CompletionStage<?> future) {
+		if (WORK.compareAndSet(this, future, null)) {
+			Runnable release = this.limits.holdForFuture(serviceMethod());
+			try {
+				if (serviceMethod().cancelsFuture()) {
+					future.toCompletableFuture().cancel(true);
+				}
+			}
+			catch (Throwable ex) {
+				logThrown(ex);
+			}
+			future.whenComplete((result, failure) -> release.run());
+		}
+	}
+
+	/**
+	 * Count this call for the concurrency limits of its method and contract, until it
+	 * ends.
+	 * @return the failure if a limit is reached, or null
+	 */
+	final @Nullable RpcException takeSlot() {
+		HandlerLimits.Limit limit = serviceMethod().limit();
+		// An interceptor may invoke the handler more than once
+		if (limit == null || this.taken != null) {
+			return null;
+		}
+		HandlerLimits.Limit reached = limit.tryTake();
+		if (reached != null) {
+			return reject(reached.message());
+		}
+		if (!TAKEN.compareAndSet(this, null, limit)) {
+			limit.giveBack();
+		}
+		else if (hasEnded()) {
+			giveBackSlot();
+		}
+		return null;
+	}
+
+	final void giveBackSlot() {
+		HandlerLimits.Limit limit = (this.taken != null) ? TAKEN.getAndSet(this, null) : null;
+		if (limit != null) {
+			limit.giveBack();
+		}
+	}
+
+	/** Record that the handler will not run, and return the failure for the caller. */
+	final RpcException reject(String message) {
+		recordHandlerRejected();
+		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message, RpcStatus.RESOURCE_EXHAUSTED.type(), true, null,
+				null);
+	}
+
+	/**
+	 * Let the handler count for the limits and the drain after the end of this call.
+	 * @return frees the slots, to be run once when the handler has returned
+	 */
+	final Runnable holdSlots() {
+		return this.limits.hold(serviceMethod());
+	}
+
+	/** Interrupt the running handler of this cancelled call. */
+	final void interrupt(Disposable handler) {
+		this.limits.open().interrupt(handler::dispose);
+	}
+
+}

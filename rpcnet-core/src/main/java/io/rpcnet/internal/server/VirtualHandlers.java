@@ -1,0 +1,63 @@
+package io.rpcnet.internal.server;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Runs each blocking handler on a new virtual thread. Their number is not limited, but
+ * {@link CarrierQueue} rejects calls that would wait too long for a processor. Disposing
+ * the scheduler interrupts no task. Thread-safe.
+ */
+final class VirtualHandlers implements Scheduler, HandlerExecutor {
+
+	private final Executor threads;
+
+	private final CarrierQueue queue;
+
+	/** Runs the tasks that an application submits itself. */
+	private final Scheduler general;
+
+	VirtualHandlers(Executor threads, CarrierQueue queue, Scheduler general) {
+		this.threads = threads;
+		this.queue = queue;
+		this.general = general;
+	}
+
+	@Override
+	public Disposable schedule(Runnable handler, PoolTask.@Nullable Sheddable call, @Nullable LentThread lent) {
+		Runnable decorated = Schedulers.onSchedule(handler);
+		FutureTask<@Nullable Void> task = new FutureTask<>(() -> HandlerPool.runSafely(decorated), null);
+		long arrival = System.nanoTime();
+		if (this.queue.offer(call, arrival)) {
+			this.threads.execute(() -> {
+				this.queue.start(call, arrival, System.nanoTime());
+				task.run();
+			});
+		}
+		else if (call != null) {
+			call.shed();
+		}
+		return () -> task.cancel(true);
+	}
+
+	@Override
+	public Disposable schedule(Runnable task) {
+		return this.general.schedule(task);
+	}
+
+	@Override
+	public Worker createWorker() {
+		return this.general.createWorker();
+	}
+
+	@Override
+	public void dispose() {
+		this.general.dispose();
+	}
+
+}

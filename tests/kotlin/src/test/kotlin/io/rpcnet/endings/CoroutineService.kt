@@ -1,0 +1,14 @@
+package io.rpcnet.endings
+
+import io.rpcnet.RpcContract
+import io.rpcnet.RpcService
+import kotlinx.coroutines.future.await
+
+/** The handler that only Kotlin can have. */
+@RpcService
+@RpcContract(name = "endings.Coroutines")
+class CoroutineService {
+
+	suspend fun coroutine(id: String): String = Run.start(id).await().get()
+
+}
