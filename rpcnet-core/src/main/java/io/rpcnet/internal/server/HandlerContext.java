@@ -53,7 +53,7 @@ final class HandlerContext extends DerivedContext {
 		if (Exceptions.isFatal(failure) && !this.call.hasEnded()) {
 			this.call.failIfFatal(failure);
 		}
-		else {
+		else if (!this.call.hasFailedWith(failure)) {
 			ServerFailures.logLate(this.call, failure);
 		}
 	}

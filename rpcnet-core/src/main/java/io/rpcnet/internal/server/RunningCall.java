@@ -31,7 +31,10 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 	/** The limit of the method or its contract, while this call holds a slot of it. */
 	private volatile HandlerLimits.@Nullable Limit taken;
 
-	/** The {@link HandlerTask} of a blocking handler, and then the future it returned. */
+	/**
+	 * The {@link HandlerTask} of a blocking handler, and then the future it returned. For
+	 * a reactive handler, the error that has broken its pipeline.
+	 */
 	private volatile @Nullable Object work;
 
 	private UserCodeErrors.@Nullable Abortable response;
@@ -65,8 +68,16 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 		// The tasks of a blocking handler are not part of its response
 		if (Exceptions.isFatal(thrown) && this.response != null && !hasEnded()
 				&& serviceMethod().contractMethod().result().style().isReactive()) {
+			this.work = thrown;
 			this.response.abort(thrown);
 		}
+	}
+
+	/**
+	 * Return whether the call has failed with this error, which Reactor then rethrows.
+	 */
+	final boolean hasFailedWith(Throwable thrown) {
+		return this.work == thrown;
 	}
 
 	/** Record that a thread has begun to run the blocking handler. */

@@ -43,7 +43,9 @@ final class ServerRequestFlux extends CallFlux<Payload, Object> {
 
 	@Override
 	protected Throwable failure(Throwable failure) {
-		return this.call.mapFailure(failure);
+		// Mapping the error again would log it twice
+		return this.call.hasFailedWith(failure) ? new RpcException(RpcStatus.CANCELLED, "The call has failed.", failure)
+				: this.call.mapFailure(failure);
 	}
 
 	@Override

@@ -35,7 +35,6 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
-import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.server.OpenCalls;
@@ -173,11 +172,11 @@ class ThrowingCodeTests {
 	}
 
 	@Test
-	void whatDiesOnAThreadOfTheApplicationIsEndedByTheDeadline() {
+	void errorOnAThreadOfTheApplicationFailsTheCall() {
 		for (Side side : List.of(plain, intercepted)) {
 			RpcException failure = catchThrowableOfType(RpcException.class,
 					() -> side.remote().elsewhere().block(RESPONSE_TIMEOUT));
-			assertThat(failure.status()).isEqualTo(RpcStatus.DEADLINE_EXCEEDED);
+			assertThat(failure.status()).isEqualTo(RpcStatus.INTERNAL);
 		}
 	}
 
@@ -353,7 +352,6 @@ class ThrowingCodeTests {
 
 		Mono<Integer> sum(Flux<Integer> numbers);
 
-		@RpcMethod(timeout = "200ms")
 		Mono<String> elsewhere();
 
 		Mono<Unreadable> unreadable();
