@@ -17,35 +17,13 @@ final class ErrorBudget {
 
 	private static final long WINDOW = TimeUnit.MINUTES.toNanos(1);
 
-	private final FrameLimits limits;
-
 	private long since = System.nanoTime() - WINDOW;
-
-	private long bytes;
 
 	private int unexpected;
 
-	ErrorBudget(FrameLimits limits) {
-		this.limits = limits;
-	}
-
-	/**
-	 * Count a frame of a refused payload.
-	 * @param length the length of the frame
-	 * @return why the connection must be closed, or null if it may stay open
-	 */
-	@Nullable String addRefused(int length) {
-		renew();
-		this.bytes += length;
-		return (this.bytes > this.limits.maxRefused())
-				? "it keeps sending requests that are rejected, %d bytes within a minute; see '%s'"
-					.formatted(this.bytes, this.limits.payloadKey())
-				: null;
-	}
-
 	/**
 	 * Count a frame that makes no sense on its stream.
-	 * @return as {@link #addRefused}
+	 * @return why the connection must be closed, or null if it may stay open
 	 */
 	@Nullable String addUnexpected() {
 		renew();
@@ -58,7 +36,7 @@ final class ErrorBudget {
 		long now = System.nanoTime();
 		if (now - this.since > WINDOW) {
 			this.since = now;
-			this.bytes = 0;
+
 			this.unexpected = 0;
 		}
 	}

@@ -35,6 +35,8 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 	/** The least value of {@link #maxHeld()}, for connections with small payloads. */
 	private static final int LEAST_HELD = 16 * 1024 * 1024;
 
+	private static final int LEAST_DROPPED = 64 * 1024 * 1024;
+
 	private static final int PARALLEL_PAYLOADS = 4;
 
 	/** The prefix of the properties of servers. */
@@ -94,12 +96,12 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 	}
 
 	/**
-	 * Return how many bytes may be refused within a minute before the connection is
-	 * closed: one of the largest payloads and one of the longest frames, so that one
-	 * frame alone never closes it.
+	 * Return how many bytes of one payload may arrive after it was refused, before the
+	 * connection is closed. Some peers send a payload to its end, so this is at least the
+	 * default of their own limit.
 	 */
-	long maxRefused() {
-		return (long) this.maxPayload + this.maxFrame;
+	long maxDropped() {
+		return Math.max(LEAST_DROPPED, this.maxPayload) + (long) this.maxFrame;
 	}
 
 	/**

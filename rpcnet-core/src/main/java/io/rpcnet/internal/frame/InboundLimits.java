@@ -70,7 +70,7 @@ final class InboundLimits {
 		this.memory = memory;
 		this.ofClient = limits.areOfClient();
 		this.setup = new SetupLimits(limits, this.earlyKeepalive);
-		this.errorBudget = new ErrorBudget(limits);
+		this.errorBudget = new ErrorBudget();
 		this.begun = this.ofClient;
 		this.harmlessLength = FrameShape.HEADER + Math.min(limits.maxPayload(), limits.maxMetadata());
 	}
@@ -218,16 +218,16 @@ final class InboundLimits {
 			if (failure == null && data > FrameLimits.FRAGMENT_SIZE && !this.memory.hasRoomFor(null)) {
 				failure = noMemory(streamId, type);
 			}
-			return failure == null || refuse(streamId, type, true, failure, frame);
+			return failure == null || refuse(streamId, type, true, failure);
 		}
 		if (payload == null) {
 			if (!this.streams.makeRoom(this.limits.maxStreams())) {
-				return refuse(streamId, type, true, this.limits.tooManyStreams(), frame);
+				return refuse(streamId, type, true, this.limits.tooManyStreams());
 			}
 			payload = this.streams.begin(streamId, type);
 			watchPartial();
 		}
-		return payload.isRefused() ? dropFragment(streamId, last, frame)
+		return payload.isRefused() ? dropFragment(streamId, payload, last, frame)
 				: admitFragment(streamId, payload, last, metadata, data, frame);
 	}
 
@@ -242,7 +242,7 @@ final class InboundLimits {
 			failure = noMemory(streamId, payload.opened());
 		}
 		if (failure != null) {
-			return refuse(streamId, payload.opened(), last, failure, frame);
+			return refuse(streamId, payload.opened(), last, failure);
 		}
 		if (last) {
 			this.streams.forget(streamId);
@@ -287,7 +287,7 @@ final class InboundLimits {
 		// rsocket-java would hold the fragments until the other direction completes, too
 		RpcException failure = new RpcException(RpcStatus.INVALID_ARGUMENT,
 				"The stream completes in the middle of a payload: send the last fragment first.");
-		return refuse(streamId, payload.opened(), true, failure, frame);
+		return refuse(streamId, payload.opened(), true, failure);
 	}
 
 	private boolean refuseDemand(int streamId, FrameType type, int flags, ByteBuf frame) {
@@ -300,8 +300,8 @@ final class InboundLimits {
 		boolean last = (type == FrameType.REQUEST_N) ? payload == null : FrameShape.isLastFragment(type, flags);
 		closeIf(this.errorBudget.addUnexpected());
 		return refuse(streamId,
-				(payload != null && payload.opened() == FrameType.REQUEST_FNF) ? payload.opened() : type, last, failure,
-				frame);
+				(payload != null && payload.opened() == FrameType.REQUEST_FNF) ? payload.opened() : type, last,
+				failure);
 	}
 
 	private boolean admitDemand(int streamId, ByteBuf frame) {
@@ -313,7 +313,7 @@ final class InboundLimits {
 		// rsocket-java has no publisher yet that it could request more from
 		RpcException failure = new RpcException(RpcStatus.INVALID_ARGUMENT,
 				"The request asks for more items in the middle of its payload: send the last fragment first.");
-		return refuse(streamId, payload.opened(), false, failure, frame);
+		return refuse(streamId, payload.opened(), false, failure);
 	}
 
 	private boolean admitCancel(int streamId) {
@@ -334,7 +334,7 @@ final class InboundLimits {
 		this.streams.forget(streamId);
 		int data = frame.readableBytes() - FrameShape.HEADER - Integer.BYTES;
 		RpcException failure = (streamId != 0) ? this.limits.excess(0, data) : null;
-		return failure == null || refuse(streamId, FrameType.ERROR, true, failure, frame);
+		return failure == null || refuse(streamId, FrameType.ERROR, true, failure);
 	}
 
 	private boolean admitOther(ByteBuf frame, FrameType type) {
@@ -357,13 +357,8 @@ final class InboundLimits {
 		return failure == null;
 	}
 
-	private boolean refuse(int streamId, FrameType opened, boolean last, RpcException failure, ByteBuf frame) {
-		refuse(streamId, opened, last, failure);
-		closeIf(this.errorBudget.addRefused(frame.readableBytes()));
-		return false;
-	}
-
-	private void refuse(int streamId, FrameType opened, boolean last, RpcException failure) {
+	/** Fail one stream, and return false. */
+	private boolean refuse(int streamId, FrameType opened, boolean last, RpcException failure) {
 		this.streams.end(streamId);
 		logger.debug("Rejecting a payload from {} on stream {}: {}", this.connection.remoteAddress(), streamId,
 				failure.getMessage());
@@ -384,6 +379,7 @@ final class InboundLimits {
 		if (!last) {
 			this.streams.awaitRest(streamId, opened);
 		}
+		return false;
 	}
 
 	private void refuseRemote(int streamId, FrameType opened, CustomRSocketException error) {
@@ -395,12 +391,15 @@ final class InboundLimits {
 		}
 	}
 
-	private boolean dropFragment(int streamId, boolean last, ByteBuf frame) {
+	// Counted per payload, because many callers may share the connection
+	private boolean dropFragment(int streamId, Reassembly payload, boolean last, ByteBuf frame) {
 		if (last) {
 			this.streams.forget(streamId);
 		}
-		closeIf(this.errorBudget.addRefused(frame.readableBytes()));
-		return false;
+		// The sender of a one-way call does not learn of the rejection
+		long limit = (payload.opened() == FrameType.REQUEST_FNF) ? Integer.MAX_VALUE : this.limits.maxDropped();
+		return payload.drop(frame.readableBytes()) > limit
+				&& close("it keeps sending a payload that was rejected; see '%s'".formatted(this.limits.payloadKey()));
 	}
 
 }

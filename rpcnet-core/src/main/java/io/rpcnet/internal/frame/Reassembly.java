@@ -32,6 +32,8 @@ final class Reassembly {
 
 	private long heldBefore;
 
+	private long dropped;
+
 	/**
 	 * Holds fragments one after another. In arrays of their own, the garbage collector
 	 * would move all fragments of a large payload while it arrives.
@@ -89,6 +91,15 @@ final class Reassembly {
 	 */
 	boolean isRefused() {
 		return this.refused;
+	}
+
+	/**
+	 * Count a fragment of a refused payload.
+	 * @return the bytes that have arrived since it was refused
+	 */
+	long drop(int length) {
+		this.dropped += length;
+		return this.dropped;
 	}
 
 	/**

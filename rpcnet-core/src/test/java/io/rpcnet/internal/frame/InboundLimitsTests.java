@@ -165,17 +165,21 @@ class InboundLimitsTests {
 	}
 
 	@Test
-	void whenMoreIsRefusedThanOnePayloadThenCloses() throws IOException {
+	void whenRefusedPayloadNeverEndsThenCloses() throws IOException {
 		this.peer.send(request(FrameType.REQUEST_RESPONSE, 1, true, 0, MAX_PAYLOAD + 1));
 		assertRefused(1, TOO_LARGE, false);
-		assertThat(isClosedWhileSending(part(1, true, 0, PART))).isTrue();
+		assertThat(isClosedWhileSending(part(1, true, 0, 50_000))).isTrue();
 		assertOthersUndisturbed();
 	}
 
 	@Test
-	void whenTooLargeFramesAreSentOnEndThenCloses() throws IOException {
-		assertThat(isClosedWhileSending(request(FrameType.REQUEST_RESPONSE, 1, false, 0, 50_000))).isTrue();
-		assertOthersUndisturbed();
+	void whenManyPayloadsAreTooLargeThenOnlyTheirStreamsFail() throws IOException {
+		for (int streamId = 1; streamId < 100; streamId += 2) {
+			send(streamId, 200_000);
+			this.peer.send(part(streamId, false, 0, 1));
+			assertRefused(streamId, TOO_LARGE, false);
+		}
+		assertUndisturbed(101);
 	}
 
 	@Test
@@ -429,7 +433,7 @@ class InboundLimitsTests {
 
 	private boolean isClosedWhileSending(byte[] frame) throws IOException {
 		try {
-			for (int i = 0; i < 1000; i++) {
+			for (int i = 0; i < 2000; i++) {
 				this.peer.send(frame);
 			}
 		}
