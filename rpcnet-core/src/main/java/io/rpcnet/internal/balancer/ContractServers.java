@@ -81,6 +81,12 @@ public final class ContractServers {
 		return (rule != null) ? rule.mismatch(names) : null;
 	}
 
+	/** Return whether a certificate may not serve a contract. Logs nothing. */
+	boolean excludes(String contract, List<String> names) {
+		List<PeerIdentities> required = this.identities.get(RelaxedName.of(contract).letters());
+		return required != null && new Rule(required).mismatch(names) != null;
+	}
+
 	/** Report a node that exports a contract, but may not serve it. */
 	void rejected(String contract, String reason) {
 		this.rejections.warn("Not calling {} on {}", "'" + contract + "'", reason);

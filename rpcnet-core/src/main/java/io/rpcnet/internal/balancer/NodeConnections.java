@@ -405,12 +405,14 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 				(dataMimeType != null) ? null : this.directors);
 	}
 
-	// Not if all contracts for which the node is connected exclude its certificate
-	private boolean mayHaveToken(Node node, List<String> names) {
-		List<LoadBalancingSelector> calling = following()
-			.filter((selector) -> selector.wants(node) && !Contract.isBuiltIn(selector.contract()))
-			.toList();
-		return calling.isEmpty() || calling.stream().anyMatch((selector) -> selector.permits(names));
+	// A node that is excluded from one of its contracts gets it only for the sake of
+	// another
+	private boolean mayHaveToken(Node connecting, List<String> names) {
+		NodeConnection known = this.connections.get(connecting.id());
+		Node node = (known != null) ? known.node() : connecting;
+		return node.contracts().stream().noneMatch((contract) -> this.servers.excludes(contract.name(), names))
+				|| following().anyMatch((selector) -> !Contract.isBuiltIn(selector.contract()) && selector.wants(node)
+						&& selector.permits(names));
 	}
 
 	private Mono<RSocket> connect(Node node, String address, @Nullable String dataMimeType) {

@@ -42,6 +42,7 @@ import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
+import io.rpcnet.internal.export.Health;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 
@@ -107,6 +108,20 @@ class ContractOwnersTests {
 			assertThat(caller.getBean(Users.class).owner()).isEqualTo("shop");
 			Awaitility.await().atMost(SOON).until(() -> !both.getBean(WorkerOfBoth.class).setups.isEmpty());
 			assertThat(caller.getBean(RpcClientFactory.class).create(Tokens.class).token()).isEqualTo("secret");
+			assertThat(both.getBean(WorkerOfBoth.class).setups).noneMatch((setup) -> setup.contains("secret"));
+		}
+	}
+
+	@Test
+	@Tag("whole")
+	void excludedNodeThatIsConnectedForABuiltInContractGetsNoToken() {
+		try (ConfigurableApplicationContext both = nodes.start(WorkerOfBoth.class,
+				nodes.certificate("both.example.com"), "--rpcnet.node.role=worker", "--spring.application.name=payroll",
+				NodesExtension.seed(shop));
+				ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--spring.main.lazy-initialization=true",
+						"--rpcnet.client.token.value=secret")) {
+			caller.getBean(RpcClientFactory.class).create(Health.class);
+			Awaitility.await().atMost(SOON).until(() -> !both.getBean(WorkerOfBoth.class).setups.isEmpty());
 			assertThat(both.getBean(WorkerOfBoth.class).setups).noneMatch((setup) -> setup.contains("secret"));
 		}
 	}
