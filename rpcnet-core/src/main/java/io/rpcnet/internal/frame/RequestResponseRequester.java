@@ -23,6 +23,7 @@ import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.FrameAllocator;
 import io.rpcnet.internal.wire.FramePayloads;
 import io.rpcnet.internal.wire.NotExecutedException;
+import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * Sends request-response calls over a connection and receives their responses, except for
@@ -92,7 +93,7 @@ public final class RequestResponseRequester implements StreamHandler {
 		}
 		else if (type == FrameType.ERROR) {
 			this.open.remove(streamId);
-			call.fail(Exceptions.from(streamId, frame));
+			call.fail(WireErrors.read(streamId, frame));
 		}
 		return true;
 	}

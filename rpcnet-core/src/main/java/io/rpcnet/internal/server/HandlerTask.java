@@ -97,9 +97,8 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	public void shed() {
 		if (compareAndSet(QUEUED, DONE)) {
 			this.sink.error(this.call.context().isExpired() ? this.call.deadlineExceeded()
-					: this.call.reject(("The server is overloaded, and would not finish the call to '%s' before its "
-							+ "deadline: try again later, or on another node.")
-						.formatted(this.call.route())));
+					: this.call.reject("The server is overloaded, and would not finish the call to '"
+							+ this.call.route() + "' before its deadline: try again later, or on another node."));
 		}
 	}
 

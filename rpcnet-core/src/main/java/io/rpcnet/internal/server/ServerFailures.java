@@ -19,7 +19,6 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.RefusedCall;
 import io.rpcnet.internal.security.RefusedCallListener;
-import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -39,8 +38,7 @@ final class ServerFailures {
 		RpcException mapped = end(call, failure);
 		// A nested failure shows that an interceptor has already called other nodes
 		boolean unexecuted = call.isHandlerRejected() && !(mapped instanceof NestedCallException);
-		return WireErrors.encode(unexecuted ? NotExecutedException.of(mapped) : mapped, call.requestId(),
-				call.details(mapped));
+		return WireErrors.encode(mapped, call.requestId(), call.details(mapped), unexecuted);
 	}
 
 	/**

@@ -36,20 +36,6 @@ public final class NotExecutedException extends RpcException {
 		super(status, message, type, true, requestId, null);
 	}
 
-	private NotExecutedException(RpcException failure) {
-		super(failure.status(), String.valueOf(failure.getMessage()), failure.type(), failure.isRetryable(),
-				failure.requestId(), failure.retryAfter(), failure);
-	}
-
-	/**
-	 * Return a failure as that of a call which was certainly not executed.
-	 * @param failure how the call failed
-	 * @return the same failure, with this addition
-	 */
-	public static NotExecutedException of(RpcException failure) {
-		return new NotExecutedException(failure);
-	}
-
 	/**
 	 * Create the answer to a call of a method that this node does not have.
 	 * @param message what is missing

@@ -13,9 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.rsocket.RSocketErrorException;
-import io.rsocket.exceptions.CustomRSocketException;
+import io.rsocket.exceptions.Exceptions;
 import io.rsocket.frame.ErrorFrameCodec;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
@@ -98,21 +99,33 @@ public final class WireErrors {
 	 * @return the exception that RSocket sends as an ERROR frame
 	 */
 	public static RSocketErrorException encode(RpcException failure, @Nullable String requestId) {
-		return encode(failure, requestId, null);
+		return encode(failure, requestId, null, false);
 	}
 
 	/**
 	 * Encode the failure of a request with its details.
 	 * @param details the details as JSON, or null for none
+	 * @param unexecuted whether the call was certainly not executed, even if the failure
+	 * is not a {@link NotExecutedException}
 	 * @return the exception that RSocket sends as an ERROR frame
 	 */
 	public static RSocketErrorException encode(RpcException failure, @Nullable String requestId,
-			@Nullable String details) {
+			@Nullable String details, boolean unexecuted) {
 		ObjectNode data = tree(failure, requestId);
+		if (unexecuted) {
+			data.put("executed", false);
+		}
 		if (details != null) {
 			data.putRawValue("details", new RawValue(details));
 		}
-		return new CustomRSocketException(failure.status().errorCode(), data.toString());
+		return new ErrorFrameException(failure.status().errorCode(), data.toString());
+	}
+
+	/** Return the failure that an ERROR frame of a stream reports. */
+	public static Throwable read(int streamId, ByteBuf frame) {
+		int code = ErrorFrameCodec.errorCode(frame);
+		return (code >= ErrorFrameCodec.MIN_USER_ALLOWED_ERROR_CODE)
+				? new ErrorFrameException(code, ErrorFrameCodec.dataUtf8(frame)) : Exceptions.from(streamId, frame);
 	}
 
 	/**
@@ -123,7 +136,7 @@ public final class WireErrors {
 	public static boolean isRefusedUnexecuted(Throwable failure) {
 		return failure instanceof RSocketErrorException error
 				&& REFUSALS.contains(RpcStatus.ofErrorCode(error.errorCode()))
-				&& !parse(error.getMessage()).path("executed").asBoolean(true);
+				&& !data(error).path("executed").asBoolean(true);
 	}
 
 	/**
@@ -150,8 +163,7 @@ public final class WireErrors {
 	 * @return whether the call may be sent to a director that has other workers
 	 */
 	public static boolean isNotForwarded(Throwable failure) {
-		return hasStatus(failure, RpcStatus.UNAVAILABLE)
-				&& !parse(failure.getMessage()).path("forwarded").asBoolean(true);
+		return hasStatus(failure, RpcStatus.UNAVAILABLE) && !data(failure).path("forwarded").asBoolean(true);
 	}
 
 	/**
@@ -164,8 +176,8 @@ public final class WireErrors {
 	}
 
 	private static String type(Throwable failure) {
-		return (failure instanceof RpcException known) ? known.type() : (failure instanceof RSocketErrorException error)
-				? parse(error.getMessage()).path("type").asString("") : "";
+		return (failure instanceof RpcException known) ? known.type()
+				: (failure instanceof RSocketErrorException error) ? data(error).path("type").asString("") : "";
 	}
 
 	/**
@@ -175,8 +187,7 @@ public final class WireErrors {
 	 * @return whether the call may be sent to another node if it is idempotent
 	 */
 	public static boolean isInterrupted(Throwable failure) {
-		return isLoss(failure)
-				|| (failure instanceof RSocketErrorException error && isInterrupted(error, parse(error.getMessage())));
+		return isLoss(failure) || (failure instanceof RSocketErrorException error && isInterrupted(error, data(error)));
 	}
 
 	private static boolean isInterrupted(RSocketErrorException error, JsonNode data) {
@@ -276,7 +287,7 @@ public final class WireErrors {
 		// No node has the contract, and this one has already waited for a while
 		RpcException unforwarded = new RpcException(RpcStatus.UNAVAILABLE, String.valueOf(known.getMessage()),
 				RpcStatus.UNAVAILABLE.type(), false, requestId, null);
-		return new CustomRSocketException(RpcStatus.UNAVAILABLE.errorCode(),
+		return new ErrorFrameException(RpcStatus.UNAVAILABLE.errorCode(),
 				tree(unforwarded, requestId).put("forwarded", false).toString());
 	}
 
@@ -284,7 +295,7 @@ public final class WireErrors {
 	// multiply the calls just when there is no room for them
 	private static RSocketErrorException withoutExecuted(RSocketErrorException full) {
 		ObjectNode data = parse(full.getMessage());
-		return (data.remove("executed") != null) ? new CustomRSocketException(full.errorCode(), data.toString()) : full;
+		return (data.remove("executed") != null) ? new ErrorFrameException(full.errorCode(), data.toString()) : full;
 	}
 
 	/**
@@ -338,7 +349,7 @@ public final class WireErrors {
 	 * @return the message, or the whole data if it is not JSON
 	 */
 	public static String message(RSocketErrorException error) {
-		return message(parse(error.getMessage()), error);
+		return message(data(error), error);
 	}
 
 	/**
@@ -347,8 +358,7 @@ public final class WireErrors {
 	 * @return the details as JSON, or null if there are none
 	 */
 	public static @Nullable String details(@Nullable Throwable failure) {
-		JsonNode details = (failure instanceof RSocketErrorException) ? parse(failure.getMessage()).get("details")
-				: null;
+		JsonNode details = (failure instanceof RSocketErrorException) ? data(failure).get("details") : null;
 		return (details != null && !details.isNull()) ? details.toString() : null;
 	}
 
@@ -361,7 +371,7 @@ public final class WireErrors {
 	private static RpcException decodeFrame(RSocketErrorException error, String requestId, boolean idempotent,
 			@Nullable Function<String, @Nullable EncodedDetails> details) {
 		RpcStatus status = RpcStatus.ofErrorCode(error.errorCode());
-		JsonNode node = parse(error.getMessage());
+		JsonNode node = data(error);
 		boolean retryable = isInterrupted(error, node) ? idempotent : status.isRetryable();
 		RpcException decoded = new RpcException(status, message(node, error), node.path("type").asString(status.type()),
 				node.path("retryable").asBoolean(retryable), node.path("requestId").asString(requestId),
@@ -394,6 +404,11 @@ public final class WireErrors {
 	private static String message(JsonNode data, RSocketErrorException error) {
 		return data.path("message")
 			.asString((error.getMessage() != null) ? error.getMessage() : "The peer gave no reason");
+	}
+
+	private static JsonNode data(Throwable failure) {
+		return (failure instanceof ErrorFrameException frame) ? frame.data(WireErrors::parse)
+				: parse(failure.getMessage());
 	}
 
 	private static ObjectNode parse(@Nullable String data) {

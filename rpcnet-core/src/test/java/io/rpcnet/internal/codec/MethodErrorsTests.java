@@ -59,7 +59,7 @@ class MethodErrorsTests {
 	@MethodSource
 	void exceptionSurvivesTheWire(Throwable thrown) {
 		RpcException sent = errors.encode(thrown);
-		assertThat(receive(WireErrors.encode(sent, "id", errors.details().json(sent)).getMessage()))
+		assertThat(receive(WireErrors.encode(sent, "id", errors.details().json(sent), false).getMessage()))
 			.hasSameClassAs(thrown)
 			.hasMessage(thrown.getMessage())
 			.hasToString(thrown.toString());
@@ -80,7 +80,7 @@ class MethodErrorsTests {
 	void detailsOfASealedTypeCanBeRead(Class<?> type) {
 		RpcException sent = new RpcException(RpcStatus.INVALID_ARGUMENT, "No").withDetails(new Reason.SoldOut("tea"));
 		RpcException received = (RpcException) receive(
-				WireErrors.encode(sent, "id", errors.details().json(sent)).getMessage());
+				WireErrors.encode(sent, "id", errors.details().json(sent), false).getMessage());
 		assertThat(received.details(type)).isEqualTo(new Reason.SoldOut("tea"));
 	}
 
