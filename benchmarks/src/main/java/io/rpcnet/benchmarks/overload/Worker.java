@@ -38,15 +38,33 @@ enum Worker {
 
 		@Override
 		void work() {
-			long end = THREADS.getCurrentThreadCpuTime() + TimeUnit.MILLISECONDS.toNanos(millis());
-			while (THREADS.getCurrentThreadCpuTime() < end) {
+			long cost = TimeUnit.MILLISECONDS.toNanos(millis());
+			long begun = THREADS.getCurrentThreadCpuTime();
+			if (begun < 0) {
+				spinWithoutCpuClock(cost);
+				return;
+			}
+			while (THREADS.getCurrentThreadCpuTime() < begun + cost) {
 				Thread.onSpinWait();
+			}
+		}
+
+		// A virtual thread has no CPU clock. A gap between two readings is time in which
+		// its carrier did not run
+		private void spinWithoutCpuClock(long cost) {
+			long last = System.nanoTime();
+			for (long left = cost; left > 0;) {
+				long now = System.nanoTime();
+				left -= Math.min(now - last, LONGEST_STEP_NANOS);
+				last = now;
 			}
 		}
 
 	};
 
 	private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+	private static final long LONGEST_STEP_NANOS = 2_000;
 
 	private final String label;
 

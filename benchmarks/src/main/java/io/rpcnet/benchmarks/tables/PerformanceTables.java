@@ -70,6 +70,7 @@ public final class PerformanceTables {
 		part("idle-connections", this::idleConnections);
 		part("start-up", this::startUp);
 		part("overload", this::overload);
+		part("overload-virtual", this::overload);
 		part("fairness", this::fairness);
 		return this.out.toString();
 	}
