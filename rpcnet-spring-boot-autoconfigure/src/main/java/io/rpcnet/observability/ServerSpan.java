@@ -23,18 +23,8 @@ final class ServerSpan extends ObservedSpan {
 	}
 
 	@Override
-	@SuppressWarnings("try")
 	public RpcContext.Scope makeCurrent() {
-		RpcContext.Scope isolated = (this.traces != null) ? this.traces.isolate() : null;
-		if (isolated == null) {
-			return super.makeCurrent();
-		}
-		RpcContext.Scope observed = super.makeCurrent();
-		return () -> {
-			try (isolated) {
-				observed.close();
-			}
-		};
+		return (this.traces != null) ? this.traces.isolate(super::makeCurrent) : super.makeCurrent();
 	}
 
 }

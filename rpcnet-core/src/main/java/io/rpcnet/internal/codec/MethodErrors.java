@@ -3,6 +3,7 @@ package io.rpcnet.internal.codec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -43,6 +44,8 @@ public final class MethodErrors {
 	private final WarningThrottle warnings = new WarningThrottle(logger);
 
 	private final Map<String, AtomicInteger> checks = new ConcurrentHashMap<>();
+
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Prepare the codecs of all properties.
@@ -94,7 +97,7 @@ public final class MethodErrors {
 		try {
 			Map<String, @Nullable Object> values = values(error, sent);
 			List<String> changed = changed(error, error.create(sent.getMessage(), values), values);
-			if (!changed.isEmpty() && count.getAndSet(Integer.MAX_VALUE / 2) <= CHECKED) {
+			if (!changed.isEmpty() && this.reported.add(error.type())) {
 				logger.warn("Callers receive {} with other values for the properties {} than it was thrown with: {}",
 						error.exception().getName(), changed, KEEP_VALUES);
 			}

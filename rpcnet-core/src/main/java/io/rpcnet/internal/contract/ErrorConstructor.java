@@ -158,8 +158,7 @@ public record ErrorConstructor(Constructor<?> constructor, List<String> names, L
 	 * Return whether an exception from this constructor has the values that were sent.
 	 */
 	boolean hasValues(Throwable created, Map<String, @Nullable Object> values) {
-		return unset().stream()
-			.allMatch((property) -> Objects.deepEquals(property.get(created), values.get(property.name())));
+		return unset().stream().allMatch((property) -> property.has(created, values.get(property.name())));
 	}
 
 }

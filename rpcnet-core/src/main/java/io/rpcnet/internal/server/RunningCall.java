@@ -31,11 +31,11 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 	/** The limit of the method or its contract, while this call holds a slot of it. */
 	private volatile HandlerLimits.@Nullable Limit taken;
 
-	/**
-	 * The {@link HandlerTask} of a blocking handler, and then the future it returned. For
-	 * a reactive handler, the error that has broken its pipeline.
-	 */
+	/** The {@link HandlerTask} of a blocking handler, and then the future it returned. */
 	private volatile @Nullable Object work;
+
+	/** The error that has broken the pipeline of a reactive handler. */
+	private volatile @Nullable Throwable fatal;
 
 	private UserCodeErrors.@Nullable Abortable response;
 
@@ -68,7 +68,7 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 		// The tasks of a blocking handler are not part of its response
 		if (Exceptions.isFatal(thrown) && this.response != null && !hasEnded()
 				&& serviceMethod().contractMethod().result().style().isReactive()) {
-			this.work = thrown;
+			this.fatal = thrown;
 			this.response.abort(thrown);
 		}
 	}
@@ -77,7 +77,7 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 	 * Return whether the call has failed with this error, which Reactor then rethrows.
 	 */
 	final boolean hasFailedWith(Throwable thrown) {
-		return this.work == thrown;
+		return this.fatal == thrown;
 	}
 
 	/** Record that a thread has begun to run the blocking handler. */

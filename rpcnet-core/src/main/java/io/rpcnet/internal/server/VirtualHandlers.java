@@ -56,6 +56,11 @@ final class VirtualHandlers implements Scheduler, HandlerExecutor {
 	}
 
 	@Override
+	public boolean isDisposed() {
+		return this.general.isDisposed();
+	}
+
+	@Override
 	public void dispose() {
 		this.general.dispose();
 	}

@@ -20,6 +20,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
 import io.rsocket.Payload;
+import io.rsocket.exceptions.CustomRSocketException;
 import io.rsocket.frame.CancelFrameCodec;
 import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
@@ -132,6 +133,21 @@ class LargePayloadTests {
 		List<String> expected = new ArrayList<>(numbers(1, before.size(), MANY));
 		expected.add("1:ERROR");
 		assertThat(rest()).containsExactlyElementsOf(expected);
+	}
+
+	@Test
+	void errorThatExceedsAFrameIsShortened() {
+		open(FrameLimits.SERVER);
+		ByteBuf error = ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 1,
+				new CustomRSocketException(0x307, "\0".repeat(3_000_000)));
+		send(1, error);
+		ByteBuf written = Unpooled.buffer();
+		this.channel.outboundMessages().forEach((part) -> written.writeBytes(((ByteBuf) part).duplicate()));
+		ByteBuf frame = written.readSlice(written.readUnsignedMedium());
+		assertThat(frame.readableBytes()).isLessThan(FrameLimits.FRAGMENT_SIZE);
+		assertThat(ErrorFrameCodec.errorCode(frame)).isEqualTo(0x307);
+		assertThat(ErrorFrameCodec.dataUtf8(frame)).contains("shortened from 3000000 characters");
+		assertThat(rest()).containsExactly("1:ERROR");
 	}
 
 	@Test

@@ -48,12 +48,7 @@ public final class PropagatedTrace implements CallSpan {
 		if (Hooks.isAutomaticContextPropagationEnabled()) {
 			// Context propagation takes the current trace to other threads as an
 			// observation
-			RpcContext.Scope isolated = this.traces.isolate();
-			Observation.Scope observed = observation().openScope();
-			return (isolated != null) ? () -> {
-				observed.close();
-				isolated.close();
-			} : observed::close;
+			return this.traces.isolate(() -> observation().openScope()::close);
 		}
 		return this.traces.open(this);
 	}

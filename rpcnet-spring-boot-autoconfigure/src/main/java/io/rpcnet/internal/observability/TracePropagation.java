@@ -1,6 +1,7 @@
 package io.rpcnet.internal.observability;
 
 import java.util.Map;
+import java.util.function.Supplier;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -201,6 +202,31 @@ public final class TracePropagation {
 	 */
 	public RpcContext.@Nullable Scope isolate() {
 		return this.openTelemetry ? OpenTelemetryScopes.clear() : null;
+	}
+
+	/**
+	 * Open the scope of an incoming call inside {@link #isolate()}.
+	 * @param opener opens the scope
+	 * @return the scope, to be closed on the same thread
+	 */
+	@SuppressWarnings("try")
+	public RpcContext.Scope isolate(Supplier<RpcContext.Scope> opener) {
+		RpcContext.Scope cleared = isolate();
+		if (cleared == null) {
+			return opener.get();
+		}
+		try {
+			RpcContext.Scope opened = opener.get();
+			return () -> {
+				try (cleared) {
+					opened.close();
+				}
+			};
+		}
+		catch (RuntimeException | Error ex) {
+			cleared.close();
+			throw ex;
+		}
 	}
 
 	private boolean isKnownWithoutBaggage(Observation parent) {

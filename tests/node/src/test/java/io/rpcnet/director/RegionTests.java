@@ -28,6 +28,7 @@ import org.springframework.context.annotation.Import;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
@@ -52,6 +53,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class RegionTests {
 
 	private static final String CONTRACT = "region.Place";
+
+	private static final String DEFAULT_TIMEOUT = "--rpcnet.client.timeout=10s";
 
 	private final NodesExtension east = NodesExtension.withFixedMembership();
 
@@ -189,6 +192,7 @@ class RegionTests {
 			List<String> regions = new ArrayList<>(List.of(overflowTo(CONTRACT, "west", address(empty))));
 			regions.add("--rpcnet.director.regions[1].name=south");
 			regions.add("--rpcnet.director.regions[1].directors=" + address(last));
+			regions.add(DEFAULT_TIMEOUT);
 			ConfigurableApplicationContext director = startDirector(this.east, regions.toArray(String[]::new));
 			Awaitility.await()
 				.atMost(SOON)
@@ -196,14 +200,17 @@ class RegionTests {
 					.all()
 					.stream()
 					.allMatch(OtherRegions.Region::connected));
-			Place place = clientOf(director);
-			assertThat(place.name()).isEqualTo("south-1");
-			place.visit();
+			assertThat(clientOf(director).name()).isEqualTo("south-1");
+			this.clients
+				.start(ClientApplication.class, "--rpcnet.client.directors=" + address(director), DEFAULT_TIMEOUT)
+				.getBean(Place.class)
+				.visit();
 			director.getBean(Place.class).visit();
 			// The region confirms one-way calls while their handlers are still running
 			Awaitility.await().atMost(SOON).until(() -> worker.getBean(PlaceService.class).visits.getCount() == 1);
 			Awaitility.await().atMost(SOON).until(() -> counted(director, "rpc.requests", "status", "OK") == 3);
 			worker.getBean(PlaceService.class).visits.countDown();
+			assertThat(worker.getBean(PlaceService.class).hadDeadline).isFalse();
 			assertThat(counted(director, "rpc.oneway.dropped") + counted(empty, "rpc.oneway.dropped")).isZero();
 		}
 	}
@@ -385,6 +392,8 @@ class RegionTests {
 
 		private final String label;
 
+		private volatile boolean hadDeadline;
+
 		PlaceService(@Value("${rpcnet.node.label}") String label) {
 			this.label = label;
 		}
@@ -396,6 +405,7 @@ class RegionTests {
 
 		@Override
 		public void visit() throws InterruptedException {
+			this.hadDeadline |= RpcContext.current().remaining() != null;
 			this.visits.countDown();
 			this.visits.await();
 		}

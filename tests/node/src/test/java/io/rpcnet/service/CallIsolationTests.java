@@ -1,5 +1,10 @@
 package io.rpcnet.service;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -104,6 +109,24 @@ class CallIsolationTests {
 		assertThat(service.reports.poll(SOON.toSeconds(), TimeUnit.SECONDS)).isEqualTo("no deadline");
 		shop.report(RpcContext.ofDeadlineAfter(SOON));
 		assertThat(service.reports.poll(SOON.toSeconds(), TimeUnit.SECONDS)).isEqualTo("deadline");
+	}
+
+	@Test
+	@Tag("whole")
+	void oneWayCallOverHttpHasNoDeadlineOnceItHasStarted() throws Exception {
+		try (NodesExtension web = NodesExtension.withGossip().webServer()) {
+			ConfigurableApplicationContext node = web.start(Worker.class, "--rpcnet.http.contracts=isolation.Shop",
+					"--rpcnet.http.anonymous=*");
+			HttpRequest request = HttpRequest
+				.newBuilder(URI.create("http://127.0.0.1:%s/rpc/isolation.Shop/v1/report"
+					.formatted(node.getEnvironment().getProperty("local.server.port"))))
+				.header("Content-Type", "application/json")
+				.POST(BodyPublishers.ofString("{}"))
+				.build();
+			assertThat(HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(202);
+			assertThat(node.getBean(ShopService.class).reports.poll(SOON.toSeconds(), TimeUnit.SECONDS))
+				.isEqualTo("no deadline");
+		}
 	}
 
 	@Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplicationAotProcessor;
 import org.springframework.context.aot.AbstractAotProcessor.Settings;
+import org.springframework.util.StringUtils;
 
 import io.rpcnet.aot.shop.ShopApplication;
 
@@ -37,14 +38,16 @@ class AheadOfTimeTests {
 			"--spring.main.banner-mode=off", "--rpcnet.server.ssl.enabled=false",
 			"--rpcnet.cluster.ssl.enabled=false" };
 
+	private static final String[] DIRECTOR = { "--rpcnet.node.role=director", "--rpcnet.director.forward=other.*" };
+
 	@TempDir
 	private Path directory;
 
 	@Test
 	void processedApplicationServesAndCalls() throws Exception {
-		process();
+		process(ARGUMENTS);
 		compile();
-		assertThat(run()).contains("Starting AOT-processed ShopApplication")
+		assertThat(run(0)).contains("Starting AOT-processed ShopApplication")
 			.contains("local: OrderService")
 			.contains("client: RPC client of aot.Orders, orders")
 			.contains(
@@ -54,9 +57,17 @@ class AheadOfTimeTests {
 			.contains("over HTTP: 8")
 			.contains("tagged: 2, advised: true")
 			.contains("'rpcnet.access-log.slow' has no unit, so it is interpreted as 20 milliseconds.");
+		assertThat(run(1, DIRECTOR)).contains("processed ahead of time without forwarding", "rpcnet.director.forward");
 	}
 
-	private void process() {
+	@Test
+	void applicationThatWasProcessedAsADirectorStartsAsOne() throws Exception {
+		process(StringUtils.concatenateStringArrays(ARGUMENTS, DIRECTOR));
+		compile();
+		assertThat(run(0, DIRECTOR)).contains("count: 42");
+	}
+
+	private void process(String[] arguments) {
 		Settings settings = Settings.builder()
 			.sourceOutput(this.directory.resolve("sources"))
 			.resourceOutput(this.directory.resolve("resources"))
@@ -64,7 +75,7 @@ class AheadOfTimeTests {
 			.groupId("io.rpcnet")
 			.artifactId("shop")
 			.build();
-		new SpringApplicationAotProcessor(ShopApplication.class, settings, ARGUMENTS).process();
+		new SpringApplicationAotProcessor(ShopApplication.class, settings, arguments).process();
 	}
 
 	private void compile() throws IOException {
@@ -83,7 +94,7 @@ class AheadOfTimeTests {
 	}
 
 	// A process of its own: generated classes share packages with those they wire
-	private String run() throws Exception {
+	private String run(int exitCode, String... more) throws Exception {
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
 						"-Dspring.aot.enabled=true", "-cp",
@@ -91,6 +102,7 @@ class AheadOfTimeTests {
 								this.directory.resolve("resources").toString(), System.getProperty("java.class.path")),
 						ShopApplication.class.getName()));
 		command.addAll(Arrays.asList(ARGUMENTS));
+		command.addAll(Arrays.asList(more));
 		command.addAll(List.of("--server.address=127.0.0.1", "--server.port=0", "--rpcnet.server.address=127.0.0.1",
 				"--rpcnet.server.port=0", "--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0",
 				"--rpcnet.access-log.slow=20", "--rpcnet.node.tags.zone=a"));
@@ -98,7 +110,7 @@ class AheadOfTimeTests {
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
 		try {
 			assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
-			assertThat(process.exitValue()).as(() -> read(output)).isZero();
+			assertThat(process.exitValue()).as(() -> read(output)).isEqualTo(exitCode);
 			return read(output);
 		}
 		finally {

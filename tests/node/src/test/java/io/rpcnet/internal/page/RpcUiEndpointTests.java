@@ -31,6 +31,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.client.ImportRpcClients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +52,8 @@ class RpcUiEndpointTests {
 
 	@BeforeAll
 	static void start() {
-		nodes.properties("rpcnet.dev.enabled=true", "rpcnet.dev.directory=" + nodes.newDirectory());
+		// Any spelling that Boot binds to true enables the whole mode
+		nodes.properties("rpcnet.dev.enabled=yes", "rpcnet.dev.directory=" + nodes.newDirectory());
 		asked = nodes.start(Asked.class, "--rpcnet.node.label=asked", "--management.endpoints.web.exposure.include=*");
 		worker = nodes.start(Worker.class, "--rpcnet.node.label=worker", "--management.endpoint.rpcnetui.access=none",
 				NodesExtension.seed(asked));
@@ -178,6 +180,21 @@ class RpcUiEndpointTests {
 	}
 
 	@Test
+	@Tag("whole")
+	void formDoesNotCallANodeThatPeerIdentitiesExclude() throws Exception {
+		try (ConfigurableApplicationContext strict = nodes.start(Caller.class, NodesExtension.seed(asked),
+				"--management.endpoints.web.exposure.include=*",
+				"--rpcnet.client.contracts.[shop.Stock].peer-identities=stock.example.com")) {
+			Map<String, Object> call = Map.of("route", "shop.Stock.count", "arguments", "\"tea\"");
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(send(strict, "/call", call).body())
+					.contains("Node 'worker' may not serve 'shop.Stock'"));
+		}
+		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(get("cluster")).hasSize(2));
+	}
+
+	@Test
 	void whoComesThroughAProxyMayNotCall() throws Exception {
 		String[] proxy = { "X-Forwarded-For", "192.0.2.1" };
 		assertThat(send(asked, "/call", Map.of("route", "shop.Stock.count"), proxy).statusCode()).isEqualTo(403);
@@ -202,6 +219,12 @@ class RpcUiEndpointTests {
 
 	@EnableAutoConfiguration
 	static class Asked {
+
+	}
+
+	@EnableAutoConfiguration
+	@ImportRpcClients(types = Stock.class)
+	static class Caller {
 
 	}
 
