@@ -99,6 +99,22 @@ public final class Jvm implements AutoCloseable {
 		return OPTIONS;
 	}
 
+	/**
+	 * Move this JVM to other processors. Needs {@code taskset}.
+	 * @param processors their numbers, such as {@code 2-3}
+	 * @throws IOException if that is not possible
+	 */
+	public void moveTo(String processors) throws IOException {
+		Process taskset = new ProcessBuilder("taskset", "--all-tasks", "--cpu-list", "--pid", processors,
+				String.valueOf(this.process.pid()))
+			.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+			.start();
+		String failure = new String(taskset.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+		if (!failure.isEmpty()) {
+			throw new IOException(failure.strip());
+		}
+	}
+
 	private static String tool(String name) {
 		return Path.of(System.getProperty("java.home"), "bin", name).toString();
 	}

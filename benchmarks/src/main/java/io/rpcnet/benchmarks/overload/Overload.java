@@ -46,6 +46,8 @@ public final class Overload extends Tool {
 
 	private final Duration duration;
 
+	private final String clientCpus;
+
 	private final Path json;
 
 	private final Map<String, Object> root = Surroundings.describe();
@@ -63,6 +65,7 @@ public final class Overload extends Tool {
 		this.workers = given.some("--work", Worker.values());
 		this.rounds = given.number("--rounds", 99, quick ? 1 : 3);
 		this.duration = Duration.ofSeconds(given.number("--seconds", 600, quick ? 3 : 8));
+		this.clientCpus = given.text("--client-cpus", "");
 		this.json = Path.of(given.text("--json", "overload.json"));
 	}
 
@@ -73,7 +76,7 @@ public final class Overload extends Tool {
 	 */
 	public static void main(String[] arguments) throws Exception {
 		run("overload", arguments, (given) -> new Overload(new Arguments(given, Set.of("--quick"),
-				Set.of("--only", "--work", "--rounds", "--seconds", "--json"))));
+				Set.of("--only", "--work", "--rounds", "--seconds", "--client-cpus", "--json"))));
 	}
 
 	@Override
@@ -91,7 +94,7 @@ public final class Overload extends Tool {
 		Map<Entrant<WorkContender>, List<Round>> measured = new LinkedHashMap<>();
 		for (Entrant<WorkContender> contender : this.contenders) {
 			attempt("%s with %s".formatted(contender, worker), () -> {
-				Servant servant = new Servant(contender, worker, certificates);
+				Servant servant = new Servant(contender, worker, certificates, this.clientCpus);
 				running.put(contender, servant);
 				servant.warmUp();
 				measured.put(contender, new ArrayList<>());
@@ -215,13 +218,17 @@ public final class Overload extends Tool {
 
 		private final Worker worker;
 
-		private Servant(Entrant<WorkContender> contender, Worker worker, Certificates certificates) throws IOException {
+		private Servant(Entrant<WorkContender> contender, Worker worker, Certificates certificates, String clientCpus)
+				throws IOException {
 			this.worker = worker;
 			this.server = contender.start(WorkProcess.class, Jvm.options(), certificates);
 			this.client = contender.start(WorkProcess.class, Jvm.options(), certificates);
 			try {
 				this.client.order("connect %d %d".formatted(this.server.ask("start " + worker, Integer.class),
 						worker.millis() * DEADLINE));
+				if (!clientCpus.isEmpty()) {
+					this.client.moveTo(clientCpus);
+				}
 			}
 			catch (IOException ex) {
 				close();
