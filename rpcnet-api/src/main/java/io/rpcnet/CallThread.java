@@ -114,6 +114,9 @@ final class CallThread implements RpcContext.Scope {
 	public void close() {
 		this.current = null;
 		CallLabels.clearMdc();
+		if (this.permanent) {
+			Thread.interrupted();
+		}
 		leaveIfUnused();
 	}
 

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.client;
 
+import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
 import io.rsocket.RSocketErrorException;
@@ -73,7 +74,9 @@ final class ClientFailures {
 
 	static RpcException deadlineExceeded(ClientCall call, @Nullable Throwable cause) {
 		ClientMethod method = call.clientMethod();
-		String missing = (call.node() == null) ? " " + method.selector().missing(call.tags()) : "";
+		// A call whose deadline had already passed has not looked for a node
+		String missing = (call.node() == null && !Duration.ZERO.equals(call.deadline().limit()))
+				? " " + method.selector().missing(call.tags()) : "";
 		String text = call.hasItems() ? "The stream of '%s' did not complete within %s.%s"
 				: "No response from '%s' within %s.%s";
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,

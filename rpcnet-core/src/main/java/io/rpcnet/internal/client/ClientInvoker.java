@@ -3,6 +3,7 @@ package io.rpcnet.internal.client;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.micrometer.context.ContextSnapshot;
 import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ReactiveAdapter;
@@ -33,7 +34,14 @@ public final class ClientInvoker {
 	 * @throws Throwable the failure of a blocking call, which may be a declared checked
 	 * exception
 	 */
+	@SuppressWarnings("try")
 	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments) throws Throwable {
+		try (ContextSnapshot.Scope hidden = StageContext.hideFromOtherFuture()) {
+			return call(method, arguments);
+		}
+	}
+
+	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments) throws Throwable {
 		ReactiveAdapter adapter = method.contractMethod().result().adapter();
 		if (adapter == null) {
 			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(method, arguments)

@@ -62,6 +62,12 @@ final class ContextualFuture<T> extends CompletableFuture<T> {
 		return cancelled;
 	}
 
+	// The JDK's minimal stage would lose the context. A copy also protects this future
+	@Override
+	public CompletionStage<T> minimalCompletionStage() {
+		return copy();
+	}
+
 	@Override
 	public <U> CompletableFuture<U> newIncompleteFuture() {
 		return new ContextualFuture<>(this.tracer, null);

@@ -1,6 +1,8 @@
 package io.rpcnet.internal.client;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -11,6 +13,7 @@ import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
+import reactor.util.context.Context;
 
 import io.rpcnet.CallLabels;
 import io.rpcnet.RpcContext;
@@ -29,13 +32,40 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
 
 	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().clearMissing(true).build();
 
+	/** The libraries that pass a result on to subscribers with contexts of their own. */
+	private static final List<String> ADAPTERS = List.of("reactor.core.", "kotlinx.coroutines.", "io.reactivex.",
+			"io.smallrye.mutiny.");
+
+	private static final StageContext NONE = new StageContext(snapshots.captureFrom(Context.empty()), null);
+
+	/** The context of the stage that the thread is running. */
+	private static final ThreadLocal<StageContext> running = new ThreadLocal<>();
+
+	/**
+	 * Hide the context of the running stage if that has completed another future, and a
+	 * stage of that one is running now. It may belong to another caller, who must not get
+	 * this caller's token.
+	 * @return the scope, to be closed on the same thread; null if none is needed
+	 */
+	static ContextSnapshot.@Nullable Scope hideFromOtherFuture() {
+		return (running.get() != null && isInStageOfOtherFuture()) ? NONE.threadLocals.setThreadLocals() : null;
+	}
+
+	private static boolean isInStageOfOtherFuture() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.skip(2)
+				.takeWhile((frame) -> !frame.getClassName().equals(StageContext.class.getName()))
+				.anyMatch((frame) -> frame.getClassName().equals(CompletableFuture.class.getName())
+						&& frame.getMethodName().equals("postComplete")));
+	}
+
 	static StageContext capture(@Nullable CallTracer tracer) {
 		return new StageContext(snapshots.captureAll(), (tracer != null) ? tracer.unobserved() : null);
 	}
 
 	<A, B, R> BiFunction<A, B, R> biFunction(BiFunction<A, B, R> stage) {
-		Objects.requireNonNull(stage);
-		return (first, second) -> get(() -> stage.apply(first, second));
+		StageContext context = of(stage);
+		return (first, second) -> context.get(() -> stage.apply(first, second));
 	}
 
 	<A, R> Function<A, R> function(Function<A, R> stage) {
@@ -44,8 +74,8 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
 	}
 
 	<A, B> BiConsumer<A, B> biConsumer(BiConsumer<A, B> stage) {
-		Objects.requireNonNull(stage);
-		return (first, second) -> run(() -> stage.accept(first, second));
+		StageContext context = of(stage);
+		return (first, second) -> context.run(() -> stage.accept(first, second));
 	}
 
 	<A> Consumer<A> consumer(Consumer<A> stage) {
@@ -58,6 +88,11 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
 		return () -> run(stage);
 	}
 
+	// A cached Mono, for example, gives the result to the subscribers of other callers
+	private StageContext of(Object stage) {
+		return ADAPTERS.stream().anyMatch(stage.getClass().getName()::startsWith) ? NONE : this;
+	}
+
 	private void run(Runnable stage) {
 		get(() -> {
 			stage.run();
@@ -67,10 +102,15 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
 
 	@SuppressWarnings("try")
 	private <R> R get(Supplier<R> stage) {
+		StageContext outer = running.get();
+		running.set(this);
 		try (RpcContext.Scope mdc = CallLabels.saveMdc();
 				ContextSnapshot.Scope scope = this.threadLocals.setThreadLocals();
 				RpcContext.Scope traced = (this.trace != null) ? this.trace.makeCurrent() : null) {
 			return stage.get();
+		}
+		finally {
+			running.set(outer);
 		}
 	}
 

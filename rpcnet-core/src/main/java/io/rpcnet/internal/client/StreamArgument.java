@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 
+import io.rpcnet.internal.call.FatalErrors;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.contract.ContractMethod;
 
@@ -48,7 +49,7 @@ final class StreamArgument {
 			this.failure = missing;
 			throw missing;
 		}
-		return Publishers.of(parameter.adapter(), argument);
+		return FatalErrors.signalling(Publishers.of(parameter.adapter(), argument));
 	}
 
 	boolean isSettled() {

@@ -4,14 +4,13 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
-import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
-import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.DerivedContext;
 import io.rpcnet.internal.call.DroppedErrors;
+import io.rpcnet.internal.call.FatalErrors;
 
 /**
  * The Reactor context of a handler. To the subscriber's context it adds hooks for errors
@@ -39,7 +38,8 @@ final class HandlerContext extends DerivedContext {
 		Context known = this.whole;
 		if (known == null) {
 			Consumer<Throwable> dropped = this::dropped;
-			known = this.caller.put(DroppedErrors.KEY, dropped).putAll(operatorErrorHook());
+			known = this.caller.put(DroppedErrors.KEY, dropped)
+				.putAll(FatalErrors.hook(this.call::failIfFatal).readOnly());
 			known = this.call.putSecurityInto(this.call.context().putInto(known));
 			if (this.span != null) {
 				known = this.span.putInto(known);
@@ -56,32 +56,6 @@ final class HandlerContext extends DerivedContext {
 		else if (!this.call.hasFailedWith(failure)) {
 			ServerFailures.logLate(this.call, failure);
 		}
-	}
-
-	/**
-	 * Return the context in which operators report their exceptions to this call, on any
-	 * thread. The predicate of {@code onErrorContinue} is the only hook that Reactor
-	 * calls before it rethrows a fatal error. It never lets an operator continue.
-	 */
-	private ContextView operatorErrorHook() {
-		ContextView[] hook = { Context.empty() };
-		Mono.deferContextual((context) -> {
-			hook[0] = context;
-			return Mono.empty();
-		}).onErrorContinue((thrown) -> {
-			if (Exceptions.isFatal(thrown) && !isSignalled()) {
-				this.call.failIfFatal(thrown);
-			}
-			return false;
-		}, (thrown, item) -> {
-		}).subscribe(null, null, null, Context.empty());
-		return hook[0];
-	}
-
-	// The error of an inner publisher goes downstream, where the handler may recover
-	private static boolean isSignalled() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.anyMatch((frame) -> frame.getMethodName().equals("onNextInnerError")));
 	}
 
 	@Override

@@ -92,6 +92,9 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 
 	/** Record the future that the handler has returned. */
 	final void track(CompletionStage<?> future) {
+		if (serviceMethod().cancelsFuture()) {
+			SharedFutures.join(future);
+		}
 		this.work = future;
 		// abandon() writes and reads in the opposite order
 		if (this.abandoned) {
@@ -103,7 +106,7 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 		if (WORK.compareAndSet(this, future, null)) {
 			Runnable release = this.limits.holdForFuture(serviceMethod());
 			try {
-				if (serviceMethod().cancelsFuture()) {
+				if (serviceMethod().cancelsFuture() && SharedFutures.leave(future)) {
 					future.toCompletableFuture().cancel(true);
 				}
 			}

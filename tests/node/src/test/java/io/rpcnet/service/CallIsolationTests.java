@@ -6,6 +6,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -14,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -212,6 +216,49 @@ class CallIsolationTests {
 		assertThat(calls).extracting(CompletableFuture::join).containsExactly("ada", "bob");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "promise", "mono" })
+	void resultThatAStagePassesOnToAnotherCallerDoesNotTakeItsContextAlong(String through) {
+		Sinks.One<String> payment = service.nextPayment();
+		service.promise = null;
+		service.joined.set(0);
+		List<CompletableFuture<String>> calls = new ArrayList<>();
+		for (String id : List.of("ada", "bob")) {
+			calls.add(shop.afterShared(through, RpcContext.builder().requestId(id).deadlineAfter(SOON).build())
+				.toFuture());
+			Awaitility.await().atMost(SOON).until(() -> service.joined.get() == calls.size());
+		}
+		payment.tryEmitValue("paid");
+		assertThat(calls.get(1).join()).isNotEqualTo("ada");
+	}
+
+	@Test
+	void sharedFutureIsCancelledOnlyByItsLastCaller() {
+		CompletableFuture<String> shared = new CompletableFuture<>();
+		service.cached = shared;
+		CompletableFuture<String> first = shop.cached(RpcContext.ofDeadlineAfter(SOON));
+		CompletableFuture<String> second = shop.cached(RpcContext.ofDeadlineAfter(SOON));
+		// Each call adds two stages
+		Awaitility.await().atMost(SOON).until(() -> shared.getNumberOfDependents() == 4);
+		first.cancel(true);
+		Awaitility.await().atMost(SOON).until(() -> shared.isDone() || shared.getNumberOfDependents() == 5);
+		assertThat(shared).isNotDone();
+		second.cancel(true);
+		Awaitility.await().atMost(SOON).until(shared::isCancelled);
+	}
+
+	@Test
+	void errorOnAnotherThreadOfASentStreamEndsTheCall() {
+		Flux<Integer> broken = Flux.range(0, 3).delayElements(Duration.ofMillis(1)).map((number) -> {
+			if (number > 0) {
+				throw new NoClassDefFoundError("Missing");
+			}
+			return number;
+		});
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> shop.echo(broken).blockLast(SOON))
+			.withCauseInstanceOf(NoClassDefFoundError.class);
+	}
+
 	@RpcContract(name = "isolation.Shop")
 	interface Shop {
 
@@ -239,6 +286,12 @@ class CallIsolationTests {
 
 		CompletableFuture<String> requestId();
 
+		Mono<String> afterShared(String through, RpcContext context);
+
+		CompletableFuture<String> cached(RpcContext context);
+
+		Flux<Integer> echo(Flux<Integer> numbers);
+
 	}
 
 	@RpcService
@@ -255,6 +308,12 @@ class CallIsolationTests {
 		private volatile CountDownLatch arrivals;
 
 		private volatile CompletableFuture<String> cached;
+
+		private volatile CompletableFuture<String> promise;
+
+		private volatile Mono<String> mono;
+
+		private final AtomicInteger joined = new AtomicInteger();
 
 		ShopService(RpcClientFactory clients) {
 			this.clients = clients;
@@ -316,6 +375,32 @@ class CallIsolationTests {
 		@Override
 		public CompletableFuture<String> afterCached(RpcContext context) {
 			return this.cached.thenCompose((paid) -> this.clients.create(Shop.class).requestId());
+		}
+
+		@Override
+		public Mono<String> afterShared(String through, RpcContext context) {
+			Shop next = this.clients.create(Shop.class);
+			if (this.promise == null) {
+				CompletableFuture<String> loaded = next.payment(null);
+				this.promise = new CompletableFuture<>();
+				this.mono = Mono.fromFuture(loaded).cache();
+				loaded.thenAccept(this.promise::complete);
+			}
+			CompletableFuture<String> id = through.equals("promise")
+					? this.promise.thenCompose((paid) -> next.requestId())
+					: this.mono.flatMap((paid) -> Mono.fromFuture(next.requestId())).toFuture();
+			this.joined.incrementAndGet();
+			return Mono.fromFuture(id);
+		}
+
+		@Override
+		public CompletableFuture<String> cached(RpcContext context) {
+			return this.cached;
+		}
+
+		@Override
+		public Flux<Integer> echo(Flux<Integer> numbers) {
+			return numbers;
 		}
 
 		@Override
