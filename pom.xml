@@ -125,6 +125,7 @@
 	opentelemetry-api (optional)  traces that are passed on, when that tracer is OpenTelemetry's
 	spring-security-oauth2-jose  tokens of callers, with the starter
 	spring-security-oauth2-resource-server (optional)  its converters and authentications, when a user adds it
+	spring-security-web (optional)  the application's authentication requirements for calls over HTTP
 	spring-security-oauth2-client (optional)  tokens by client credentials, when a user adds it
 	spring-webmvc, spring-webflux, jakarta.servlet-api (optional)  calls over HTTP, and the HTTP status of failed calls, in web applications
 	reactor-netty-core (optional)  closes the connections of stalled HTTP streams, on WebFlux
@@ -151,6 +152,7 @@
 	openapi-generator-cli (tests, profile interop)  validates the OpenAPI document, and generates clients from it
 	springdoc-openapi-starter-webmvc-ui (tests, profile interop)  the guide's Swagger UI
 	jackson-databind, jackson-datatype-jsr310 of Jackson 2 (tests, profile interop)  what the generated Java client needs
+	spring-boot-jetty (tests)  calls over HTTP on a second servlet container
 	spring-security-config (tests)  @PreAuthorize on services
 	spring-messaging (tests)   listeners of messages, which are no methods for callers
 	spring-jdbc, spring-tx, h2 (tests)  a real transaction, which a cancelled call must not damage

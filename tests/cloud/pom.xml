@@ -102,6 +102,12 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<!-- Only for tests that declare its factory: see WithoutJetty. -->
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-jetty</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-webmvc-test</artifactId>
 			<scope>test</scope>

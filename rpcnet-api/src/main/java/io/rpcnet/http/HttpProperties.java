@@ -2,8 +2,10 @@ package io.rpcnet.http;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -23,19 +25,46 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param heartbeatInterval Interval between the comments that keep an event stream open
  * through proxies and reveal a disconnected client. Must be greater than zero.
  * @param openapi Configuration of the OpenAPI document.
+ * @param headers Request headers that become metadata of the call. Each key is the name
+ * of a header, and its value is the MIME type of the metadata entry, such as
+ * 'text/x.shop.tenant'. Callers can send any value, so an interceptor must verify it.
+ * @param lenient Whether to accept arguments that become other values: an unknown enum
+ * constant, a fraction for an integer, and a number for a date after the year 9999.
+ * @param writeTimeout Time after which a client that reads nothing of a pending response
+ * is disconnected. Must be greater than zero.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.http")
 public record HttpProperties(@DefaultValue List<String> contracts, @DefaultValue List<String> anonymous,
 		@DefaultValue("/rpc") String path, @DefaultValue("5s") Duration readTimeout,
-		@DefaultValue("10s") Duration heartbeatInterval, @DefaultValue OpenApi openapi) {
+		@DefaultValue("10s") Duration heartbeatInterval, @DefaultValue OpenApi openapi,
+		@DefaultValue Map<String, String> headers, @DefaultValue("false") boolean lenient,
+		@DefaultValue("30s") Duration writeTimeout) {
 
 	/**
-	 * Create an instance, copying the lists.
+	 * Create an instance, copying the collections.
 	 */
+	@ConstructorBinding
 	public HttpProperties {
 		contracts = List.copyOf(contracts);
 		anonymous = List.copyOf(anonymous);
+		headers = Map.copyOf(headers);
+	}
+
+	/**
+	 * Create an instance with the defaults of {@link #headers()}, {@link #lenient()} and
+	 * {@link #writeTimeout()}.
+	 * @param contracts the names of the offered contracts
+	 * @param anonymous the names of the contracts that need no authentication
+	 * @param path the base path
+	 * @param readTimeout the time for the next part of a request body
+	 * @param heartbeatInterval the interval between heartbeats
+	 * @param openapi the configuration of the OpenAPI document
+	 */
+	public HttpProperties(List<String> contracts, List<String> anonymous, String path, Duration readTimeout,
+			Duration heartbeatInterval, OpenApi openapi) {
+		this(contracts, anonymous, path, readTimeout, heartbeatInterval, openapi, Map.of(), false,
+				Duration.ofSeconds(30));
 	}
 
 	/**

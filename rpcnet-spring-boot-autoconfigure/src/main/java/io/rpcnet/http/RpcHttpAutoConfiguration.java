@@ -19,9 +19,9 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.web.reactive.DispatcherHandler;
-import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.handler.AbstractHandlerMapping;
+import reactor.core.scheduler.Scheduler;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.client.RpcClientProperties;
@@ -40,8 +40,9 @@ import io.rpcnet.internal.http.HttpStartupReport;
 import io.rpcnet.internal.http.OfferedContracts;
 import io.rpcnet.internal.http.OpenApiDocuments;
 import io.rpcnet.internal.http.OpenStreams;
-import io.rpcnet.internal.http.ReactiveRoutes;
+import io.rpcnet.internal.http.ReactiveGatewayMapping;
 import io.rpcnet.internal.http.RequestHeadReader;
+import io.rpcnet.internal.http.ServletGatewayAdapter;
 import io.rpcnet.internal.http.ServletGatewayMapping;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
@@ -49,6 +50,7 @@ import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.FilterChainCallers;
+import io.rpcnet.internal.server.HandlerSchedulers;
 import io.rpcnet.internal.server.HttpAcceptor;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.internal.server.RequestLimits;
@@ -126,11 +128,17 @@ public final class RpcHttpAutoConfiguration {
 		}
 
 		@Bean
+		OpenApiDocuments rpcOpenApiDocuments(HttpSettings settings, OfferedContracts contracts,
+				Environment environment) {
+			return new OpenApiDocuments(settings, contracts, environment);
+		}
+
+		@Bean
 		HttpGateway rpcHttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
 				ServerRuntime runtime, RequestLimits limits, OpenCalls calls, OpenStreams streams,
-				Environment environment) {
-			return new HttpGateway(settings, contracts, authenticator, new HttpAcceptor(runtime, limits),
-					new OpenApiDocuments(settings, contracts, environment), streams, calls::isDraining);
+				OpenApiDocuments documents) {
+			return new HttpGateway(settings, contracts, authenticator, new HttpAcceptor(runtime, limits), documents,
+					streams, calls::isDraining);
 		}
 
 		@Bean
@@ -155,10 +163,28 @@ public final class RpcHttpAutoConfiguration {
 	@ConditionalOnRpcServer
 	static class Mvc {
 
+		@Bean
+		ServletGatewayAdapter rpcHttpHandlerAdapter(HttpGateway gateway, RequestHeadReader heads, BeanFactory beans) {
+			return new ServletGatewayAdapter(gateway, heads, beans);
+		}
+
 		@Bean(MVC_ROUTES)
-		ServletGatewayMapping rpcHttpHandlerMapping(HttpSettings settings, HttpGateway gateway, RequestHeadReader heads,
+		ServletGatewayMapping rpcHttpHandlerMapping(HttpSettings settings, OfferedContracts contracts,
+				ServerRuntime runtime, RequestHeadReader heads, ServletGatewayAdapter adapter,
 				@Qualifier("routerFunctionMapping") ObjectProvider<AbstractHandlerMapping> configured) {
-			return new ServletGatewayMapping(settings, gateway, heads, configured.getIfAvailable());
+			return new ServletGatewayMapping(settings, contracts, runtime.routes(), heads, adapter,
+					configured.getIfAvailable());
+		}
+
+		@Bean
+		SmartInitializingSingleton rpcHttpSchedulerCheck(@Qualifier("rpcHandlerScheduler") Scheduler handlers) {
+			return () -> {
+				if (!HandlerSchedulers.usesLentThreads(handlers)) {
+					logger
+						.warn("Blocking handlers of HTTP calls run on the application's 'rpcHandlerScheduler', so they "
+								+ "see neither the request scope nor the thread-locals of filters and interceptors");
+				}
+			};
 		}
 
 	}
@@ -173,9 +199,9 @@ public final class RpcHttpAutoConfiguration {
 	static class WebFlux {
 
 		@Bean(WEBFLUX_ROUTES)
-		RouterFunction<?> rpcHttpReactiveRoutes(HttpSettings settings, HttpGateway gateway, RequestHeadReader heads,
-				ApplicationContext application) {
-			return ReactiveRoutes.of(settings, gateway, heads, application);
+		ReactiveGatewayMapping rpcHttpReactiveRoutes(HttpSettings settings, OfferedContracts contracts,
+				HttpGateway gateway, RequestHeadReader heads, ApplicationContext application) {
+			return new ReactiveGatewayMapping(settings, contracts, gateway, heads, application);
 		}
 
 	}

@@ -5,10 +5,13 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
+import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.RuleSettings;
+import io.rpcnet.internal.settings.BoundProperties;
 
 /**
  * Auto-configuration of the access rules that authorize calls. Without any rule, any
@@ -24,7 +27,11 @@ public final class AccessRulesAutoConfiguration {
 	@Bean
 	AccessRules rpcAccessRules(SecurityProperties properties, Environment environment,
 			ConfigurableListableBeanFactory beans) {
-		return new AccessRules(RuleSettings.read(properties, environment, beans));
+		AccessRules rules = new AccessRules(RuleSettings.read(properties, environment, beans));
+		String[] offered = BoundProperties.list("rpcnet.http.contracts", environment).toArray(String[]::new);
+		rules.setBehindFilterChain(
+				(contract) -> PatternMatchUtils.simpleMatch(offered, contract) && HttpTokens.hasFilterChain(beans));
+		return rules;
 	}
 
 }

@@ -99,7 +99,7 @@ public final class CallGateAutoConfiguration {
 		TokenGate gate = new TokenGate(verifier, certificates, properties.enforce(), !node.attachTo().isEmpty(),
 				refused.orderedStream().toList());
 		if (!gate.acceptsAnyPermission(properties)) {
-			rules.now().requireReachable(certificates.granted());
+			rules.requireReachable(rules.now(), certificates.granted());
 		}
 		return gate;
 	}

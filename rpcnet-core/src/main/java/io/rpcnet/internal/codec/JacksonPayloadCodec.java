@@ -63,6 +63,13 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 		});
 	}
 
+	/** Return this format with the checks of {@link StrictValues}. */
+	JacksonPayloadCodec strict() {
+		JacksonFormat strict = new JacksonFormat(mimeType(), StrictValues.mapper(mapper()), this.format.check(),
+				this.format.names(), this.format.informed());
+		return new JacksonPayloadCodec(strict, this.inspector, this.lostContent, this.modules, this.beans);
+	}
+
 	@Override
 	public JacksonPayloadCodec with(PayloadNames names) {
 		return new JacksonPayloadCodec(this.format.with(names), this.inspector, this.lostContent, this.modules,

@@ -10,8 +10,10 @@ import io.rpcnet.codec.ValueCodec;
  *
  * @param mimeType the MIME type
  * @param format the format
+ * @param strict creates the variant that rejects input which would become another value
  */
-record LazyFormat(String mimeType, Lazy<DefaultFormat> format) implements DefaultFormat {
+record LazyFormat(String mimeType, Lazy<? extends DefaultFormat> format,
+		Lazy<? extends DefaultFormat> strict) implements DefaultFormat {
 
 	@Override
 	public ValueCodec value(Type type) {
@@ -25,7 +27,8 @@ record LazyFormat(String mimeType, Lazy<DefaultFormat> format) implements Defaul
 
 	@Override
 	public DefaultFormat with(PayloadNames names) {
-		return new LazyFormat(this.mimeType, new Lazy<>(() -> this.format.get().with(names)));
+		return new LazyFormat(this.mimeType, new Lazy<>(() -> this.format.get().with(names)),
+				new Lazy<>(() -> this.strict.get().with(names)));
 	}
 
 	@Override

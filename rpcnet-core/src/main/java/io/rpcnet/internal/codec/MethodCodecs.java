@@ -33,6 +33,8 @@ public final class MethodCodecs {
 
 	private final Map<String, Lazy<Preparation>> formats = new LinkedHashMap<>();
 
+	private final Lazy<Preparation> strictJson;
+
 	private final Lazy<MethodCodec> first;
 
 	private final MethodErrors errors;
@@ -49,11 +51,25 @@ public final class MethodCodecs {
 		codecs.forEach(
 				(codec) -> this.formats.put(codec.mimeType(), new Lazy<>(() -> Preparation.of(method, codec, errors))));
 		this.first = new Lazy<>(() -> first(method));
+		this.strictJson = new Lazy<>(() -> strictJson(method, codecs));
 		boolean builtIn = method.route().startsWith(Contract.BUILT_IN);
 		if (!builtIn) {
 			this.first.get();
 		}
 		codecs.stream().filter((codec) -> !mayWait(codec, builtIn)).forEach((codec) -> known(codec.mimeType()));
+		if (KotlinDetector.isKotlinReflectPresent() && !builtIn) {
+			this.strictJson.get();
+		}
+	}
+
+	// An application's own format for JSON has no strict variant
+	private Preparation strictJson(ContractMethod method, List<PayloadCodec> codecs) {
+		for (PayloadCodec codec : codecs) {
+			if (codec instanceof LazyFormat json) {
+				return Preparation.of(method, json.strict().get(), this.errors);
+			}
+		}
+		return new Preparation(known(PayloadCodecs.JSON), null);
 	}
 
 	private static boolean mayWait(PayloadCodec codec, boolean builtIn) {
@@ -121,7 +137,8 @@ public final class MethodCodecs {
 	 * than UTF-8
 	 */
 	public @Nullable MethodCodec find(String mimeType) {
-		MethodCodec codec = known(mimeType);
+		MethodCodec codec = mimeType.equals(PayloadCodecs.STRICT_JSON) ? this.strictJson.get().codec()
+				: known(mimeType);
 		if (codec != null) {
 			return codec;
 		}

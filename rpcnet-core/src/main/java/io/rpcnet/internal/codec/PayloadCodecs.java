@@ -37,6 +37,12 @@ public final class PayloadCodecs {
 	/** The MIME type of JSON. */
 	public static final String JSON = "application/json";
 
+	/**
+	 * The MIME type of JSON that is read with the checks of {@link StrictValues}. Older
+	 * nodes ignore the parameter.
+	 */
+	public static final String STRICT_JSON = JSON + ";strict=true";
+
 	/** The MIME type of protobuf messages. */
 	public static final String PROTOBUF = "application/protobuf";
 
@@ -172,7 +178,8 @@ public final class PayloadCodecs {
 		CborPayloadCodec cbor = CborPayloadCodec.of(moduleBeans);
 		Map<String, PayloadCodec> merged = new LinkedHashMap<>();
 		merged.put(CBOR, cbor);
-		merged.put(JSON, new LazyFormat(JSON, new Lazy<>(cbor::asJson)));
+		Lazy<JacksonPayloadCodec> json = new Lazy<>(cbor::asJson);
+		merged.put(JSON, new LazyFormat(JSON, json, new Lazy<>(() -> json.get().strict())));
 		if (PROTOBUF_PRESENT) {
 			merged.put(PROTOBUF, new ProtobufPayloadCodec());
 		}

@@ -1,8 +1,12 @@
 package io.rpcnet.internal.jwt;
 
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.ReactiveJwtDecoder;
+import org.springframework.util.ClassUtils;
 
 /**
  * How the application's HTTP endpoints treat tokens. RPC does the same.
@@ -36,6 +40,15 @@ public record HttpTokens(boolean reactive, boolean decodesBySettings, boolean se
 		Class<?> decoder = reactive ? ReactiveJwtDecoder.class : JwtDecoder.class;
 		return new HttpTokens(reactive, beans.hasOfBoot(decoder.getName(), MODULE),
 				beans.hasOfBoot(reactive ? REACTIVE_CHAIN : CHAIN, MODULE));
+	}
+
+	/** Return whether an application has a filter chain of Spring Security. */
+	public static boolean hasFilterChain(ListableBeanFactory beans) {
+		ClassLoader loader = HttpTokens.class.getClassLoader();
+		return Stream.of(CHAIN, REACTIVE_CHAIN)
+			.filter((name) -> ClassUtils.isPresent(name, loader))
+			.anyMatch((name) -> beans.getBeanNamesForType(ClassUtils.resolveClassName(name, loader), true,
+					false).length > 0);
 	}
 
 	/**

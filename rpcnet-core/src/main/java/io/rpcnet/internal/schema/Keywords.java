@@ -33,6 +33,9 @@ public final class Keywords {
 	 */
 	public static final String ACCEPTS = "x-accepts";
 
+	/** A number is written as a string, and is also accepted as one. Not stored. */
+	public static final String QUOTED = "x-quoted";
+
 	/** The smallest unit of a time, if it is larger than a nanosecond. */
 	public static final String PRECISION = "x-precision";
 

@@ -116,7 +116,7 @@ public record PayloadSchemas(ContractDescription contract, JsonNode method) {
 
 	private static void asAccepted(ObjectNode schema) {
 		if (schema.get(Keywords.ACCEPTS) instanceof ObjectNode accepted) {
-			schema.retain(OF_USE_SITE).setAll(accepted);
+			replaceByAccepted(schema, accepted);
 		}
 		schema.path("properties").forEachEntry((name, property) -> {
 			if (property.has(Keywords.NON_NULL) && !property.has(Keywords.HAS_DEFAULT) && !property.has("readOnly")) {
@@ -131,6 +131,26 @@ public record PayloadSchemas(ContractDescription contract, JsonNode method) {
 			schema.put(Keywords.OPTIONAL, true);
 		}
 		removeInternals(schema);
+	}
+
+	private static void replaceByAccepted(ObjectNode schema, ObjectNode accepted) {
+		boolean quoted = Nullability.typeOf(schema).equals("string")
+				&& Set.of("integer", "number").contains(Nullability.typeOf(accepted));
+		ObjectNode discriminator = schema.objectNode();
+		schema.path("properties").forEachEntry((name, property) -> {
+			if (property.has("const")) {
+				discriminator.set(name, property);
+			}
+		});
+		schema.retain(OF_USE_SITE).setAll(accepted);
+		if (quoted) {
+			schema.put(Keywords.QUOTED, true);
+		}
+		// Whatever else a subtype's own deserializer reads, its name selects it
+		if (accepted.isEmpty() && !discriminator.isEmpty()) {
+			schema.put("type", "object").set("properties", discriminator);
+			discriminator.propertyNames().forEach((name) -> require(name, schema));
+		}
 	}
 
 	private static void asWritten(ObjectNode schema) {

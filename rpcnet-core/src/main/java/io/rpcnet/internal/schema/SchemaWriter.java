@@ -1,5 +1,6 @@
 package io.rpcnet.internal.schema;
 
+import java.lang.reflect.Method;
 import java.time.Month;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Nullness;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -26,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.bean.BeanAsArraySerializer;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.bean.UnrolledBeanAsArraySerializer;
+import tools.jackson.databind.ser.std.StdConvertingSerializer;
 
 /**
  * Writes the schemas of one contract, on one thread. Objects, enums and polymorphic types
@@ -138,6 +141,7 @@ final class SchemaWriter {
 			return;
 		}
 		JsonFormatVisitable found = (handler != null) ? handler : this.context.findContentValueSerializer(type, null);
+
 		if (found instanceof BeanAsArraySerializer || found instanceof UnrolledBeanAsArraySerializer) {
 			StringJoiner layout = new StringJoiner(", ", "an array of ", "");
 			((BeanSerializerBase) found).properties().forEachRemaining((property) -> layout.add(property.getName()));
@@ -152,6 +156,28 @@ final class SchemaWriter {
 			refer(schema, type, List.of((different && member != null) ? member : "", anyCase),
 					(definition) -> new ObjectSchema(this, type, definition).inAnyCase(anyCase).describe(found));
 		}), type);
+		JavaType converted = (schema.isEmpty() && found instanceof StdConvertingSerializer) ? ofValueClass(type, member)
+				: null;
+		if (converted != null) {
+			describeValues(converted, null, UseSite.UNSPECIFIED, schema);
+		}
+	}
+
+	// Kotlin's converters do not report their types. One boxes the result of a getter,
+	// and
+	// another unboxes a value class
+	private @Nullable JavaType ofValueClass(JavaType type, @Nullable AnnotatedMember member) {
+		Method unbox = ClassUtils.getMethodIfAvailable(type.getRawClass(), "unbox-impl");
+		if (unbox != null) {
+			return this.mapper.constructType(unbox.getGenericReturnType());
+		}
+		Object converter = (member != null)
+				? this.context.getAnnotationIntrospector().findSerializationConverter(this.context.getConfig(), member)
+				: null;
+		Method boxed = (converter != null) ? ClassUtils.getMethodIfAvailable(converter.getClass(), "getBoxedClass")
+				: null;
+		return (boxed != null && ReflectionUtils.invokeMethod(boxed, converter) instanceof Class<?> valueClass)
+				? this.mapper.constructType(valueClass) : null;
 	}
 
 	/**

@@ -31,6 +31,8 @@ public final class AccessRules {
 
 	private final RuleSettings settings;
 
+	private Predicate<String> behindFilterChain = (contract) -> false;
+
 	private Supplier<List<ExportedContract>> exported = List::of;
 
 	private Runnable listener = () -> {
@@ -40,6 +42,11 @@ public final class AccessRules {
 
 	public AccessRules(RuleSettings settings) {
 		this.settings = settings;
+	}
+
+	/** Name the contracts whose HTTP callers may get authorities from a filter chain. */
+	public void setBehindFilterChain(Predicate<String> contracts) {
+		this.behindFilterChain = contracts;
 	}
 
 	/**
@@ -77,6 +84,14 @@ public final class AccessRules {
 	void use(Decisions decisions) {
 		this.decisions = decisions;
 		this.listener.run();
+	}
+
+	/**
+	 * Require that some caller can call each method.
+	 * @param granted the permissions that certificates grant
+	 */
+	public void requireReachable(Decisions decisions, Set<String> granted) {
+		decisions.requireReachable(granted, this.behindFilterChain);
 	}
 
 	public Decisions now() {
@@ -173,16 +188,11 @@ public final class AccessRules {
 			return this.explicit.getOrDefault(contract, Map.of()).size();
 		}
 
-		/**
-		 * Require that some caller can call each method.
-		 * @param granted all permissions that callers can have
-		 * @throws FailureAnalyzedException if a rule needs other permissions
-		 */
-		public void requireReachable(Set<String> granted) {
+		private void requireReachable(Set<String> granted, Predicate<String> exempt) {
 			this.explicit.values()
 				.stream()
 				.flatMap((rules) -> rules.entrySet().stream())
-				.filter((entry) -> !entry.getValue().canBeMetBy(granted))
+				.filter((entry) -> !entry.getValue().canBeMetBy(granted) && !exempt.test(entry.getKey().service()))
 				.map((entry) -> entry.getKey().route())
 				.min(Comparator.naturalOrder())
 				.ifPresent((route) -> {

@@ -54,7 +54,7 @@ public final class SecurityRefresh {
 					this.localIssuer.getIfAvailable());
 			if (gate != null) {
 				if (!gate.acceptsAnyPermission(read.properties())) {
-					decisions.requireReachable(certificates.granted());
+					this.rules.requireReachable(decisions, certificates.granted());
 				}
 				gate.use(certificates, read.properties().enforce());
 			}

@@ -41,6 +41,7 @@ final class HandlerInvoker {
 	 * @param subscriber receives the result
 	 */
 	static void invokeOnce(ServerCall call, Payload payload, CoreSubscriber<Object> subscriber) {
+		call.recordInvocation();
 		RpcException rejection = call.takeSlot();
 		if (rejection != null) {
 			// An interceptor may try again with the same payload
@@ -68,6 +69,7 @@ final class HandlerInvoker {
 	 * @param arguments reads the arguments, on the thread that invokes the handler
 	 */
 	static Flux<Object> results(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		call.recordInvocation();
 		return (call.serviceMethod().limit() == null) ? admittedResults(call, arguments) : Flux.defer(() -> {
 			RpcException rejection = call.takeSlot();
 			return (rejection != null) ? Flux.error(rejection) : admittedResults(call, arguments);
@@ -143,12 +145,14 @@ final class HandlerInvoker {
 	// Without interceptors, the Reactor context holds no other values with thread-locals
 	@SuppressWarnings("try")
 	private static @Nullable Object invokeBlocking(ServerCall call, @Nullable Object[] arguments, ContextView context) {
+		// The filters of a request need their security context afterwards
+		boolean ownsThread = call.lentThread() == null;
 		if (call.isIntercepted()) {
-			try (RpcContext.Scope security = call.setSecurity(true)) {
+			try (RpcContext.Scope security = call.setSecurity(ownsThread)) {
 				return invokeWithThreadLocals(call, arguments, context);
 			}
 		}
-		try (RpcContext.Scope scope = call.makeCurrent(call.context(), true)) {
+		try (RpcContext.Scope scope = call.makeCurrent(call.context(), ownsThread)) {
 			return call.invoke(arguments);
 		}
 	}

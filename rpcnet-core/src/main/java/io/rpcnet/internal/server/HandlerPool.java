@@ -87,7 +87,7 @@ final class HandlerPool implements Scheduler {
 
 	private Disposable schedule(ContractQueue.Method method, Runnable handler, PoolTask.@Nullable Sheddable call,
 			@Nullable LentThread lent) {
-		PoolTask task = new PoolTask(this, method, Schedulers.onSchedule(handler), call);
+		PoolTask task = new PoolTask(this, method, Schedulers.onSchedule(handler), call, lent);
 		long now = System.nanoTime();
 		boolean admitted;
 		PoolThread chosen;
@@ -97,9 +97,9 @@ final class HandlerPool implements Scheduler {
 			}
 			admitted = this.queue.offer(task, now);
 			this.stalled.check();
-			if (lent != null && lent.isAvailable() && this.queue.peek() == task) {
+			// The thread is this one, so the task cannot run before it has been counted
+			if (lent != null && lent.isCurrent() && this.queue.peek() == task && handOver(task)) {
 				this.queue.start();
-				lent.assign(() -> runOnLentThread(task));
 			}
 			chosen = (this.queue.isShort() && EventLoops.deferToEndOfRead(this.wakeOne)) ? null : chooseThread();
 		}
@@ -116,6 +116,10 @@ final class HandlerPool implements Scheduler {
 			chosen = this.disposed ? null : chooseThread();
 		}
 		wake(chosen);
+	}
+
+	private boolean handOver(PoolTask task) {
+		return task.lent != null && task.lent.offer(() -> runOnLentThread(task));
 	}
 
 	private void runOnLentThread(PoolTask task) {
@@ -254,13 +258,19 @@ final class HandlerPool implements Scheduler {
 			}
 			while (task != null) {
 				wake(this.helper);
-				long started = System.nanoTime();
-				runSafely(task::run);
-				task = next(task, started);
+				task = handOver(task) ? nextAfterHandOver() : runAndTakeNext(task);
 			}
 		}
 
-		private @Nullable PoolTask next(PoolTask finished, long started) {
+		private @Nullable PoolTask nextAfterHandOver() {
+			synchronized (HandlerPool.this) {
+				return startOrIdle();
+			}
+		}
+
+		private @Nullable PoolTask runAndTakeNext(PoolTask finished) {
+			long started = System.nanoTime();
+			runSafely(finished::run);
 			long now = System.nanoTime();
 			synchronized (HandlerPool.this) {
 				HandlerPool.this.queue.finish(finished, now - started, now, this.late);

@@ -43,6 +43,11 @@ public final class HandlerSchedulers {
 		return scheduler instanceof VirtualHandlers;
 	}
 
+	/** Return whether a scheduler lets a {@link LentThread} run handlers. */
+	public static boolean usesLentThreads(Scheduler scheduler) {
+		return scheduler instanceof HandlerPool || isVirtual(scheduler);
+	}
+
 	/**
 	 * Create a pool of platform threads.
 	 * @param maxThreads a hard limit, or null for the default size and further threads on

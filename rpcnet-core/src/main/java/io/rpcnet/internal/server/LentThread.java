@@ -1,53 +1,96 @@
 package io.rpcnet.internal.server;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread of a servlet container that offers to run the blocking handler of its own
- * call. Handing a small call to the pool and back costs more than the call itself.
+ * A thread of a servlet container that runs the tasks of its own request, among them a
+ * blocking handler. The handler then sees the thread-locals of filters and interceptors.
  * <p>
- * {@link HandlerPool} accepts the offer only if the handler could start at once, and
- * counts the thread as one of its own meanwhile. So its limits apply in either case.
+ * {@link HandlerPool} decides when the handler starts, and counts the thread as one of
+ * its own meanwhile, so its limits still apply. Thread-safe.
  */
 public final class LentThread {
 
 	private final Thread thread = Thread.currentThread();
 
-	private boolean available = true;
+	private final Queue<Runnable> tasks = new ArrayDeque<>(4);
 
-	private @Nullable Runnable handler;
+	private boolean open = true;
+
+	private volatile boolean reserved;
 
 	private volatile boolean busy;
 
-	/** Return whether this is the current thread, and can still take a handler. */
-	boolean isAvailable() {
-		return Thread.currentThread() == this.thread && this.available;
-	}
-
-	void assign(Runnable handler) {
-		this.available = false;
-		this.handler = handler;
-	}
-
 	/**
-	 * End the offer, and run the handler if one was assigned. The thread must call this.
+	 * Add a task.
+	 * @return false if the thread has left {@link #runWhile}, so that it will not run
 	 */
-	public void runHandler() {
-		this.available = false;
-		if (this.handler != null) {
-			this.busy = true;
-			this.handler.run();
-			this.busy = false;
+	public boolean offer(Runnable task) {
+		synchronized (this) {
+			if (!this.open) {
+				return false;
+			}
+			this.tasks.add(task);
+		}
+		wake();
+		return true;
+	}
+
+	/** Let the thread check the condition of {@link #runWhile} again. */
+	public void wake() {
+		if (!isCurrent()) {
+			LockSupport.unpark(this.thread);
 		}
 	}
 
 	/**
-	 * Return whether the thread is still running the handler, as seen from another
-	 * thread.
-	 * @return false on the thread itself
+	 * Run tasks until none is left and a condition is false. The thread must call this.
 	 */
+	public void runWhile(BooleanSupplier waiting) {
+		for (Runnable task = next(waiting); task != null; task = next(waiting)) {
+			this.busy = true;
+			HandlerPool.runSafely(task);
+			this.busy = false;
+			// Tomcat fails to write while the flag is set
+			Thread.interrupted();
+		}
+	}
+
+	private @Nullable Runnable next(BooleanSupplier waiting) {
+		while (true) {
+			synchronized (this) {
+				if (!this.tasks.isEmpty() || !waiting.getAsBoolean()) {
+					this.open = !this.tasks.isEmpty();
+					return this.tasks.poll();
+				}
+			}
+			LockSupport.park(this);
+			Thread.interrupted();
+		}
+	}
+
+	/** Set whether the call has a blocking handler for which the thread must stay. */
+	void setReserved(boolean reserved) {
+		this.reserved = reserved;
+		wake();
+	}
+
+	public boolean isReserved() {
+		return this.reserved;
+	}
+
+	boolean isCurrent() {
+		return Thread.currentThread() == this.thread;
+	}
+
+	/** Return whether the thread is running a task, as seen from another thread. */
 	public boolean isHeldUp() {
-		return this.busy && Thread.currentThread() != this.thread;
+		return this.busy && !isCurrent();
 	}
 
 }

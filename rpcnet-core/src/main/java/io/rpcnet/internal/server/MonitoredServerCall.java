@@ -36,6 +36,8 @@ abstract class MonitoredServerCall implements MonitoredCall {
 
 	private boolean argumentsRead;
 
+	private volatile boolean invoked;
+
 	/** Null until the call is accepted. */
 	private volatile @Nullable Progress progress;
 
@@ -97,6 +99,16 @@ abstract class MonitoredServerCall implements MonitoredCall {
 	final void begin() {
 		PROGRESS.lazySet(this, Progress.ACCEPTED);
 		monitor().begun();
+	}
+
+	/** Record that the call has passed its interceptors, and may reach its handler. */
+	final void recordInvocation() {
+		this.invoked = true;
+	}
+
+	/** Return whether the handler has certainly not run. */
+	final boolean hasEndedBeforeHandler() {
+		return !this.invoked || isHandlerRejected();
 	}
 
 	final void recordHandlerRejected() {

@@ -14,6 +14,9 @@ final class PoolTask implements Disposable {
 	/** The call, or null if the task must never be rejected because of a deadline. */
 	final @Nullable Sheddable call;
 
+	/** The thread that is to run the task, or null for one of the pool. */
+	final @Nullable LentThread lent;
+
 	private final Runnable work;
 
 	private final HandlerPool pool;
@@ -39,11 +42,13 @@ final class PoolTask implements Disposable {
 
 	private volatile boolean disposed;
 
-	PoolTask(HandlerPool pool, ContractQueue.Method method, Runnable work, @Nullable Sheddable call) {
+	PoolTask(HandlerPool pool, ContractQueue.Method method, Runnable work, @Nullable Sheddable call,
+			@Nullable LentThread lent) {
 		this.pool = pool;
 		this.method = method;
 		this.work = work;
 		this.call = call;
+		this.lent = lent;
 	}
 
 	/** Run the task unless it is disposed, and leave the thread uninterrupted. */

@@ -308,8 +308,13 @@ public final class RouteTable {
 	 * Return the class of the service that implements one of these contracts.
 	 */
 	public Class<?> serviceType(Contract contract) {
+		return AopUtils.getTargetClass(service(contract));
+	}
+
+	/** Return the bean that implements an exported contract. */
+	public Object service(Contract contract) {
 		ServiceMethod method = find(contract.methods().get(0).route(), contract.version());
-		return AopUtils.getTargetClass(Objects.requireNonNull(method, contract::name).service());
+		return Objects.requireNonNull(method, contract::name).service();
 	}
 
 	/**

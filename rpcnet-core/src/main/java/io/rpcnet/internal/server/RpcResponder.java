@@ -60,8 +60,12 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 	}
 
 	private ServerCall newCall() {
-		// Operators of earlier handlers may have left keys on this event loop
-		CallLabels.clearMdc();
+		// Operators of earlier handlers may have left keys on this event loop. Those on
+		// the
+		// thread of an HTTP request belong to its filters
+		if (this.admission.origin() == CallOrigin.RSOCKET) {
+			CallLabels.clearMdc();
+		}
 		return new ServerCall(this.runtime, this.peer, this.labels, this.admission, this.limits);
 	}
 

@@ -98,6 +98,9 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 			// The blocking handlers of this read must not wait for this one
 			EventLoops.runDeferred();
 		}
+		else {
+			reserveLentThread(true);
+		}
 		CallLabels named = this.connection.of(found);
 		this.labels = named;
 		this.codec = this.admission.codec(found, read, interaction);
@@ -336,6 +339,13 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return this.admission.origin().thread();
 	}
 
+	private void reserveLentThread(boolean reserved) {
+		LentThread thread = lentThread();
+		if (thread != null) {
+			thread.setReserved(reserved);
+		}
+	}
+
 	boolean isIntercepted() {
 		return !this.runtime.interceptors().isEmpty();
 	}
@@ -382,6 +392,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		if (called.contractMethod().result().style() == ResultStyle.FUTURE
 				&& result instanceof CompletionStage<?> future) {
 			track(future);
+			reserveLentThread(false);
 		}
 		return result;
 	}

@@ -19,6 +19,8 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.RefusedCall;
 import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.wire.FailureOrigin;
+import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -36,9 +38,18 @@ final class ServerFailures {
 	/** End a call with a failure, and return the error to send. */
 	static Throwable fail(ServerCall call, Throwable failure) {
 		RpcException mapped = end(call, failure);
-		// A nested failure shows that an interceptor has already called other nodes
-		boolean unexecuted = call.isHandlerRejected() && !(mapped instanceof NestedCallException);
-		return WireErrors.encode(mapped, call.requestId(), call.details(mapped), unexecuted);
+		return WireErrors.encode(mapped, call.requestId(), call.details(mapped), origin(call, mapped));
+	}
+
+	private static FailureOrigin origin(ServerCall call, RpcException failure) {
+		// Even before the handler, an interceptor has then called other nodes
+		if (failure instanceof NestedCallException) {
+			return FailureOrigin.NESTED_CALL;
+		}
+		if (call.isHandlerRejected() || failure instanceof NotExecutedException) {
+			return FailureOrigin.REJECTION;
+		}
+		return call.hasEndedBeforeHandler() ? FailureOrigin.BEFORE_HANDLER : FailureOrigin.UNKNOWN;
 	}
 
 	/**

@@ -34,15 +34,24 @@ final class VirtualHandlers implements Scheduler, HandlerExecutor {
 		FutureTask<@Nullable Void> task = new FutureTask<>(() -> HandlerPool.runSafely(decorated), null);
 		long arrival = System.nanoTime();
 		if (this.queue.offer(call, arrival)) {
-			this.threads.execute(() -> {
+			Runnable started = () -> {
 				this.queue.start(call, arrival, System.nanoTime());
 				task.run();
-			});
+			};
+			if (lent == null || !lent.offer(() -> runInTurn(started))) {
+				this.threads.execute(started);
+			}
 		}
 		else if (call != null) {
 			call.shed();
 		}
 		return () -> task.cancel(true);
+	}
+
+	// A request thread waits for a carrier like a new thread, so that overload is noticed
+	private static void runInTurn(Runnable handler) {
+		Thread.yield();
+		handler.run();
 	}
 
 	@Override

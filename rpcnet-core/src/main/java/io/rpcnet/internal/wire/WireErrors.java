@@ -99,22 +99,18 @@ public final class WireErrors {
 	 * @return the exception that RSocket sends as an ERROR frame
 	 */
 	public static RSocketErrorException encode(RpcException failure, @Nullable String requestId) {
-		return encode(failure, requestId, null, false);
+		return encode(failure, requestId, null, FailureOrigin.UNKNOWN);
 	}
 
 	/**
 	 * Encode the failure of a request with its details.
 	 * @param details the details as JSON, or null for none
-	 * @param unexecuted whether the call was certainly not executed, even if the failure
-	 * is not a {@link NotExecutedException}
+	 * @param origin where the call has failed
 	 * @return the exception that RSocket sends as an ERROR frame
 	 */
 	public static RSocketErrorException encode(RpcException failure, @Nullable String requestId,
-			@Nullable String details, boolean unexecuted) {
-		ObjectNode data = tree(failure, requestId);
-		if (unexecuted) {
-			data.put("executed", false);
-		}
+			@Nullable String details, FailureOrigin origin) {
+		ObjectNode data = origin.writeTo(tree(failure, requestId));
 		if (details != null) {
 			data.putRawValue("details", new RawValue(details));
 		}
@@ -126,6 +122,14 @@ public final class WireErrors {
 		int code = ErrorFrameCodec.errorCode(frame);
 		return (code >= ErrorFrameCodec.MIN_USER_ALLOWED_ERROR_CODE)
 				? new ErrorFrameException(code, ErrorFrameCodec.dataUtf8(frame)) : Exceptions.from(streamId, frame);
+	}
+
+	/** Return where a call has failed, given the failure from RSocket. */
+	public static FailureOrigin origin(Throwable failure) {
+		if (failure instanceof RSocketErrorException) {
+			return FailureOrigin.of(data(failure));
+		}
+		return (failure instanceof NotExecutedException) ? FailureOrigin.REJECTION : FailureOrigin.UNKNOWN;
 	}
 
 	/**
@@ -250,7 +254,7 @@ public final class WireErrors {
 		ObjectNode shortened = json.createObjectNode()
 			.put("message", shorten(received.path("message").asString(data), MAX_MESSAGE_LENGTH));
 		for (String name : List.of("status", "requestId", "type", "retryable", "retryAfterMillis", "executed",
-				"forwarded", "business", "details")) {
+				"started", "nested", "forwarded", "business", "details")) {
 			JsonNode value = received.get(name);
 			int limit = name.equals("details") ? MAX_MESSAGE_LENGTH : MAX_NAME_LENGTH;
 			if (value != null && ByteBufUtil.utf8Bytes(value.toString()) <= limit) {
@@ -295,7 +299,9 @@ public final class WireErrors {
 	// multiply the calls just when there is no room for them
 	private static RSocketErrorException withoutExecuted(RSocketErrorException full) {
 		ObjectNode data = parse(full.getMessage());
-		return (data.remove("executed") != null) ? new ErrorFrameException(full.errorCode(), data.toString()) : full;
+		return (data.remove("executed") != null)
+				? new ErrorFrameException(full.errorCode(), FailureOrigin.BEFORE_HANDLER.writeTo(data).toString())
+				: full;
 	}
 
 	/**

@@ -30,6 +30,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.wire.FailureOrigin;
 import io.rpcnet.internal.wire.WireErrors;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,7 +60,8 @@ class MethodErrorsTests {
 	@MethodSource
 	void exceptionSurvivesTheWire(Throwable thrown) {
 		RpcException sent = errors.encode(thrown);
-		assertThat(receive(WireErrors.encode(sent, "id", errors.details().json(sent), false).getMessage()))
+		assertThat(
+				receive(WireErrors.encode(sent, "id", errors.details().json(sent), FailureOrigin.UNKNOWN).getMessage()))
 			.hasSameClassAs(thrown)
 			.hasMessage(thrown.getMessage())
 			.hasToString(thrown.toString());
@@ -80,7 +82,7 @@ class MethodErrorsTests {
 	void detailsOfASealedTypeCanBeRead(Class<?> type) {
 		RpcException sent = new RpcException(RpcStatus.INVALID_ARGUMENT, "No").withDetails(new Reason.SoldOut("tea"));
 		RpcException received = (RpcException) receive(
-				WireErrors.encode(sent, "id", errors.details().json(sent), false).getMessage());
+				WireErrors.encode(sent, "id", errors.details().json(sent), FailureOrigin.UNKNOWN).getMessage());
 		assertThat(received.details(type)).isEqualTo(new Reason.SoldOut("tea"));
 	}
 

@@ -181,10 +181,11 @@ class SchemaWriterTests {
 
 	@Test
 	void requestHasWhatTheDeserializerAccepts() {
-		assertThat(request(Account.class).get("properties")).isEqualTo(json("""
-				{'name': {'type': 'string', 'x-aliases': ['login']}, 'id': {'type': 'integer', 'format': 'int64'},
-				'custom': {}, 'note': {'type': ['string', 'null'], 'x-optional': true},
-				'admin': {'type': 'boolean', 'readOnly': true}, 'password': {'type': 'string', 'writeOnly': true}}"""));
+		assertThat(request(Account.class).get("properties")).isEqualTo(
+				json("""
+						{'name': {'type': 'string', 'x-aliases': ['login']}, 'id': {'type': 'integer', 'format': 'int64', 'x-quoted': true},
+						'custom': {}, 'note': {'type': ['string', 'null'], 'x-optional': true},
+						'admin': {'type': 'boolean', 'readOnly': true}, 'password': {'type': 'string', 'writeOnly': true}}"""));
 		assertThat(request(Account.class).get("required")).isEqualTo(json("['name']"));
 	}
 

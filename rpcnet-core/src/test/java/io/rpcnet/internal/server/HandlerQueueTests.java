@@ -269,7 +269,7 @@ class HandlerQueueTests {
 			call.work = millis * MILLIS;
 			call.deadline = (timeout != NO_DEADLINE) ? this.now + timeout * MILLIS : Long.MAX_VALUE;
 			call.task = new PoolTask(null, this.methods.computeIfAbsent(contract, this.queue::addMethod), null,
-					(timeout != NO_DEADLINE) ? call : null);
+					(timeout != NO_DEADLINE) ? call : null, null);
 			this.calls.put(call.task, call);
 			if (!this.queue.offer(call.task, this.now)) {
 				call.shed();

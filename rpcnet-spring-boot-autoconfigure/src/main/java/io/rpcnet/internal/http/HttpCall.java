@@ -3,7 +3,6 @@ package io.rpcnet.internal.http;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -21,6 +20,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.server.HttpAcceptor;
+import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.RouteMetadata.Destination;
@@ -33,7 +33,7 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 final class HttpCall {
 
-	/** Larger bodies are parsed off the web server's threads. */
+	/** Larger bodies are parsed off the web server's event loops. */
 	private static final int LARGE = 256 * 1024;
 
 	private final CallPath path;
@@ -51,12 +51,16 @@ final class HttpCall {
 	/** Null if the worker, or the access rule of the method, checks the token. */
 	private @Nullable Caller caller;
 
+	/** Null if the request has none, or if it must not identify the caller. */
+	private @Nullable BearerToken token;
+
 	private @Nullable Duration timeout;
 
 	HttpCall(CallPath path, HttpExchange exchange, HttpResponder responder, Parts parts) {
 		this.path = path;
 		this.exchange = exchange;
 		this.head = exchange.head();
+		this.token = this.head.token();
 		this.responder = responder;
 		this.parts = parts;
 	}
@@ -70,13 +74,22 @@ final class HttpCall {
 
 	private Mono<?> authenticate() {
 		HttpAuthenticator authenticator = this.parts.authenticator();
-		boolean anonymous = this.parts.settings().isAnonymous(this.path.contract());
-		if (this.parts.contracts().isForwarded(this.path.contract())) {
-			// Only a token can identify the caller to a worker
-			return anonymous ? Mono.empty() : authenticator.requireToken(this.exchange);
+		boolean forwarded = this.parts.contracts().isForwarded(this.path.contract());
+		Mono<Caller> identified;
+		if (this.parts.settings().isAnonymous(this.path.contract())) {
+			// A user who lacks a factor is anonymous, even with a token
+			identified = authenticator.ofFilterChain(this.exchange)
+				.doOnError(RpcException.class, (incomplete) -> this.token = null)
+				.onErrorComplete(RpcException.class);
 		}
-		return (anonymous ? authenticator.ofFilterChain(this.exchange) : authenticator.require(this.exchange))
-			.doOnNext((known) -> this.caller = known);
+		else {
+			identified = forwarded
+					? authenticator.ofFilterChain(this.exchange)
+						.then(Mono.defer(() -> authenticator.requireToken(this.exchange)))
+					: authenticator.require(this.exchange);
+		}
+		// Only a token can identify the caller to a worker
+		return forwarded ? identified : identified.doOnNext((known) -> this.caller = known);
 	}
 
 	private Mono<OfferedMethod> findMethod() {
@@ -104,7 +117,7 @@ final class HttpCall {
 	private Mono<Request> readRequest(OfferedMethod method) {
 		this.head.requireNoArgumentInQuery(method.parameters().keySet());
 		return this.responder.body()
-			.read(hasDeadline(method) ? remaining() : null)
+			.read(hasDeadline(method) ? remaining() : null, !method.parameters().isEmpty())
 			.flatMap((body) -> parse(method, body).onErrorResume(HttpRejection.class,
 					(rejection) -> parseAsLatest(method, body).switchIfEmpty(Mono.error(rejection))));
 	}
@@ -120,14 +133,15 @@ final class HttpCall {
 
 	private Mono<Request> parse(OfferedMethod method, byte[] body) {
 		Mono<Request> request = Mono.fromSupplier(() -> request(method, body));
-		return (body.length > LARGE) ? request.subscribeOn(Schedulers.parallel()) : request;
+		return (body.length > LARGE && this.exchange.lentThread() == null) ? request.subscribeOn(Schedulers.parallel())
+				: request;
 	}
 
 	private Request request(OfferedMethod method, byte[] body) {
 		ByteBuf data = method.arguments().payload(body);
-		ByteBuf metadata = method.route()
+		ByteBuf metadata = (this.parts.settings().properties().lenient() ? method.route() : method.strictRoute())
 			.encode(this.responder.requestId(), hasDeadline(method) ? remaining().toMillis() : RouteMetadata.ANY_TIME,
-					this.head.trace(), Map.of(), Map.of(), (this.caller == null) ? this.head.token() : null,
+					this.head.trace(), Map.of(), this.head.entries(), (this.caller == null) ? this.token : null,
 					hasDefaultTimeout(method) ? Destination.THIS_REGION_DEFAULT_TIMEOUT : Destination.THIS_REGION);
 		return new Request(method, OwnedPayload.of(data, metadata));
 	}
@@ -143,23 +157,28 @@ final class HttpCall {
 	private Mono<Void> call(Request request) {
 		OfferedMethod method = request.method();
 		HttpAcceptor acceptor = this.parts.acceptor();
-		Function<Throwable, Throwable> decoder = (failure) -> WireErrors.decode(failure, this.responder.requestId(),
-				method.isIdempotent());
+		CallFailures decoder = new CallFailures(this.responder.requestId(), method.isIdempotent());
 		if (method.interaction() == Interaction.REQUEST_STREAM) {
-			return this.responder.sendEvents(acceptor.requestStream(this.head.peer(), this.caller, request.payload())
-				.map(method::result)
-				.transform(Operators.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
-				.contextWrite(HttpCall::emptyContext)
-				.onErrorMap(decoder), this.parts.contracts().lacksWorker(this.path.contract()));
+			return this.responder
+				.sendEvents(
+						acceptor.requestStream(this.head.peer(), this.caller, request.payload())
+							.map(method::result)
+							.transform(Operators
+								.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
+							.contextWrite(HttpCall::emptyContext),
+						this.parts.contracts().lacksWorker(this.path.contract()), decoder);
 		}
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
 				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())
+					// It fails only before its handler starts
+					.onErrorMap((failure) -> WireErrors.decode(failure, this.responder.requestId(), false))
 					.then(Mono.fromSupplier(() -> HttpReply.empty(HttpStatus.ACCEPTED)))
 				: acceptor.requestResponse(this.head.peer(), this.caller, request.payload(), this.exchange.lentThread())
 					.map(method::result)
 					.defaultIfEmpty(new byte[0])
-					.map(HttpCall::reply);
-		return reply.contextWrite(HttpCall::emptyContext).onErrorMap(decoder).flatMap(this.responder::send);
+					.map((json) -> this.responder.hold(reply(json)))
+					.onErrorMap(decoder);
+		return reply.contextWrite(HttpCall::emptyContext).flatMap(this.responder::send);
 	}
 
 	private static Context emptyContext(Context ofRequest) {
@@ -184,11 +203,11 @@ final class HttpCall {
 	 * @param acceptor runs or forwards calls
 	 * @param streams tracks event streams for the shutdown
 	 * @param problems describes failures
-	 * @param bodies rejects slow requests
+	 * @param bodies ends slow transfers
 	 * @param draining tells whether this node drains
 	 */
 	record Parts(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-			HttpAcceptor acceptor, OpenStreams streams, Problems problems, SlowBodyWatch bodies,
+			HttpAcceptor acceptor, OpenStreams streams, Problems problems, StallWatch bodies,
 			BooleanSupplier draining) {
 
 	}

@@ -6,10 +6,11 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.RpcException;
 import io.rpcnet.internal.server.LentThread;
 
 /**
- * An HTTP request and its response, on either web stack. Only {@link #abort} may block.
+ * An HTTP request and its response, on either web stack. No method blocks.
  */
 interface HttpExchange {
 
@@ -18,7 +19,10 @@ interface HttpExchange {
 	/** Return whether the exchange can end without affecting its connection (HTTP/2). */
 	boolean isMultiplexed();
 
-	/** Return the principal of the request, or none. */
+	/**
+	 * Return the principal of the request, or none. Fails with an {@link RpcException} if
+	 * the application requires more of an authenticated user, such as a second factor.
+	 */
 	Mono<Principal> principal();
 
 	/** Return the request body, which can be subscribed to once. */
@@ -28,6 +32,17 @@ interface HttpExchange {
 	default @Nullable LentThread lentThread() {
 		return null;
 	}
+
+	/**
+	 * Announce that the response will be an event stream, unless the call fails first.
+	 */
+	default void expectEvents() {
+	}
+
+	/**
+	 * Return a number that changes whenever the client has taken part of the response.
+	 */
+	long progress();
 
 	/**
 	 * Send the response. May be called once, on any thread.

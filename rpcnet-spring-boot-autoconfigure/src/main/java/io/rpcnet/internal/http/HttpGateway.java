@@ -11,12 +11,12 @@ import io.rpcnet.internal.server.HttpAcceptor;
 
 /**
  * Handles the requests under the base path, on either web stack.
- * {@link ServletGatewayMapping} or {@link ReactiveRoutes} passes each request here, and
- * an {@link HttpCall} turns it into a call. Thread-safe.
+ * {@link ServletGatewayAdapter} or {@link ReactiveGatewayMapping} passes each request
+ * here, and an {@link HttpCall} turns it into a call. Thread-safe.
  */
 public final class HttpGateway {
 
-	private static final List<String> DOCUMENT = List.of("openapi.json");
+	static final List<String> DOCUMENT = List.of("openapi.json");
 
 	private final HttpCall.Parts parts;
 
@@ -29,7 +29,7 @@ public final class HttpGateway {
 	public HttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
 			HttpAcceptor acceptor, OpenApiDocuments documents, OpenStreams streams, BooleanSupplier draining) {
 		this.parts = new HttpCall.Parts(settings, contracts, authenticator, acceptor, streams, new Problems(),
-				new SlowBodyWatch(), draining);
+				new StallWatch(), draining);
 		this.documents = documents;
 	}
 

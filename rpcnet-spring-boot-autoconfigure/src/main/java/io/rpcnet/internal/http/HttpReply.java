@@ -3,6 +3,7 @@ package io.rpcnet.internal.http;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -14,27 +15,45 @@ import reactor.core.publisher.Mono;
  *
  * @param status the status
  * @param headers the headers, which may be changed until the response is sent
- * @param content the parts of the body
- * @param flushed whether each part must be sent at once
+ * @param body the body, or its beginning
+ * @param rest the parts that follow, each of which is flushed; null if the body is whole
+ * @param partWritten must be run after each of these parts, or else no more follow; null
+ * if this is not an event stream
  */
-record HttpReply(HttpStatus status, Map<String, String> headers, Flux<byte[]> content, boolean flushed) {
+record HttpReply(HttpStatus status, Map<String, String> headers, byte[] body, @Nullable Flux<byte[]> rest,
+		@Nullable Runnable partWritten) {
+
+	/** Large bodies are written in slices of this size, so that progress is visible. */
+	static final int SLICE = 64 * 1024;
+
+	private static final byte[] NONE = {};
 
 	static HttpReply empty(HttpStatus status) {
-		return new HttpReply(status, new LinkedHashMap<>(), Flux.empty(), false);
+		return new HttpReply(status, new LinkedHashMap<>(), NONE, null, null);
 	}
 
 	static HttpReply of(HttpStatus status, String contentType, byte[] content) {
-		return new HttpReply(status, new LinkedHashMap<>(), Flux.just(content), false)
+		return new HttpReply(status, new LinkedHashMap<>(), content, null, null)
 			.header(HttpHeaders.CONTENT_TYPE, contentType)
 			.header(HttpHeaders.CONTENT_LENGTH, Integer.toString(content.length));
 	}
 
-	static HttpReply events(Flux<byte[]> events) {
-		return new HttpReply(HttpStatus.OK, new LinkedHashMap<>(), events, true)
-			.header(HttpHeaders.CONTENT_TYPE, MediaType.TEXT_EVENT_STREAM_VALUE)
+	static HttpReply events(Flux<byte[]> events, Runnable eventWritten) {
+		return new HttpReply(HttpStatus.OK, new LinkedHashMap<>(), NONE, events, eventWritten)
+			.header(HttpHeaders.CONTENT_TYPE, MediaType.TEXT_EVENT_STREAM_VALUE + ";charset=UTF-8")
 			.header(HttpHeaders.CACHE_CONTROL, "no-store")
 			// Keeps nginx from buffering the events
 			.header("X-Accel-Buffering", "no");
+	}
+
+	boolean isEventStream() {
+		return this.partWritten != null;
+	}
+
+	void confirmPart() {
+		if (this.partWritten != null) {
+			this.partWritten.run();
+		}
 	}
 
 	HttpReply header(String name, String value) {
@@ -49,7 +68,7 @@ record HttpReply(HttpStatus status, Map<String, String> headers, Flux<byte[]> co
 
 	/** Send this response at once, but end it only after some other work. */
 	HttpReply endingAfter(Mono<Void> work) {
-		return new HttpReply(this.status, this.headers, this.content.concatWith(work.cast(byte[].class)), true);
+		return new HttpReply(this.status, this.headers, this.body, work.cast(byte[].class).flux(), null);
 	}
 
 }

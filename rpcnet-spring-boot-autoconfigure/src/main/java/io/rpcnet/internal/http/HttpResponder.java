@@ -1,6 +1,7 @@
 package io.rpcnet.internal.http;
 
 import java.util.Arrays;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +31,8 @@ final class HttpResponder {
 
 	private final RequestBody body;
 
+	private final UnreadResponse unread;
+
 	private final String requestId = CallMetadata.newRequestId();
 
 	private @Nullable String allowed;
@@ -40,6 +43,7 @@ final class HttpResponder {
 		this.exchange = exchange;
 		this.parts = parts;
 		this.body = new RequestBody(exchange, parts.settings(), parts.bodies());
+		this.unread = new UnreadResponse(exchange, parts.settings().properties().writeTimeout(), parts.bodies());
 	}
 
 	String requestId() {
@@ -66,7 +70,21 @@ final class HttpResponder {
 	 */
 	Mono<Void> complete(Mono<Void> handling) {
 		return handling.onErrorResume((failure) -> this.sent ? Mono.error(failure) : sendProblem(failure))
-			.doFinally((signal) -> this.body.release());
+			.doFinally((signal) -> {
+				this.body.release();
+				this.unread.release();
+			});
+	}
+
+	/**
+	 * Count a response toward the memory for payloads, until it has been sent.
+	 * @throws RpcException if there is no room for it
+	 */
+	HttpReply hold(HttpReply reply) {
+		if (reply.body().length > RequestBody.SMALL && !this.unread.tryAdd(reply.body().length)) {
+			throw UnreadResponse.noMemory();
+		}
+		return reply;
 	}
 
 	Mono<Void> send(HttpReply reply) {
@@ -82,13 +100,15 @@ final class HttpResponder {
 	/**
 	 * Send a stream, or fail if it does so before its first event.
 	 * @param patient whether to delay the first heartbeat, because a failure is likely
+	 * @param decoder turns the failure of the call into the one for the caller
 	 */
-	Mono<Void> sendEvents(Flux<byte[]> items, boolean patient) {
+	Mono<Void> sendEvents(Flux<byte[]> items, boolean patient, Function<Throwable, RpcException> decoder) {
+		this.exchange.expectEvents();
 		return this.parts.streams()
 			.track(this.exchange,
-					EventStream.send(items, this.parts.settings().properties().heartbeatInterval(), patient,
-							(failure) -> this.parts.problems().json(failure, target()),
-							(events) -> send(HttpReply.events(events))));
+					new EventStream(this.unread, decoder).send(items,
+							this.parts.settings().properties().heartbeatInterval(), patient,
+							(failure) -> this.parts.problems().json(failure, target()), this::send));
 	}
 
 	private Mono<Void> sendProblem(Throwable thrown) {

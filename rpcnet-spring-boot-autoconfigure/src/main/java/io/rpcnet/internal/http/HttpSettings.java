@@ -1,15 +1,19 @@
 package io.rpcnet.internal.http;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.util.Assert;
 import org.springframework.util.PatternMatchUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.http.HttpProperties;
 import io.rpcnet.internal.contract.Contract;
 
@@ -25,6 +29,8 @@ public record HttpSettings(HttpProperties properties, String path, int maxPayloa
 
 	private static final Pattern SEGMENT = Pattern.compile("(?!\\.+$)[\\w.~-]+");
 
+	private static final Pattern HEADER = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
+
 	/**
 	 * Validate the properties.
 	 * @throws InvalidConfigurationPropertyValueException if one of them is invalid
@@ -32,7 +38,9 @@ public record HttpSettings(HttpProperties properties, String path, int maxPayloa
 	public static HttpSettings of(HttpProperties properties, DataSize maxPayload, Duration timeout) {
 		requirePositive(properties.readTimeout(), "rpcnet.http.read-timeout");
 		requirePositive(properties.heartbeatInterval(), "rpcnet.http.heartbeat-interval");
+		requirePositive(properties.writeTimeout(), "rpcnet.http.write-timeout");
 		requirePositive(timeout, "rpcnet.client.timeout");
+		properties.headers().forEach((header, key) -> requireMetadataKey(header, key, properties.headers()));
 		// The JVM cannot allocate the last few sizes of an array
 		int maxBytes = (int) Math.min(maxPayload.toBytes(), Integer.MAX_VALUE - 8);
 		return new HttpSettings(properties, path(properties.path()), maxBytes, timeout);
@@ -46,6 +54,19 @@ public record HttpSettings(HttpProperties properties, String path, int maxPayloa
 							+ "and '._~-'. It cannot be '/', because RpcNet handles all requests under it.");
 		}
 		return path;
+	}
+
+	private static void requireMetadataKey(String header, String key, Map<String, String> all) {
+		try {
+			Assert.isTrue(HEADER.matcher(header).matches(), "the key of the property must be the name of a header");
+			Assert.isTrue(Collections.frequency(all.values(), key) == 1, "another header has the same value");
+			RpcContext.builder().metadata(key, "");
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.http.headers." + header, key,
+					"It must be the MIME type of a metadata entry, such as 'text/x.shop.tenant': %s."
+						.formatted(String.valueOf(ex.getMessage()).replace("'mimeType'", "it")));
+		}
 	}
 
 	private static void requirePositive(Duration time, String name) {

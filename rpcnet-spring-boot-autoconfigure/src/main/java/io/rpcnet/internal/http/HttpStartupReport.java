@@ -7,7 +7,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.http.HttpProperties;
@@ -31,8 +30,6 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 		@Nullable AccessRules rules, ListableBeanFactory beans) implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
-
-	private static final List<String> CHAINS = List.of(HttpTokens.CHAIN, HttpTokens.REACTIVE_CHAIN);
 
 	private static final String ISSUER = "'" + JwtProperties.PREFIX + ".issuer-uri'";
 
@@ -85,17 +82,11 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 			logger.warn("HTTP calls to forwarded contracts will be rejected with 401, because this director cannot "
 					+ "verify tokens. Set {}, or list public contracts in 'rpcnet.http.anonymous'", ISSUER);
 		}
-		else if (!hasFilterChain() && !this.contracts.ownNames().stream().allMatch(this.settings::isAnonymous)) {
+		else if (!HttpTokens.hasFilterChain(this.beans)
+				&& !this.contracts.ownNames().stream().allMatch(this.settings::isAnonymous)) {
 			logger.warn("HTTP calls will be rejected with 401, because this node cannot authenticate callers. Set {}, "
 					+ "add Spring Security, or list public contracts in 'rpcnet.http.anonymous'", ISSUER);
 		}
-	}
-
-	private boolean hasFilterChain() {
-		ClassLoader loader = HttpStartupReport.class.getClassLoader();
-		return CHAINS.stream()
-			.filter((name) -> ClassUtils.isPresent(name, loader))
-			.anyMatch((name) -> this.beans.getBeanNamesForType(ClassUtils.resolveClassName(name, loader)).length > 0);
 	}
 
 }

@@ -48,7 +48,8 @@ public final class OfferedContracts {
 						schemas.describe(contract, routes.serviceType(contract)));
 				OfferedContract.logOmitted(entry);
 				versions.add(OfferedContract.of(entry, schemas.mapper()));
-				routes.prepareFormat(contract, PayloadCodecs.JSON);
+				routes.prepareFormat(contract,
+						settings.properties().lenient() ? PayloadCodecs.JSON : PayloadCodecs.STRICT_JSON);
 			}
 		}
 	}
@@ -61,6 +62,11 @@ public final class OfferedContracts {
 	/** Return the names of all contracts of the application. */
 	List<String> exportedNames() {
 		return this.own.keySet().stream().filter((name) -> !Contract.isBuiltIn(name)).toList();
+	}
+
+	/** Return whether a contract is offered, as far as the configuration tells. */
+	boolean mayOffer(String contract) {
+		return (this.own.containsKey(contract) && this.settings.offers(contract)) || isForwarded(contract);
 	}
 
 	/** Return whether this node is a director. */

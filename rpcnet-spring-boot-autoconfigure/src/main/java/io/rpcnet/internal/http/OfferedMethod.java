@@ -31,10 +31,11 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * point into the {@code request} of the entry
  * @param arguments creates the payloads of its calls
  * @param route creates the metadata of its calls
+ * @param strictRoute the same for calls whose arguments are read strictly
  * @param rawResult whether its result or each item is raw bytes
  */
 record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<String, JsonNode> parameters,
-		NamedArguments arguments, RouteMetadata route, boolean rawResult) {
+		NamedArguments arguments, RouteMetadata route, RouteMetadata strictRoute, boolean rawResult) {
 
 	private static final String CHANNEL = Interaction.REQUEST_CHANNEL.toString();
 
@@ -52,10 +53,11 @@ record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<Str
 			parameters.add(new NamedArguments.Parameter(names.get(i), names.size() == 1 && isRaw(schema),
 					schema.has(Keywords.OPTIONAL) && !allowsNull(schema)));
 		}
+		String route = contract + "." + entry.name();
+		boolean idempotent = Boolean.TRUE.equals(entry.idempotent());
 		return new OfferedMethod(entry, Objects.requireNonNull(interaction(entry)), schemas,
-				new NamedArguments(parameters, json), new RouteMetadata(contract + "." + entry.name(), version, null,
-						Boolean.TRUE.equals(entry.idempotent())),
-				isRaw(entry.response()));
+				new NamedArguments(parameters, json), new RouteMetadata(route, version, null, idempotent),
+				new RouteMetadata(route, version, PayloadCodecs.STRICT_JSON, idempotent), isRaw(entry.response()));
 	}
 
 	/** Return why a method cannot be called over HTTP, or null if it can. */

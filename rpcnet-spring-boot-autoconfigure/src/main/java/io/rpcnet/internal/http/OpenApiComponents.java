@@ -3,6 +3,7 @@ package io.rpcnet.internal.http;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import org.springframework.util.Assert;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -12,7 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The named schemas of one version of a contract. The catalog repeats a type for each
  * payload, and a name does not identify it: classes of different packages may share one,
  * and constraints may differ between methods. Two types therefore become one schema only
- * if they are equal, as are the types that they refer to.
+ * if they have the same {@link OpenApiVariants#shape shape}, as have the types that they
+ * refer to.
  */
 final class OpenApiComponents {
 
@@ -29,7 +31,7 @@ final class OpenApiComponents {
 
 	private final ObjectNode schemas = JsonNodeFactory.instance.objectNode();
 
-	/** Numbers the types that differ in their name or their own keywords. */
+	/** Numbers the types that differ in their name or their own shape. */
 	private final Map<String, Long> shapes = new HashMap<>();
 
 	private final Map<Long, String> namesByFingerprint = new HashMap<>();
@@ -56,6 +58,10 @@ final class OpenApiComponents {
 			this.namesByFingerprint.computeIfAbsent(fingerprints[i], (absent) -> define(type));
 		}
 		payload.resolve((index) -> LOCATION + this.namesByFingerprint.get(fingerprints[index]));
+		for (int i = 0; i < types.size(); i++) {
+			String name = Objects.requireNonNull(this.namesByFingerprint.get(fingerprints[i]));
+			this.schemas.set(name, OpenApiVariants.merge(this.schemas.get(name), types.get(i).schema()));
+		}
 		return payload.root();
 	}
 
@@ -83,7 +89,8 @@ final class OpenApiComponents {
 	}
 
 	private long shape(OpenApiType type) {
-		return this.shapes.computeIfAbsent(type.name() + type.schema(), (absent) -> this.shapes.size() + 1L);
+		return this.shapes.computeIfAbsent(type.name() + " " + OpenApiVariants.shape(type.schema()),
+				(absent) -> this.shapes.size() + 1L);
 	}
 
 	// The finalizer of SplitMix64

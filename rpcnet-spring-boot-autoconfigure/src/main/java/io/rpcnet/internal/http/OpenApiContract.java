@@ -27,18 +27,18 @@ final class OpenApiContract {
 
 	private final boolean anonymous;
 
-	private final OpenApiNames names;
+	private final OpenApiNames operations;
 
 	private final String prefix;
 
 	private final OpenApiComponents components;
 
-	OpenApiContract(OfferedContract contract, boolean anonymous, OpenApiNames names) {
+	OpenApiContract(OfferedContract contract, boolean anonymous, OpenApiNames operations, OpenApiNames schemas) {
 		this.contract = contract;
 		this.anonymous = anonymous;
-		this.names = names;
+		this.operations = operations;
 		this.prefix = OpenApiNames.pascalCase(tag());
-		this.components = new OpenApiComponents(this.prefix, names);
+		this.components = new OpenApiComponents(this.prefix, schemas);
 	}
 
 	String tag() {
@@ -71,7 +71,7 @@ final class OpenApiContract {
 	private void describe(OfferedMethod method, ObjectNode operation) {
 		String name = OpenApiNames.pascalCase(method.entry().name());
 		operation.putArray("tags").add(tag());
-		operation.put("operationId", this.names.unique(this.prefix + "_" + StringUtils.uncapitalize(name)));
+		operation.put("operationId", this.operations.unique(this.prefix + "_" + StringUtils.uncapitalize(name)));
 		if (method.isIdempotent()) {
 			operation.put("description", "The method is idempotent, so a call may be retried.");
 		}

@@ -15,7 +15,7 @@ import io.rpcnet.internal.log.Printable;
  * {@link OpenApiContract} for each version of a contract.
  * <p>
  * The URL of the server is relative to that of the document. It is therefore right with
- * any context path and behind any proxy, and depends on no request header.
+ * any context path or prefix of a proxy, and depends on no request header.
  *
  * @see "OpenAPI Specification 3.1"
  */
@@ -27,7 +27,7 @@ final class OpenApiDocument {
 			{
 			  "openapi": "3.1.0",
 			  "info": { "title": "", "version": "1" },
-			  "servers": [{ "url": ".", "description": "The directory of this document." }],
+			  "servers": [{ "url": "", "description": "The directory of this document." }],
 			  "security": [{ "bearer": [] }],
 			  "tags": [],
 			  "paths": {},
@@ -63,23 +63,40 @@ final class OpenApiDocument {
 
 	private final OpenApiNames names = new OpenApiNames();
 
-	private OpenApiDocument(String title) {
+	private final OpenApiNames operations = new OpenApiNames();
+
+	private OpenApiDocument(String title, String path) {
+		// "." would end with a slash, and each path begins with one
+		this.json.withObject("/servers/0").put("url", ".." + path.substring(path.lastIndexOf('/')));
 		this.json.withObjectProperty("info").put("title", title);
 		this.json.withObject("/components/schemas").set(this.names.unique("Problem"), OpenApiProblems.general());
 	}
 
 	/**
 	 * Create a document.
+	 * @param path the base path
 	 * @param anonymous tells whether a contract may be called without authentication
 	 */
-	static ObjectNode of(String title, List<OfferedContract> contracts, Predicate<String> anonymous) {
-		OpenApiDocument document = new OpenApiDocument(title);
+	static ObjectNode of(String title, String path, List<OfferedContract> contracts, Predicate<String> anonymous) {
+		OpenApiDocument document = new OpenApiDocument(title, path);
 		contracts.forEach((contract) -> document.add(contract, anonymous.test(contract.name())));
+		warnAboutCollisions("schemas", document.names);
+		warnAboutCollisions("operations", document.operations);
 		return document.json;
 	}
 
+	// Nothing tells which of two is the newer one, so the number may move to the other
+	private static void warnAboutCollisions(String kind, OpenApiNames names) {
+		if (!names.collisions().isEmpty()) {
+			logger.warn(
+					"Different {} of the OpenAPI document have the same name, so they are numbered, and may be "
+							+ "renamed in generated clients. Rename one class or method for each of {}",
+					kind, Printable.text(names.collisions()));
+		}
+	}
+
 	private void add(OfferedContract offered, boolean anonymous) {
-		OpenApiContract contract = new OpenApiContract(offered, anonymous, this.names);
+		OpenApiContract contract = new OpenApiContract(offered, anonymous, this.operations, this.names);
 		ObjectNode tag = this.json.withArrayProperty("tags").addObject().put("name", contract.tag());
 		try {
 			this.json.withObjectProperty("paths").setAll(contract.describeMethods());

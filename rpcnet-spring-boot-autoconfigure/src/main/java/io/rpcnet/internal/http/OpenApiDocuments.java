@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.env.Environment;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -15,7 +16,7 @@ import reactor.core.scheduler.Schedulers;
  * Creates the OpenAPI document off the event loop, and keeps it until the offered
  * contracts change. Thread-safe.
  */
-public final class OpenApiDocuments {
+public final class OpenApiDocuments implements SmartInitializingSingleton {
 
 	private final HttpSettings settings;
 
@@ -31,6 +32,14 @@ public final class OpenApiDocuments {
 		this.title = environment.getProperty("spring.application.name", "RpcNet");
 	}
 
+	// Reports the names that collide. A director does so when the document is first read
+	@Override
+	public void afterSingletonsInstantiated() {
+		if (!this.contracts.forwards()) {
+			get().block();
+		}
+	}
+
 	/** Return the document as JSON. */
 	Mono<byte[]> get() {
 		return this.contracts.all().flatMap(this::describe);
@@ -43,9 +52,10 @@ public final class OpenApiDocuments {
 	}
 
 	private Cached prepare(List<OfferedContract> offered) {
-		Mono<byte[]> json = Mono.fromSupplier(() -> OpenApiDocument.of(this.title, offered, this.settings::isAnonymous)
-			.toString()
-			.getBytes(StandardCharsets.UTF_8));
+		Mono<byte[]> json = Mono.fromSupplier(
+				() -> OpenApiDocument.of(this.title, this.settings.path(), offered, this.settings::isAnonymous)
+					.toString()
+					.getBytes(StandardCharsets.UTF_8));
 		// Unlike cache(), this operator does not keep a failure
 		return new Cached(offered, json.subscribeOn(Schedulers.boundedElastic()).cacheInvalidateIf((value) -> false));
 	}

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.http;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,8 +22,20 @@ final class OpenApiKeywords {
 
 	private static final Set<String> SCALARS = Set.of("string", "integer", "number", "boolean");
 
-	private static final Set<String> STRING_FORMATS = Set.of("date-time", "date-time-local", "date", "time",
-			"time-local", "duration", "uuid", "uri");
+	private static final Set<String> STRING_FORMATS = Set.of("date-time", "date-time-local", "date", "time-local",
+			"uuid");
+
+	/**
+	 * Replace the formats that exclude values of Java: fractions and signs in a duration,
+	 * and a time without seconds.
+	 */
+	private static final Map<String, String> PATTERNS = Map.of("duration",
+			"^-?P(?=.)(-?[0-9]+D)?(T(?=.)(-?[0-9]+H)?(-?[0-9]+M)?(-?[0-9]+(\\.[0-9]{1,9})?S)?)?$", "time",
+			"^([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9](\\.[0-9]{1,9})?)?(Z|[+-][0-9]{2}:[0-9]{2}(:[0-9]{2})?)$");
+
+	private static final String INTEGER = "^-?[0-9]+$";
+
+	private static final String NUMBER = "^-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?$";
 
 	private static final List<String> BOUNDS = List.of("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum");
 
@@ -40,14 +53,49 @@ final class OpenApiKeywords {
 			// it
 			target.put("type", "string").set("default", source.get("const")).putArray("enum").add(source.get("const"));
 		}
+		else if (source.has(Keywords.QUOTED)) {
+			// JavaScript would round the number, which is why it is a string in responses
+			target.put("type", "string").put("pattern", type.equals("integer") ? INTEGER : NUMBER);
+		}
 		else if (SCALARS.contains(type) || contentKeyword(source) != null) {
 			target.put("type", type);
 			copyFormat(type, source, target);
 			BOUNDS.forEach((keyword) -> copyIf(JsonNode::isNumber, keyword, source, target));
 			SIZES.forEach((keyword) -> copyIf(JsonNode::isInt, keyword, source, target));
-			copyIf(JsonNode::isString, "pattern", source, target);
+
 			copyIf(OpenApiKeywords::isListOfScalars, "examples", source, target);
 			copyIf(OpenApiKeywords::isListOfScalars, Keywords.CONSTRAINTS, source, target);
+			if (source.path("pattern").isString()) {
+				copyPattern(source.get("pattern").asString(), target);
+			}
+		}
+	}
+
+	private static void copyPattern(String java, ObjectNode target) {
+		String translated = OpenApiPatterns.translate(java);
+		if (translated != null) {
+			target.put("pattern", translated);
+		}
+		else {
+			target.withArrayProperty(Keywords.CONSTRAINTS).add("Pattern(regexp=" + java + ")");
+		}
+	}
+
+	/**
+	 * Add the strings that JSON has for the floating-point values that are not finite.
+	 * Without a type beside them, generators still map the schema to a number.
+	 */
+	static void allowNonFinite(ObjectNode schema) {
+		if (Set.of("float", "double").contains(schema.path("format").asString(""))) {
+			ObjectNode number = schema.deepCopy();
+			schema.removeAll()
+				.putArray("anyOf")
+				.add(number)
+				.addObject()
+				.putArray("enum")
+				.add("NaN")
+				.add("Infinity")
+				.add("-Infinity");
 		}
 	}
 
@@ -83,27 +131,34 @@ final class OpenApiKeywords {
 		else if (type.equals("string") && source.has("contentEncoding")) {
 			target.put("format", "byte").put("contentEncoding", "base64");
 		}
+		else if (type.equals("string") && PATTERNS.containsKey(format)) {
+			target.put("pattern", PATTERNS.get(format));
+		}
+		else if (type.equals("string") && format.equals("uri")) {
+			// A URI of Java may be relative, and have letters outside ASCII
+			target.put("format", "iri-reference");
+		}
 		else if (type.equals("string") ? STRING_FORMATS.contains(format)
 				: type.equals("number") && (format.equals("float") || format.equals("double"))) {
 			target.put("format", format);
 		}
 	}
 
-	// Without a format, generators choose 32 bits. A BigInteger has none, nor has any
-	// integer of a worker of an earlier version
+	// Generators map an integer without a format to 32 bits. A BigInteger has none, nor
+	// has any integer of a worker of an earlier version
 	private static void copyIntegerFormat(String format, ObjectNode target) {
 		switch (format) {
 			case "int8" -> target.put("format", "int32").put("minimum", Byte.MIN_VALUE).put("maximum", Byte.MAX_VALUE);
 			case "int16" ->
 				target.put("format", "int32").put("minimum", Short.MIN_VALUE).put("maximum", Short.MAX_VALUE);
-			case "int32" -> target.put("format", "int32");
-			default -> target.put("format", "int64");
+			case "int32", "int64" -> target.put("format", format);
+			default -> target.put("type", "number").put("multipleOf", 1);
 		}
 	}
 
 	private static void copyIf(Predicate<JsonNode> valid, String keyword, JsonNode source, ObjectNode target) {
 		if (valid.test(source.path(keyword))) {
-			target.set(keyword, source.get(keyword));
+			target.set(keyword, source.get(keyword).deepCopy());
 		}
 	}
 

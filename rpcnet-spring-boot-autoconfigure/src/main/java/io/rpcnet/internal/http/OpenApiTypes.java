@@ -145,6 +145,9 @@ final class OpenApiTypes {
 			nullable.putArray("anyOf").add(value).addObject().put("type", "null");
 			return nullable;
 		}
+		if (value.has("anyOf")) {
+			value.withArrayProperty("anyOf").addObject().put("type", "null");
+		}
 		Nullability.allow(value);
 		return value;
 	}
@@ -158,6 +161,9 @@ final class OpenApiTypes {
 		}
 		else if (depth < MAX_DEPTH) {
 			OpenApiKeywords.copy(source, value);
+			if (!this.request) {
+				OpenApiKeywords.allowNonFinite(value);
+			}
 			String content = OpenApiKeywords.contentKeyword(source);
 			if (content != null) {
 				value.set(content, describe(source.path(content), name, depth + 1, owner));

@@ -51,8 +51,7 @@ public final class OpenStreams implements SmartLifecycle {
 		this.running = false;
 		List<HttpExchange> left = List.copyOf(this.exchanges);
 		if (!left.isEmpty()) {
-			// With HTTP/2 on Tomcat, aborting waits for a blocked write
-			Schedulers.boundedElastic()
+			Schedulers.parallel()
 				.schedule(() -> left.stream().filter(this.exchanges::contains).forEach(HttpExchange::abort),
 						GRACE.toMillis(), TimeUnit.MILLISECONDS);
 		}

@@ -92,6 +92,12 @@ final class Problems {
 		}
 	}
 
+	/** Return whether the status of a failure tells clients to send the request again. */
+	static boolean invitesRetry(RpcException failure) {
+		HttpStatus status = status(failure);
+		return status == HttpStatus.TOO_MANY_REQUESTS || status == HttpStatus.SERVICE_UNAVAILABLE;
+	}
+
 	private static HttpStatus status(RpcException failure) {
 		if (failure.getCause() instanceof HttpRejection rejection) {
 			return rejection.httpStatus();

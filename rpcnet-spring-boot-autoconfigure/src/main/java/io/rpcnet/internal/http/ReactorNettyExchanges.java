@@ -36,6 +36,11 @@ final class ReactorNettyExchanges {
 		return PRESENT && Connections.sharedSocket(nativeResponse(response)) != null;
 	}
 
+	/** Return about how much of a response waits for the client to read. */
+	static long unsentBytes(ServerHttpResponse response) {
+		return PRESENT ? Connections.unsentBytes(nativeResponse(response)) : 0;
+	}
+
 	/** End an exchange. Completing its response would wait for the unsent data. */
 	static void abort(ServerHttpResponse response) {
 		if (PRESENT) {
@@ -62,6 +67,10 @@ final class ReactorNettyExchanges {
 		static @Nullable Channel sharedSocket(@Nullable Object response) {
 			Channel parent = (response instanceof Connection connection) ? connection.channel().parent() : null;
 			return (parent instanceof ServerChannel) ? null : parent;
+		}
+
+		static long unsentBytes(@Nullable Object response) {
+			return (response instanceof Connection connection) ? connection.channel().bytesBeforeWritable() : 0;
 		}
 
 		static void close(@Nullable Object response) {

@@ -19,13 +19,13 @@ import io.rpcnet.internal.wire.NotExecutedException;
  * Collects the body of a request within the limits of size, time and memory, or discards
  * it. Thread-safe.
  */
-final class RequestBody extends BaseSubscriber<byte[]> {
+final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Transfer {
 
 	/** How much must arrive within the read timeout. */
 	private static final int STEP = 16 * 1024;
 
 	/** Smaller bodies are accepted even when large ones have taken all memory. */
-	private static final int SMALL = 8 * 1024;
+	static final int SMALL = 8 * 1024;
 
 	/**
 	 * How often a body counts toward the {@link PayloadMemory}, which has room for three
@@ -42,7 +42,7 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 
 	private final HttpSettings settings;
 
-	private final SlowBodyWatch watch;
+	private final StallWatch watch;
 
 	private final Sinks.One<byte[]> result = Sinks.one();
 
@@ -51,6 +51,9 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 	private final AtomicBoolean subscribed = new AtomicBoolean();
 
 	private volatile boolean finished;
+
+	/** Whether an empty body shows that a filter may have consumed it. */
+	private volatile boolean required;
 
 	/** Null once the body is complete or is discarded. */
 	private byte @Nullable [] bytes = EMPTY;
@@ -68,7 +71,7 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 
 	private volatile @Nullable Long deadline;
 
-	RequestBody(HttpExchange exchange, HttpSettings settings, SlowBodyWatch watch) {
+	RequestBody(HttpExchange exchange, HttpSettings settings, StallWatch watch) {
 		this.exchange = exchange;
 		this.settings = settings;
 		this.watch = watch;
@@ -77,10 +80,14 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 	/**
 	 * Start to read the body.
 	 * @param remaining the time until the deadline of the call, or null if it has none
+	 * @param hasParameters whether an empty body would lose arguments
 	 * @return the body, or an {@link RpcException}
 	 */
-	Mono<byte[]> read(@Nullable Duration remaining) {
-		if (this.exchange.head().contentLength() > limit()) {
+	Mono<byte[]> read(@Nullable Duration remaining, boolean hasParameters) {
+		RequestHead head = this.exchange.head();
+		this.required = head.contentLength() > 0
+				|| (hasParameters && head.contentLength() < 0 && (head.chunked() || this.exchange.isMultiplexed()));
+		if (head.contentLength() > limit()) {
 			return Mono.error(tooLarge());
 		}
 		synchronized (this) {
@@ -183,8 +190,7 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 		if (whole == null) {
 			return;
 		}
-		// An empty body would call the method without arguments
-		if (whole.length == 0 && this.exchange.head().contentLength() > 0) {
+		if (whole.length == 0 && this.required) {
 			this.result.tryEmitError(new HttpRejection(HttpStatus.BAD_REQUEST,
 					"The request body is missing: it was not sent, or a filter of the application has consumed it."));
 		}
@@ -218,7 +224,8 @@ final class RequestBody extends BaseSubscriber<byte[]> {
 	}
 
 	/** Reject the request if its body arrives too slowly, or misses the deadline. */
-	void checkProgress() {
+	@Override
+	public void checkProgress() {
 		Duration timeout = this.settings.properties().readTimeout();
 		Long end = this.deadline;
 		if (isStalled(timeout)) {

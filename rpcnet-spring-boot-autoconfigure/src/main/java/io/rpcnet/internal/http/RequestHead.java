@@ -3,6 +3,7 @@ package io.rpcnet.internal.http;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -29,10 +30,12 @@ import io.rpcnet.internal.wire.TraceParent;
  * @param timeout the {@code Rpcnet-Timeout} header, or null
  * @param token the bearer token, or null
  * @param trace the span of the request, or null if it is not traced
+ * @param entries the metadata entries that its headers give, by MIME type
+ * @param chunked whether it has a {@code Transfer-Encoding}
  */
 record RequestHead(String method, String contextPath, List<String> segments, @Nullable String query, SocketAddress peer,
 		long contentLength, @Nullable String contentType, @Nullable String contentEncoding, @Nullable String timeout,
-		@Nullable BearerToken token, @Nullable TraceParent trace) {
+		@Nullable BearerToken token, @Nullable TraceParent trace, Map<String, String> entries, boolean chunked) {
 
 	static final String TIMEOUT_HEADER = "Rpcnet-Timeout";
 

@@ -2,7 +2,9 @@ package io.rpcnet.internal.http;
 
 import java.net.SocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +18,7 @@ import org.springframework.util.StringUtils;
 
 import io.rpcnet.internal.observability.PropagatedTrace;
 import io.rpcnet.internal.observability.TracePropagation;
+import io.rpcnet.internal.wire.Baggage;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.TraceParent;
 
@@ -29,7 +32,11 @@ public final class RequestHeadReader {
 	private static final Pattern TRACE_PARENT = Pattern
 		.compile("00-(\\p{XDigit}{32})-(\\p{XDigit}{16})-(\\p{XDigit}{2})");
 
+	private static final String TRACE_STATE = "tracestate";
+
 	private final int baseSegments;
+
+	private final Map<String, String> metadataKeys;
 
 	private final @Nullable TracePropagation traces;
 
@@ -39,6 +46,7 @@ public final class RequestHeadReader {
 	 */
 	public RequestHeadReader(HttpSettings settings, @Nullable TracePropagation traces) {
 		this.baseSegments = StringUtils.countOccurrencesOf(settings.path(), "/");
+		this.metadataKeys = settings.properties().headers();
 		this.traces = traces;
 	}
 
@@ -53,11 +61,27 @@ public final class RequestHeadReader {
 		return new RequestHead(method, path.contextPath().value(), segments(path), query, peer, contentLength,
 				headers.apply(HttpHeaders.CONTENT_TYPE), headers.apply(HttpHeaders.CONTENT_ENCODING),
 				headers.apply(RequestHead.TIMEOUT_HEADER), token(headers.apply(HttpHeaders.AUTHORIZATION)),
-				trace(observation, headers));
+				trace(observation, headers), entries(headers), headers.apply(HttpHeaders.TRANSFER_ENCODING) != null);
+	}
+
+	private Map<String, String> entries(Function<String, @Nullable String> headers) {
+		String state = headers.apply(TRACE_STATE);
+		if (state == null && this.metadataKeys.isEmpty()) {
+			return Map.of();
+		}
+		Map<String, String> entries = new HashMap<>();
+		this.metadataKeys.forEach((header, key) -> entries.computeIfAbsent(key, (absent) -> headers.apply(header)));
+		if (state != null && parse(headers.apply("traceparent")) != null) {
+			// Tracers drop an invalid state in the same way
+			entries.computeIfAbsent(Baggage.MIME_TYPE,
+					(absent) -> Baggage.encode(Map.of(TRACE_STATE, state), (name) -> {
+					}));
+		}
+		return entries;
 	}
 
 	// Spring Security matches the same segments, so both see the same contract
-	private List<String> segments(RequestPath path) {
+	List<String> segments(RequestPath path) {
 		List<String> segments = new ArrayList<>();
 		for (PathContainer.Element element : path.pathWithinApplication().elements()) {
 			if (element instanceof PathContainer.PathSegment segment) {

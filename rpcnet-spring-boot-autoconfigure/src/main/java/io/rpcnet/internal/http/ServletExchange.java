@@ -2,89 +2,185 @@ package io.rpcnet.internal.http;
 
 import java.io.IOException;
 import java.security.Principal;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
-import jakarta.servlet.AsyncContext;
-import jakarta.servlet.AsyncEvent;
-import jakarta.servlet.AsyncListener;
-import jakarta.servlet.WriteListener;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.web.context.request.async.AsyncWebRequest;
+import org.springframework.web.context.request.async.DeferredResult;
+import org.springframework.web.context.request.async.WebAsyncManager;
+import org.springframework.web.context.request.async.WebAsyncUtils;
 import org.springframework.web.filter.ShallowEtagHeaderFilter;
+import org.springframework.web.util.ContentCachingResponseWrapper;
+import org.springframework.web.util.WebUtils;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.SignalType;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.server.LentThread;
 
 /**
- * An exchange with non-blocking servlet I/O, so that a call occupies a thread of the
- * container only while that thread runs its handler.
+ * An exchange within the dispatches of Spring MVC, as a controller has it.
  * <p>
- * The call starts in the container's first callback. By then the filters have returned:
- * they no longer write headers, and have removed their thread-locals. The request is
- * dispatched again only if it is aborted, so Spring Security authorizes it only once.
+ * The request thread reads the body, runs a blocking handler, and writes the response. It
+ * leaves through Spring's async support only while the call waits for something else, and
+ * an async dispatch then writes the response. The events of a stream are written between
+ * two dispatches.
  */
-final class ServletExchange implements HttpExchange, WriteListener, AsyncListener {
+final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
-	private static final String STARTED = ServletExchange.class.getName() + ".STARTED";
+	/** How long a failure waits for the request thread, which an interrupt may free. */
+	private static final long HELD_UP_MILLIS = 100;
+
+	private final ServletGatewayAdapter adapter;
 
 	private final RequestHead head;
 
-	private final @Nullable Principal principal;
-
-	private final HttpGateway gateway;
-
-	private final AsyncContext async;
-
-	private final ServletGuard guard = new ServletGuard();
+	private final boolean http1;
 
 	private final ServletBodyReader reader;
 
 	private final ServletReplyWriter writer;
 
-	private final Completion completion = new Completion();
+	private final Sinks.Empty<Void> written = Sinks.empty();
 
-	private final boolean http1;
+	private final Disposable.Swap writing = Disposables.swap();
 
-	private boolean started;
+	/** The response, until a thread has begun to write it. */
+	private final AtomicReference<@Nullable HttpReply> unsent = new AtomicReference<>();
 
-	private volatile @Nullable LentThread lent;
+	private volatile Dispatch dispatch;
 
-	private ServletExchange(HttpServletRequest request, RequestHead head, HttpGateway gateway) throws IOException {
+	/** Starts the next dispatch. Null before the first one has ended. */
+	private volatile @Nullable DeferredResult<Object> next;
+
+	/** A stream whose events wait for the end of the current dispatch. */
+	private @Nullable HttpReply events;
+
+	private volatile boolean expectsEvents;
+
+	private volatile boolean responding;
+
+	private volatile boolean ended;
+
+	ServletExchange(ServletGatewayAdapter adapter, RequestHead head, HttpServletRequest request,
+			HttpServletResponse response) {
+		this.adapter = adapter;
 		this.head = head;
-		this.principal = request.getUserPrincipal();
-		this.gateway = gateway;
-		this.async = request.startAsync();
 		this.http1 = request.getProtocol().startsWith("HTTP/1");
-		// With HTTP/2, Tomcat blocks while the socket is full, even in non-blocking mode
-		Executor executor = this.http1 ? Runnable::run : this.async::start;
-		this.reader = new ServletBodyReader(request, this.async.getRequest(), this.guard, executor);
-		// Not the wrappers of filters, which may buffer the response until they return
-		this.writer = new ServletReplyWriter((HttpServletResponse) this.async.getResponse(), this.http1, this.guard,
-				executor);
+		this.dispatch = new Dispatch(request, response, new LentThread());
+		this.reader = new ServletBodyReader(request, this.dispatch.thread());
+		this.writer = new ServletReplyWriter(request, this.http1);
 	}
 
-	/** Handle a request after the current dispatch has returned. */
-	static void start(HttpServletRequest request, RequestHead head, HttpGateway gateway) throws IOException {
-		if (request.getAttribute(STARTED) != null) {
-			// This is the dispatch that aborts the exchange
-			return;
+	/** Handle the first dispatch. */
+	void run(HttpGateway gateway) throws Exception {
+		if (this.head.method().equals("POST")) {
+			// The filter would buffer the response, although it gets no ETag
+			ShallowEtagHeaderFilter.disableContentCaching(this.dispatch.request());
 		}
-		request.setAttribute(STARTED, Boolean.TRUE);
-		// The filter would compute the ETag of an empty response
-		ShallowEtagHeaderFilter.disableContentCaching(request);
-		ServletExchange exchange = new ServletExchange(request, head, gateway);
+		this.dispatch.thread().offer(() -> gateway.handle(this).subscribe(this));
+		serve();
+	}
+
+	/** Handle an async dispatch. */
+	void resume(HttpServletRequest request, HttpServletResponse response) throws Exception {
+		this.dispatch = new Dispatch(request, response, new LentThread());
+		if (!this.ended && this.unsent.get() != null && response.isCommitted()) {
+			// Without an abort, the client would take the empty response for a success
+			this.adapter.recordEarlyCommit();
+			abort();
+		}
+		if (this.unsent.get() == null) {
+			// The exchange has ended, or the container has reported an error
+			close();
+		}
+		this.dispatch.thread().offer(() -> write(false));
+		serve();
+	}
+
+	private void serve() throws Exception {
+		Dispatch current = this.dispatch;
+		current.thread().runWhile(() -> !this.ended && !mayLeaveThread(current));
+		if (this.ended) {
+			close();
+		}
+		else {
+			startAsync(current);
+		}
+	}
+
+	private boolean mayLeaveThread(Dispatch current) {
+		if (this.responding) {
+			return this.events != null;
+		}
+		return this.reader.isFinished() && !current.thread().isReserved()
+				&& this.adapter.supportsAsync(current.request())
+				&& (this.expectsEvents || findCache(current.response()) == null);
+	}
+
+	// Most filters with this wrapper copy its content when the first dispatch returns
+	private static @Nullable ContentCachingResponseWrapper findCache(HttpServletResponse response) {
+		ContentCachingResponseWrapper cache = WebUtils.getNativeResponse(response, ContentCachingResponseWrapper.class);
+		return (cache != null && cache.getClass().getEnclosingClass() == ShallowEtagHeaderFilter.class)
+				? findCache((HttpServletResponse) cache.getResponse()) : cache;
+	}
+
+	/** Return the response to write to. A stream must not be collected in memory. */
+	private HttpServletResponse target(HttpServletResponse response) {
+		ContentCachingResponseWrapper cache = this.expectsEvents ? findCache(response) : null;
+		return (cache != null) ? target((HttpServletResponse) cache.getResponse()) : response;
+	}
+
+	private void startAsync(Dispatch current) throws Exception {
+		ServletSecurity security = this.adapter.security();
+		if (security != null) {
+			security.keepUser(current.request(), current.response());
+		}
+		AsyncWebRequest request = WebAsyncUtils.createAsyncWebRequest(current.request(), target(current.response()));
 		// Calls have deadlines of their own, and streams may have none
-		exchange.async.setTimeout(0);
-		exchange.async.addListener(exchange);
-		exchange.reader.listen(exchange::lendThread);
-		exchange.async.getResponse().getOutputStream().setWriteListener(exchange);
+		DeferredResult<Object> result = new DeferredResult<>(-1L);
+		result.onError((failure) -> close());
+		result.onCompletion(this::close);
+		WebAsyncManager manager = WebAsyncUtils.getAsyncManager(current.request());
+		manager.setAsyncWebRequest(request);
+		try {
+			manager.startDeferredResultProcessing(result);
+		}
+		catch (Exception ex) {
+			close();
+			throw ex;
+		}
+		this.next = result;
+		// respond() and hookFinally() write and read in the opposite order
+		if (this.ended || this.unsent.get() != null) {
+			result.setResult(this);
+		}
+		else if (this.events != null) {
+			// This wrapper guards against use after the end of the request
+			writeRest(this.events, Objects.requireNonNull(request.getNativeResponse(HttpServletResponse.class)),
+					this.adapter.writers());
+		}
+	}
+
+	private void dispatchAgain() {
+		DeferredResult<Object> result = this.next;
+		if (result != null) {
+			result.setResult(this);
+		}
 	}
 
 	@Override
@@ -99,7 +195,14 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 
 	@Override
 	public Mono<Principal> principal() {
-		return Mono.justOrEmpty(this.principal);
+		return Mono.fromSupplier(() -> {
+			Principal principal = this.dispatch.request().getUserPrincipal();
+			ServletSecurity security = this.adapter.security();
+			if (principal != null && security != null) {
+				security.requireAuthenticated(principal, this.dispatch.request());
+			}
+			return principal;
+		});
 	}
 
 	@Override
@@ -108,119 +211,109 @@ final class ServletExchange implements HttpExchange, WriteListener, AsyncListene
 	}
 
 	@Override
+	public LentThread lentThread() {
+		return this.dispatch.thread();
+	}
+
+	@Override
+	public void expectEvents() {
+		this.expectsEvents = true;
+	}
+
+	@Override
 	public Mono<Void> respond(HttpReply reply) {
-		// After a deadline or a drain, the container cannot finish this request, or read
-		// the next one, until the handler returns
-		LentThread thread = this.lent;
-		return this.writer
-			.write((thread != null && thread.isHeldUp()) ? reply.closing().endingAfter(Mono.empty()) : reply);
+		LentThread thread = this.dispatch.thread();
+		this.unsent.set(reply);
+		if (!thread.offer(() -> write(false))) {
+			dispatchAgain();
+		}
+		else if (thread.isHeldUp() && reply.status().isError()) {
+			// A slow client, or a handler that has missed its deadline, has the thread
+			Schedulers.parallel().schedule(() -> writeAside(reply), HELD_UP_MILLIS, TimeUnit.MILLISECONDS);
+		}
+		return this.written.asMono();
 	}
 
-	@Override
-	public @Nullable LentThread lentThread() {
-		return this.lent;
+	private void writeAside(HttpReply reply) {
+		if (this.unsent.get() == reply) {
+			this.adapter.writers().execute(() -> write(true));
+		}
 	}
 
-	// With HTTP/2, the response is written by a later task of the container
-	private void lendThread(Runnable callback) {
-		if (!this.http1) {
-			callback.run();
+	/**
+	 * Write the response, unless another thread does.
+	 * @param aside whether the request thread is held up. The container cannot read the
+	 * next request of the connection until that ends
+	 */
+	private void write(boolean aside) {
+		HttpReply reply = this.unsent.getAndSet(null);
+		if (reply == null || this.ended) {
 			return;
 		}
-		LentThread thread = new LentThread();
-		this.lent = thread;
+		this.responding = true;
+		Dispatch current = this.dispatch;
+		HttpServletResponse response = target(current.response());
 		try {
-			callback.run();
+			this.writer.begin(aside ? reply.closing() : reply, response, aside || reply.rest() != null);
 		}
-		finally {
-			thread.runHandler();
+		catch (IOException | RuntimeException ex) {
+			giveUp(ex);
+			return;
 		}
+		if (reply.rest() == null) {
+			this.written.tryEmitEmpty();
+		}
+		else if (reply.isEventStream() && this.adapter.supportsAsync(current.request())) {
+			this.events = reply;
+		}
+		else {
+			writeRest(reply, response, current.thread()::offer);
+		}
+	}
+
+	private void writeRest(HttpReply reply, HttpServletResponse response, Executor executor) {
+		this.writing.update(this.writer.writeRest(reply, response, executor)
+			.subscribe(null, this::giveUp, this.written::tryEmitEmpty));
+	}
+
+	private void giveUp(Throwable failure) {
+		logger.debug("Cannot send an HTTP response", failure);
+		dispose();
 	}
 
 	@Override
-	public void onWritePossible() {
-		if (this.started) {
-			this.writer.resume();
-			return;
-		}
-		this.started = true;
-		lendThread(() -> this.gateway.handle(this).subscribe(this.completion));
+	public long progress() {
+		return this.writer.progress();
 	}
 
-	// To complete a request, Tomcat first waits until the client has read everything. A
-	// dispatched request no longer counts as active by then
 	@Override
 	public void abort() {
-		this.completion.dispose();
-		end(this.async::dispatch);
-	}
-
-	// Also if another thread has tried to complete the request: after an error, Tomcat
-	// rejects such attempts, and would forward to the error page
-	private void cancel() {
-		this.completion.dispose();
-		this.guard.close();
-		tryTo(this.async::complete);
-	}
-
-	private void complete() {
-		end(this.async::complete);
-	}
-
-	private void end(Runnable action) {
-		if (this.guard.close()) {
-			tryTo(action);
+		// A blocked write fails, and then ends the exchange
+		if (!this.writer.abort()) {
+			dispose();
 		}
 	}
 
-	private static void tryTo(Runnable endRequest) {
-		try {
-			endRequest.run();
-		}
-		catch (IllegalStateException ex) {
-			logger.trace("The container has already ended the request", ex);
-		}
+	private void close() {
+		this.reader.close();
+		this.writer.close();
+		dispose();
 	}
 
 	@Override
-	public void onError(Throwable failure) {
-		logger.trace("The client has disconnected", failure);
-		cancel();
+	protected void hookOnError(Throwable failure) {
+		logger.debug("Cannot send an HTTP response", failure);
 	}
 
 	@Override
-	public void onError(AsyncEvent event) {
-		cancel();
+	protected void hookFinally(SignalType signal) {
+		this.ended = true;
+		this.writing.dispose();
+		this.dispatch.thread().wake();
+		dispatchAgain();
 	}
 
-	@Override
-	public void onTimeout(AsyncEvent event) {
-		cancel();
-	}
-
-	@Override
-	public void onComplete(AsyncEvent event) {
-		this.guard.closeWithoutWaiting();
-		this.completion.dispose();
-	}
-
-	@Override
-	public void onStartAsync(AsyncEvent event) {
-		// The request is not made asynchronous a second time
-	}
-
-	private final class Completion extends BaseSubscriber<Void> {
-
-		@Override
-		protected void hookOnComplete() {
-			complete();
-		}
-
-		@Override
-		protected void hookOnError(Throwable failure) {
-			logger.debug("Cannot send an HTTP response", failure);
-			complete();
-		}
+	private record Dispatch(HttpServletRequest request, HttpServletResponse response, LentThread thread) {
 
 	}
 

@@ -63,10 +63,13 @@ class ServletFilterChainTests extends AbstractFilterChainTests {
 	}
 
 	@Test
-	void etagFilterDoesNotTagDocumentThatItHasNotSeen() {
+	void etagFilterTagsTheDocument() {
 		HttpResponse<String> response = this.node.send(this.node.request("openapi.json", Users.bearer("ada")));
 		assertThat(response.statusCode()).isEqualTo(200);
-		assertThat(response.headers().firstValue("ETag")).isEmpty();
+		assertThat(this.node
+			.send(this.node.request("openapi.json", Users.bearer("ada"))
+				.header("If-None-Match", response.headers().firstValue("ETag").orElseThrow()))
+			.statusCode()).isEqualTo(304);
 	}
 
 	private HttpResponse<String> post(String method, String arguments, String filter) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterAll
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestInstance
 import org.springframework.boot.WebApplicationType
+import tools.jackson.databind.json.JsonMapper
 import java.net.URI
 import java.net.http.HttpClient
 import java.net.http.HttpRequest
@@ -27,7 +28,8 @@ class HttpCallTests {
 	private val port = nodes
 		.start(Applications.Application::class.java,
 			{ it.web(WebApplicationType.REACTIVE).sources(ShelfService::class.java) },
-			"--rpcnet.http.contracts=*", "--rpcnet.http.anonymous=*", "--rpcnet.client.timeout=1m")
+			"--rpcnet.http.contracts=*", "--rpcnet.http.anonymous=*", "--rpcnet.http.openapi.anonymous=true",
+			"--rpcnet.client.timeout=1m")
 		.environment.getProperty("local.server.port")
 
 	private val client = HttpClient.newHttpClient()
@@ -75,11 +77,37 @@ class HttpCallTests {
 			.containsSubsequence("data: 1\n", "data: 2\n", "event: complete\n")
 	}
 
+	@Test
+	fun documentDescribesDataObjectsAndValueClasses() {
+		val request = HttpRequest.newBuilder(URI("http://127.0.0.1:$port/rpc/openapi.json")).build()
+		val document = client.send(request, HttpResponse.BodyHandlers.ofString()).body()
+		val schemas = JsonMapper.shared().readTree(document).at("/components/schemas")
+		assertThat(schemas.at("/TestShelfPaymentInput/discriminator/mapping").propertyNames())
+			.containsExactly("Card", "Cash")
+		assertThat(schemas.at("/TestShelfReceipt/properties/sku/type").toString()).contains("string")
+		assertThat(schemas.at("/TestShelfReceipt/properties/others/items/type").toString()).contains("string")
+		assertThat(post("sell", """{"payment":{"@type":"Cash"}}""").body())
+			.isEqualTo("""{"sku":"tea","others":["cup"]}""")
+	}
+
 	private fun post(method: String, arguments: String): HttpResponse<String> {
 		val request = HttpRequest.newBuilder(URI("http://127.0.0.1:$port/rpc/test.Shelf/v1/$method"))
 			.header("Content-Type", "application/json")
 			.POST(HttpRequest.BodyPublishers.ofString(arguments))
 		return client.send(request.build(), HttpResponse.BodyHandlers.ofString())
+	}
+
+	@JvmInline
+	value class Sku(val value: String)
+
+	data class Receipt(val sku: Sku, val others: List<Sku>)
+
+	sealed interface Payment {
+
+		data class Card(val number: String) : Payment
+
+		data object Cash : Payment
+
 	}
 
 	@RpcContract(name = "test.Shelf")
@@ -93,6 +121,8 @@ class HttpCallTests {
 
 		fun numbers(to: Int): Flow<Int>
 
+		fun sell(payment: Payment): Receipt
+
 	}
 
 	@RpcService
@@ -105,6 +135,8 @@ class HttpCallTests {
 		override suspend fun clear() = yield()
 
 		override fun numbers(to: Int) = (1..to).asFlow()
+
+		override fun sell(payment: Payment) = Receipt(Sku("tea"), listOf(Sku("cup")))
 
 	}
 

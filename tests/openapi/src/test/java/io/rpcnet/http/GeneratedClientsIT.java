@@ -40,6 +40,19 @@ class GeneratedClientsIT {
 	}
 
 	@Test
+	void examplesOfTheGuideCallTheNode() throws Exception {
+		assertThat(directory.run("sh", "call.sh")).singleElement().asString().contains("\"owner\":\"ada\"");
+		assertThat(directory.run("python3", "events.py")).hasSize(2).allMatch((item) -> item.contains("'@type'"));
+	}
+
+	@Test
+	void doubleThatMayBeNotANumberStaysADoubleInJava() throws Exception {
+		assertThat(directory.path().resolve("java-client/src/main/java/org/openapitools/client/model/ShopTicketsValues.java"))
+			.content()
+			.contains("Double getRatio()");
+	}
+
+	@Test
 	void javaClientCallsTheNode() throws Exception {
 		String classpath = System.getProperty("java.class.path");
 		directory.run(jdkTool("javac"), "-proc:none", "-cp", classpath, "-sourcepath", "java-client/src/main/java",

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.micrometer.tracing.Tracer;
+import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -68,6 +69,13 @@ class HttpTracingTests {
 		}
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	void traceStateIsPassedOn(WebApplicationType type) throws Exception {
+		assertThat(post(this.nodes.start(Worker.class, (builder) -> builder.web(type)), "state").body())
+			.isEqualTo("\"7\"");
+	}
+
 	@Test
 	void directorWithoutTracerPassesTraceOn() throws Exception {
 		ConfigurableApplicationContext worker = this.nodes.start(Worker.class,
@@ -77,6 +85,7 @@ class HttpTracingTests {
 		assertThat(director.getBeanNamesForType(Tracer.class)).isEmpty();
 		await().untilAsserted(() -> assertThat(post(director, "traceId").body()).contains(TRACE_ID));
 		await().untilAsserted(() -> assertThat(spans(worker)).extracting(SpanData::getParentSpanId).contains(SPAN_ID));
+		assertThat(post(director, "state").body()).isEqualTo("\"7\"");
 	}
 
 	private static HttpResponse<String> post(ConfigurableApplicationContext node, String method) throws Exception {
@@ -85,6 +94,7 @@ class HttpTracingTests {
 		HttpRequest request = HttpRequest.newBuilder(uri)
 			.header("Content-Type", "application/json")
 			.header("traceparent", "00-%s-%s-01".formatted(TRACE_ID, SPAN_ID))
+			.header("tracestate", "acme=7")
 			.POST(BodyPublishers.noBody())
 			.build();
 		return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
@@ -126,6 +136,10 @@ class HttpTracingTests {
 
 		public String traceId() {
 			return MDC.get("traceId");
+		}
+
+		public String state() {
+			return Span.current().getSpanContext().getTraceState().get("acme");
 		}
 
 		public Flux<String> traceIds() {

@@ -51,8 +51,24 @@ final class RawRequest implements AutoCloseable {
 	}
 
 	/** Read a response. Its body is empty unless it declares its length. */
+	/** Read no more than the status of the response. */
+	int status() throws IOException {
+		return Integer.parseInt(readLine().split(" ")[1]);
+	}
+
+	/** Return whether the server has closed the connection, without reading from it. */
+	boolean isDisconnected() {
+		try {
+			send(" ");
+			return false;
+		}
+		catch (IOException ex) {
+			return true;
+		}
+	}
+
 	Response response() throws IOException {
-		int status = Integer.parseInt(readLine().split(" ")[1]);
+		int status = status();
 		Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		for (String line = readLine(); !line.isEmpty(); line = readLine()) {
 			String[] header = line.split(": ", 2);

@@ -26,8 +26,8 @@ final class WebVictim implements AutoCloseable {
 
 	private final Path log;
 
-	WebVictim(Server server, Path directory) throws IOException {
-		this.log = directory.resolve(server + ".log");
+	WebVictim(Server server, Path directory, String... more) throws IOException {
+		this.log = Files.createTempFile(directory, server.name(), ".log");
 		List<String> command = new ArrayList<>(List.of(
 				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx96m", "-XX:+UseSerialGC",
 				"-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-Dio.netty.leakDetection.level=paranoid",
@@ -37,6 +37,10 @@ final class WebVictim implements AutoCloseable {
 				"--rpcnet.cluster.enabled=false", "--rpcnet.client.timeout=1m", "--rpcnet.http.contracts=f.*",
 				"--rpcnet.http.anonymous=f.Upload", "--rpcnet.server.max-payload-size=" + MAX_PAYLOAD + "B"));
 		command.addAll(server.arguments);
+		for (String argument : more) {
+			command.removeIf((other) -> other.startsWith(argument.substring(0, argument.indexOf('=') + 1)));
+			command.add(argument);
+		}
 		this.process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(this.log.toFile()).start();
 	}
 
@@ -53,6 +57,16 @@ final class WebVictim implements AutoCloseable {
 					.map((line) -> Integer.valueOf(line.substring(WebVictimApplication.READY.length())))
 					.findFirst();
 			}, Optional::isPresent)
+			.orElseThrow();
+	}
+
+	/** Return the argument with which another node joins this one. */
+	String seed() {
+		port();
+		return "--rpcnet.cluster.seeds=" + log().lines()
+			.filter((line) -> line.startsWith(WebVictimApplication.SEED))
+			.map((line) -> line.substring(line.lastIndexOf(' ') + 1))
+			.findFirst()
 			.orElseThrow();
 	}
 

@@ -5,8 +5,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
@@ -21,17 +24,21 @@ public class WebVictimApplication {
 
 	static final String READY = "VICTIM PORT ";
 
+	static final String SEED = "VICTIM SEED 127.0.0.1:";
+
 	/**
 	 * Start the node.
 	 * @param arguments the command line
 	 */
 	public static void main(String[] arguments) {
 		ConfigurableApplicationContext node = SpringApplication.run(WebVictimApplication.class, arguments);
+		System.out.println(SEED + node.getEnvironment().getProperty("local.rpcnet.cluster.port"));
 		System.out.println(READY + node.getEnvironment().getProperty("local.server.port"));
 	}
 
 	@RpcService
 	@RpcContract(name = "f.Upload")
+	@ConditionalOnProperty(name = "rpcnet.node.role", havingValue = "peer", matchIfMissing = true)
 	public static class UploadService {
 
 		private final AtomicInteger calls = new AtomicInteger();
@@ -42,6 +49,19 @@ public class WebVictimApplication {
 		}
 
 		/** Return how often {@link #store} has run. */
+		public String report() {
+			return "x".repeat(8_000_000);
+		}
+
+		public Flux<String> pages() {
+			return Flux.just("x".repeat(500_000)).repeat();
+		}
+
+		public Mono<Void> hold() {
+			this.calls.incrementAndGet();
+			return Mono.never();
+		}
+
 		public int calls() {
 			return this.calls.get();
 		}

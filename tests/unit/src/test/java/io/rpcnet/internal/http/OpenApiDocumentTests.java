@@ -40,12 +40,36 @@ class OpenApiDocumentTests {
 	}
 
 	@Test
-	void typesOfTheSameNameStayApartIfTheTypesInThemDiffer() {
+	@ExtendWith(OutputCaptureExtension.class)
+	void typesOfTheSameNameStayApartIfTheTypesInThemDiffer(CapturedOutput output) {
 		JsonNode schemas = schemas(document(contract("Shop", 1, returning("a", ORDER.formatted("string")),
 				returning("b", ORDER.formatted("number")))));
 		assertThat(schemas.at("/ShopOrder/properties/line/$ref").asString()).endsWith("/ShopLine");
 		assertThat(schemas.at("/ShopOrder2/properties/line/$ref").asString()).endsWith("/ShopLine2");
 		assertThat(schemas.at("/ShopLine2/properties/amount/type").asString()).isEqualTo("number");
+		assertThat(output).contains("Rename one class or method for each of [ShopLine, ShopOrder]");
+	}
+
+	@Test
+	void addedMethodThatUsesAClassDifferentlyRenamesNothing() {
+		Catalog.MethodEntry direct = returning("find", """
+				{"title":"Card","type":"object","properties":{"id":{"type":["string","null"]}},"required":["id"]}""");
+		Catalog.MethodEntry added = returning("add", """
+				{"title":"Payment","oneOf":[{"$ref":"#/$defs/Card"}],"$defs":{"Card":{"type":"object","properties":
+				{"@type":{"const":"Card"},"id":{"type":"string","maxLength":3}},"required":["@type","id"]}}}""");
+		JsonNode document = document(contract("Shop", 1, direct, added));
+		assertThat(document.at("/paths/~1Shop~1v1~1find" + RESULT + "/$ref").asString()).endsWith("/ShopCard");
+		assertThat(schemas(document).propertyNames()).doesNotContain("ShopCard2");
+		assertThat(schemas(document).get("ShopCard")).isEqualTo(json("""
+				{"type":"object","properties":{"@type":{"type":"string","default":"Card","enum":["Card"]},
+				"id":{"type":["string","null"]}},"required":["id"]}"""));
+	}
+
+	@Test
+	void methodDoesNotTakeTheNameOfAType() {
+		assertThat(
+				schemas(document(contract("Shop", 1, returning("order", ORDER.formatted("string"))))).propertyNames())
+			.contains("ShopOrder");
 	}
 
 	@Test
@@ -112,7 +136,9 @@ class OpenApiDocumentTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					{"type":"integer"} | {"type":"integer","format":"int64"}
+					{"type":"integer"} | {"type":"number","multipleOf":1}
+					{"type":"string","format":"uri"} | {"type":"string","format":"iri-reference"}
+					{"type":"string","pattern":"(?i)tea"} | {"type":"string","x-constraints":["Pattern(regexp=(?i)tea)"]}
 					{"type":"integer","format":"int8","minimum":1} | {"type":"integer","format":"int32","minimum":1,"maximum":127}
 					{"type":"string","format":"date-time-zoned","title":"ZonedDateTime"} | {"type":"string"}
 					{"type":"string","contentEncoding":"binary"} | {"type":"string","format":"byte","contentEncoding":"base64"}
@@ -175,7 +201,7 @@ class OpenApiDocumentTests {
 	}
 
 	private static JsonNode document(OfferedContract... contracts) {
-		return OpenApiDocument.of("test", List.of(contracts), "Open"::equals);
+		return OpenApiDocument.of("test", "/rpc", List.of(contracts), "Open"::equals);
 	}
 
 	private static OfferedContract contract(String name, int version, Catalog.MethodEntry... methods) {

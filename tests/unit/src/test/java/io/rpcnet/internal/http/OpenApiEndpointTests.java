@@ -167,7 +167,7 @@ class OpenApiEndpointTests {
 
 	private static HttpRequest.Builder post(URI ofDocument, String method, String body) {
 		URI server = ofDocument.resolve(document.at("/servers/0/url").asString());
-		return HttpRequest.newBuilder(server.resolve("shop.Tickets/v1/" + method))
+		return HttpRequest.newBuilder(URI.create(server + "/shop.Tickets/v1/" + method))
 			.header("Content-Type", "application/json")
 			.POST(BodyPublishers.ofString(body));
 	}

@@ -36,7 +36,7 @@ import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests calls on Spring MVC, whose request thread may run a blocking handler. The node
+ * Tests calls on Spring MVC, whose request thread runs a blocking handler. The node
  * allows one such handler at a time.
  */
 class ServletCallTests {
@@ -58,11 +58,8 @@ class ServletCallTests {
 	}
 
 	@Test
-	void whenPoolHasAFreeThreadThenRequestThreadRunsTheHandler() {
-		// An earlier handler may not have freed its place yet
-		Awaitility.await()
-			.atMost(SOON)
-			.untilAsserted(() -> assertThat(send("thread").join().body()).startsWith("\"http-nio-"));
+	void requestThreadRunsTheHandler() {
+		assertThat(send("thread").join().body()).startsWith("\"http-nio-");
 	}
 
 	@Test
@@ -73,14 +70,15 @@ class ServletCallTests {
 		// A call is open shortly before it is queued
 		Awaitility.await().atMost(SOON).until(() -> node.getBean(Application.class).scheduled.get() > before);
 		Awaitility.await().atMost(SOON).until(() -> node.getBean(OpenCalls.class).requests() == 2);
+		assertThat(queued).isNotDone();
 		service.release.release();
 		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(204);
-		assertThat(queued).succeedsWithin(SOON).extracting(HttpResponse::body).asString().contains("rpcnet-handler");
+		assertThat(queued).succeedsWithin(SOON).extracting(HttpResponse::body).asString().contains("http-nio-");
 	}
 
 	@Test
 	void whenCallIsCutThenResponseDoesNotWaitForTheHandler() {
-		whenPoolHasAFreeThreadThenRequestThreadRunsTheHandler();
+
 		CompletableFuture<HttpResponse<String>> held = hold();
 		node.getBean(OpenCalls.class).cutRequests(new RpcException(RpcStatus.DEADLINE_EXCEEDED, "Too late"));
 		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(504);

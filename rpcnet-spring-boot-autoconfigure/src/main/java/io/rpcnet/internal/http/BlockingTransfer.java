@@ -1,0 +1,117 @@
+package io.rpcnet.internal.http;
+
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.Objects;
+
+import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.util.function.ThrowingConsumer;
+
+/**
+ * The blocking reads or the blocking writes of one servlet request, which another thread
+ * can abort. Thread-safe.
+ */
+final class BlockingTransfer {
+
+	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
+
+	private static final String TOMCAT_REQUEST = "org.apache.catalina.connector.RequestFacade";
+
+	private final HttpServletRequest request;
+
+	private final ThrowingConsumer<SocketChannel> shutdown;
+
+	private @Nullable Thread blocked;
+
+	private boolean closed;
+
+	/**
+	 * Create a transfer.
+	 * @param shutdown ends its direction of a socket
+	 */
+	BlockingTransfer(HttpServletRequest request, ThrowingConsumer<SocketChannel> shutdown) {
+		this.request = request;
+		this.shutdown = shutdown;
+	}
+
+	/** Read or write, and return the result of the operation. */
+	int run(Operation operation) throws IOException {
+		synchronized (this) {
+			requireOpen();
+			this.blocked = Thread.currentThread();
+		}
+		int result;
+		try {
+			result = operation.run();
+		}
+		finally {
+			synchronized (this) {
+				this.blocked = null;
+			}
+			Thread.interrupted();
+		}
+		requireOpen();
+		return result;
+	}
+
+	private synchronized void requireOpen() throws IOException {
+		if (this.closed) {
+			throw new ClosedChannelException();
+		}
+	}
+
+	/**
+	 * Fail the current operation and all later ones.
+	 * @return whether there is a current one
+	 */
+	synchronized boolean abort() {
+		if (!this.closed) {
+			this.closed = true;
+			if (!tryShutDownTomcatSocket() && this.blocked != null) {
+				this.blocked.interrupt();
+			}
+		}
+		return this.blocked != null;
+	}
+
+	/** Leave the request alone, because the container may reuse it for another client. */
+	synchronized void close() {
+		this.closed = true;
+	}
+
+	// With HTTP/1, Tomcat ignores interrupts, and has no API for a timeout per request.
+	// If
+	// its fields change, the timeouts of its connector still apply
+	private boolean tryShutDownTomcatSocket() {
+		Object found = ServletGatewayAdapter.original(this.request);
+		try {
+			if (!found.getClass().getName().equals(TOMCAT_REQUEST)
+					|| !this.request.getProtocol().startsWith("HTTP/1")) {
+				return false;
+			}
+			for (String field : List.of("request", "coyoteRequest", "hook", "socketWrapper", "socket", "sc")) {
+				found = Objects.requireNonNull(new DirectFieldAccessor(found).getPropertyValue(field));
+			}
+			this.shutdown.accept((SocketChannel) found);
+			return true;
+		}
+		catch (RuntimeException ex) {
+			logger.debug("Cannot shut down the socket of an HTTP request", ex);
+			return false;
+		}
+	}
+
+	/** A read or a write. */
+	interface Operation {
+
+		int run() throws IOException;
+
+	}
+
+}

@@ -1,0 +1,52 @@
+package io.rpcnet.internal.http;
+
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.Function;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * Decides what an HTTP caller learns about the failure of its call. Common HTTP clients
+ * repeat a POST after 429 and 503, so these statuses are only for calls that may be
+ * repeated. The failure of a nested call is not the caller's fault.
+ *
+ * @param requestId the id of the call
+ * @param idempotent whether its method is idempotent
+ */
+record CallFailures(String requestId, boolean idempotent) implements Function<Throwable, RpcException> {
+
+	private static final Set<RpcStatus> INVITING_RETRIES = EnumSet.of(RpcStatus.UNAVAILABLE, RpcStatus.CANCELLED,
+			RpcStatus.RESOURCE_EXHAUSTED);
+
+	@Override
+	public RpcException apply(Throwable thrown) {
+		RpcException failure = WireErrors.decode(thrown, this.requestId, this.idempotent);
+		return switch (WireErrors.origin(thrown)) {
+			case REJECTION, BEFORE_HANDLER -> failure;
+			case NESTED_CALL -> ofNestedCall(failure);
+			case UNKNOWN -> (Problems.invitesRetry(failure) && !this.idempotent && failure.retryAfter() == null)
+					? replace(failure, RpcStatus.ABORTED) : failure;
+		};
+	}
+
+	private RpcException ofNestedCall(RpcException failure) {
+		if (INVITING_RETRIES.contains(failure.status())) {
+			return replace(failure, this.idempotent ? RpcStatus.UNAVAILABLE : RpcStatus.ABORTED);
+		}
+		return switch (failure.status()) {
+			case NOT_FOUND -> failure;
+			case DEADLINE_EXCEEDED, ABORTED -> replace(failure, failure.status());
+			default -> replace(failure, RpcStatus.INTERNAL);
+		};
+	}
+
+	// The message of a 5xx is only logged
+	private RpcException replace(RpcException failure, RpcStatus status) {
+		return new RpcException(status, failure.status() + ": " + failure.getMessage(), status.type(),
+				status == RpcStatus.UNAVAILABLE, this.requestId, null);
+	}
+
+}

@@ -1,0 +1,290 @@
+package io.rpcnet.behaviour;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZonedDateTime;
+import java.util.Map;
+import java.util.Set;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import reactor.core.publisher.Flux;
+
+import io.rpcnet.RpcContext;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcMethod;
+import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.behaviour.HttpCaller.Response;
+import io.rpcnet.client.RpcClientFactory;
+import io.rpcnet.service.RpcServerInterceptor;
+
+import static io.rpcnet.Timeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests what HTTP callers may conclude from a status, and that their input keeps its
+ * value.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(OutputCaptureExtension.class)
+abstract class AbstractHttpOutcomeTests {
+
+	private static final String TILL = "behaviour.Till";
+
+	private static final String TENANT = "text/x.shop.tenant";
+
+	private final FixedRegion region = new FixedRegion(new Ledger());
+
+	private final WebStack stack;
+
+	private final boolean director;
+
+	private HttpCaller http;
+
+	AbstractHttpOutcomeTests(WebStack stack, boolean director) {
+		this.stack = stack;
+		this.director = director;
+	}
+
+	@BeforeAll
+	void start() {
+		ConfigurableApplicationContext worker = this.region.start(Application.class, "worker");
+		this.region.join(worker, TILL);
+		this.http = startGateway("--rpcnet.http.headers.X-Tenant=" + TENANT);
+	}
+
+	private HttpCaller startGateway(String argument) {
+		String[] arguments = { "--rpcnet.http.anonymous=" + TILL, argument };
+		HttpCaller caller = new HttpCaller(this.director ? this.region.startDirector(this.stack, arguments)
+				: this.region.start(Application.class, this.stack, arguments));
+		Awaitility.await().atMost(SOON).until(() -> caller.post(TILL + "/v1/tenant", "{}").status() == 200);
+		return caller;
+	}
+
+	@AfterAll
+	void stop() {
+		this.region.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			pay, UNAVAILABLE, 502
+			pay, RESOURCE_EXHAUSTED, 502
+			pay, CANCELLED, 502
+			payEach, UNAVAILABLE, 502
+			pay, PERMISSION_DENIED, 403
+			read, UNAVAILABLE, 503
+			read, RESOURCE_EXHAUSTED, 429
+			payLater, UNAVAILABLE, 503
+			payLater, RESOURCE_EXHAUSTED, 429
+			intercepted, RESOURCE_EXHAUSTED, 429
+			nested, UNAVAILABLE, 502
+			nested, RESOURCE_EXHAUSTED, 502
+			nested, UNAUTHENTICATED, 500
+			nested, PERMISSION_DENIED, 500
+			nested, UNIMPLEMENTED, 500
+			nested, INVALID_ARGUMENT, 500
+			nested, DEADLINE_EXCEEDED, 504
+			nested, NOT_FOUND, 404
+			nestedRead, RESOURCE_EXHAUSTED, 503
+			""")
+	void statusInvitesARetryOnlyIfThatIsSafe(String method, RpcStatus status, int expected, CapturedOutput output) {
+		Response response = post(method, "{\"status\":\"%s\"}".formatted(status));
+		boolean retry = expected == 429 || expected == 503;
+		assertThat(response.status()).isEqualTo(expected);
+		assertThat(response.header("Retry-After") != null).isEqualTo(retry);
+		assertThat(response.header("WWW-Authenticate")).isNull();
+		if (expected >= 500 && !retry) {
+			assertThat(response.body()).contains("\"retryable\":false").doesNotContain("ledger");
+		}
+		if (expected == 500) {
+			assertThat(output.getOut()).containsPattern(response.requestId() + ".*The ledger has failed");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			{"size":"HUGE"} | size
+			{"size":""} | size
+			{"count":1.5} | count
+			{"count":1e-1} | count
+			{"at":1767225600000} | at
+			{"at":"1767225600000"} | at
+			{"box":{"sizes":["HUGE"]}} | box.sizes
+			{"box":{"bySize":{"HUGE":1}}} | box.bySize
+			{"box":{"counts":[1,2.5]}} | box.counts
+			{"box":{"large":0.5}} | box.large
+			{"box":{"small":200}} | box.small
+			{"box":{"day":176722560}} | box.day
+			{"box":{"zoned":1767225600000}} | box.zoned
+			""")
+	void inputThatWouldBecomeAnotherValueIsBadRequest(String body, String argument) {
+		Response response = post("order", body);
+		assertThat(response.status()).isEqualTo(400);
+		assertThat(response.detail()).contains("at '" + argument);
+	}
+
+	@Test
+	void exactAndMissingInputIsAccepted() {
+		assertThat(post("order", "{\"size\":\"SMALL\",\"count\":9007199254740993.0,\"at\":1767225600}").body())
+			.isEqualTo("\"SMALL 9007199254740993 2026-01-01T00:00:00Z\"");
+		assertThat(post("order", "{\"at\":\"+10000-01-01T00:00:00Z\",\"box\":{\"counts\":[1.0,1e2]}}").body())
+			.isEqualTo("\"null 0 +10000-01-01T00:00:00Z\"");
+	}
+
+	@Test
+	@Tag("whole")
+	void lenientNodeConvertsInput() {
+		assertThat(
+				startGateway("--rpcnet.http.lenient=true").post(TILL + "/v1/order", "{\"size\":\"HUGE\",\"count\":1.5}")
+					.body())
+			.isEqualTo("\"null 1 null\"");
+	}
+
+	@Test
+	void onlyMappedHeadersBecomeMetadata() {
+		assertThat(post("tenant", "{}", "x-tenant", "acme", "X-Other", "1").body())
+			.isEqualTo("{\"%s\":\"acme\"}".formatted(TENANT));
+		assertThat(post("tenant", "{}").body()).isEqualTo("{}");
+	}
+
+	@Test
+	void eventsDeclareUtf8AndHaveNoLineSeparators() {
+		Response response = post("repeat", "{\"text\":\"\u00c5\u0085\u2028\u2029\u2705\"}");
+		assertThat(response.header("Content-Type")).isEqualToIgnoringCase("text/event-stream;charset=UTF-8");
+		assertThat(response.body()).contains("data: \"\u00c5\\u0085\\u2028\\u2029\u2705\"\n");
+	}
+
+	private Response post(String method, String body, String... headers) {
+		return this.http.post(TILL + "/v1/" + method, body, headers);
+	}
+
+	@RpcContract(name = TILL)
+	interface Till {
+
+		void pay(RpcStatus status);
+
+		Flux<String> payEach(RpcStatus status);
+
+		@RpcMethod(idempotent = true)
+		void read(RpcStatus status);
+
+		void payLater(RpcStatus status);
+
+		void intercepted(RpcStatus status);
+
+		void nested(RpcStatus status);
+
+		@RpcMethod(idempotent = true)
+		void nestedRead(RpcStatus status);
+
+		String order(Size size, long count, Instant at, Box box);
+
+		Map<String, String> tenant(RpcContext context);
+
+		Flux<String> repeat(String text);
+
+	}
+
+	enum Size {
+
+		SMALL
+
+	}
+
+	record Box(Set<Size> sizes, Map<Size, Integer> bySize, int[] counts, BigInteger large, byte small, LocalDate day,
+			ZonedDateTime zoned) {
+	}
+
+	@RpcService
+	static class TillService implements Till {
+
+		private final RpcClientFactory clients;
+
+		TillService(RpcClientFactory clients) {
+			this.clients = clients;
+		}
+
+		@Override
+		public void pay(RpcStatus status) {
+			throw new RpcException(status, "The ledger has failed");
+		}
+
+		@Override
+		public Flux<String> payEach(RpcStatus status) {
+			return Flux.error(new RpcException(status, "The ledger has failed"));
+		}
+
+		@Override
+		public void read(RpcStatus status) {
+			pay(status);
+		}
+
+		@Override
+		public void payLater(RpcStatus status) {
+			throw new RpcException(status, "The ledger has failed", "ledger/down", true, null, Duration.ofSeconds(1),
+					null);
+		}
+
+		@Override
+		public void intercepted(RpcStatus status) {
+			throw new AssertionError("The interceptor has let the call pass");
+		}
+
+		@Override
+		public void nested(RpcStatus status) {
+			this.clients.create(Till.class).payLater(status);
+		}
+
+		@Override
+		public void nestedRead(RpcStatus status) {
+			nested(status);
+		}
+
+		@Override
+		public String order(Size size, long count, Instant at, Box box) {
+			return size + " " + count + " " + at;
+		}
+
+		@Override
+		public Map<String, String> tenant(RpcContext context) {
+			return context.metadata();
+		}
+
+		@Override
+		public Flux<String> repeat(String text) {
+			return Flux.just(text);
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@Import(TillService.class)
+	static class Application {
+
+		@Bean
+		RpcServerInterceptor rateLimit() {
+			return (call, chain) -> call.route().endsWith(".intercepted")
+					? Flux.error(new RpcException(RpcStatus.RESOURCE_EXHAUSTED, "Too many calls")) : chain.proceed();
+		}
+
+	}
+
+}
