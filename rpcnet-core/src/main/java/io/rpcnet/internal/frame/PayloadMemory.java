@@ -125,7 +125,7 @@ public final class PayloadMemory {
 	/**
 	 * Return whether peers may send as they like.
 	 */
-	boolean isFree() {
+	public boolean isFree() {
 		return used() <= 3 * this.eighth;
 	}
 

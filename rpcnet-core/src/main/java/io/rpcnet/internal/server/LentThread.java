@@ -54,10 +54,19 @@ public final class LentThread {
 	public void runWhile(BooleanSupplier waiting) {
 		for (Runnable task = next(waiting); task != null; task = next(waiting)) {
 			this.busy = true;
-			HandlerPool.runSafely(task);
-			this.busy = false;
-			// Tomcat fails to write while the flag is set
-			Thread.interrupted();
+			try {
+				task.run();
+			}
+			catch (RuntimeException | Error ex) {
+				// A handler among the other tasks holds a place in the pool
+				runWhile(() -> false);
+				throw ex;
+			}
+			finally {
+				this.busy = false;
+				// Tomcat fails to write while the flag is set
+				Thread.interrupted();
+			}
 		}
 	}
 

@@ -46,7 +46,7 @@ public final class HttpGateway {
 		RequestHead head = exchange.head();
 		if (head.segments().equals(DOCUMENT)) {
 			responder.requireMethod("GET", "HEAD");
-			return document(exchange).flatMap(responder::send);
+			return document(exchange).map(responder::hold).flatMap(responder::send);
 		}
 		CallPath path = CallPath.parse(head.segments());
 		if (path == null) {

@@ -27,6 +27,8 @@ final class ServletBodyReader {
 
 	private final int chunkSize;
 
+	private volatile boolean started;
+
 	private volatile boolean finished;
 
 	ServletBodyReader(HttpServletRequest request, LentThread thread) {
@@ -40,7 +42,8 @@ final class ServletBodyReader {
 	/** Return the body, whose only subscriber must request all of it. */
 	Flux<byte[]> chunks() {
 		return Flux.create((sink) -> {
-			sink.onCancel(this.reads::abort);
+			this.started = true;
+			sink.onCancel(this::stop);
 			this.thread.offer(() -> open(sink));
 		}, FluxSink.OverflowStrategy.IGNORE);
 	}
@@ -77,6 +80,13 @@ final class ServletBodyReader {
 		}
 		sink.next((count == chunk.length) ? chunk : Arrays.copyOf(chunk, count));
 		this.thread.offer(() -> read(input, sink));
+	}
+
+	/** End the reading of a body that nobody waits for any more. */
+	void stop() {
+		if (this.started && !this.finished) {
+			this.reads.abort();
+		}
 	}
 
 	boolean isFinished() {

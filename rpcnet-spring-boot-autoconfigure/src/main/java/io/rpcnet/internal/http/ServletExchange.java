@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.context.request.async.AsyncWebRequest;
 import org.springframework.web.context.request.async.DeferredResult;
 import org.springframework.web.context.request.async.WebAsyncManager;
@@ -114,12 +115,21 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 
 	private void serve() throws Exception {
 		Dispatch current = this.dispatch;
-		current.thread().runWhile(() -> !this.ended && !mayLeaveThread(current));
-		if (this.ended) {
-			close();
+		try {
+			current.thread().runWhile(() -> !this.ended && !mayLeaveThread(current));
+			if (!this.ended) {
+				startAsync(current);
+				return;
+			}
 		}
-		else {
-			startAsync(current);
+		catch (Exception | Error ex) {
+			close();
+			throw ex;
+		}
+		close();
+		if (!this.responding && !current.response().isCommitted()) {
+			// The container has ended the request, as at its shutdown
+			current.response().setStatus(HttpStatus.BAD_GATEWAY.value());
 		}
 	}
 
@@ -157,13 +167,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		result.onCompletion(this::close);
 		WebAsyncManager manager = WebAsyncUtils.getAsyncManager(current.request());
 		manager.setAsyncWebRequest(request);
-		try {
-			manager.startDeferredResultProcessing(result);
-		}
-		catch (Exception ex) {
-			close();
-			throw ex;
-		}
+		manager.startDeferredResultProcessing(result);
 		this.next = result;
 		// respond() and hookFinally() write and read in the opposite order
 		if (this.ended || this.unsent.get() != null) {
@@ -307,6 +311,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 
 	@Override
 	protected void hookFinally(SignalType signal) {
+		this.reader.stop();
 		this.ended = true;
 		this.writing.dispose();
 		this.dispatch.thread().wake();

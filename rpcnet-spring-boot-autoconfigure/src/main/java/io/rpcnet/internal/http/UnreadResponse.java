@@ -17,6 +17,9 @@ final class UnreadResponse implements StallWatch.Transfer {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
+	/** Applies while other payloads wait for the memory. */
+	private static final Duration TIMEOUT_WITHOUT_MEMORY = Duration.ofSeconds(5);
+
 	private final HttpExchange exchange;
 
 	private final Duration timeout;
@@ -85,8 +88,8 @@ final class UnreadResponse implements StallWatch.Transfer {
 	public void checkProgress() {
 		if (isStalled()) {
 			this.watch.remove(this);
-			logger.debug("Disconnecting {}, which has read nothing for {} ms ('rpcnet.http.write-timeout')",
-					this.exchange.head().peer(), this.timeout.toMillis());
+			logger.debug("Disconnecting {}, which has stopped reading its response; see 'rpcnet.http.write-timeout'",
+					this.exchange.head().peer());
 			this.exchange.abort();
 		}
 	}
@@ -101,7 +104,9 @@ final class UnreadResponse implements StallWatch.Transfer {
 			this.position = reached;
 			this.lastProgress = now;
 		}
-		return now - this.lastProgress > this.timeout.toNanos();
+		long stalled = now - this.lastProgress;
+		return stalled > this.timeout.toNanos() || (this.reserved > 0 && stalled > TIMEOUT_WITHOUT_MEMORY.toNanos()
+				&& !PayloadMemory.OF_PROCESS.isFree());
 	}
 
 	/** Free all memory, because the exchange has ended. */

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.http;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,9 +13,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -67,7 +70,7 @@ class RandomTypesTests {
 			values("Payment", "{'@type':'Card','id':'9007199254740993'}", "{'@type':'Cash'}")));
 
 	/** Input that a wrong schema would let pass, and a wrong decoder would change. */
-	private static final List<String> OTHERS = List.of("1.5", "1.0", "200", "1e3", "\"HUGE\"", "10000000000000",
+	private static final List<String> OTHERS = List.of("1.5", "1.0", "200", "1e3", "\"HUGE\"", "17600000000000",
 			"null");
 
 	@RegisterExtension
@@ -88,6 +91,8 @@ class RandomTypesTests {
 			""");
 
 	private final HttpClient client = HttpClient.newHttpClient();
+
+	private final Set<String> floats = new HashSet<>();
 
 	private String base;
 
@@ -135,15 +140,24 @@ class RandomTypesTests {
 			.as(response.body())
 			.isEmpty();
 		Comparator<JsonNode> byValue = (one, other) -> (one.isNumber() && other.isNumber())
-				? one.decimalValue().compareTo(other.decimalValue()) : one.equals(other) ? 0 : 1;
+				? compare(one.decimalValue(), other.decimalValue(), operation) : one.equals(other) ? 0 : 1;
 		assertThat(!valid || json(response.body()).get("value").equals(byValue, json(value)))
 			.as("%s became %s", value, response.body())
 			.isTrue();
 		return valid;
 	}
 
+	// A float is rounded to its precision, as its format says
+	private int compare(BigDecimal one, BigDecimal other, JsonNode operation) {
+		return this.floats.contains(operation.get("operationId").asString())
+				? Float.compare(one.floatValue(), other.floatValue()) : one.compareTo(other);
+	}
+
 	private Type method(int index, Type type) {
 		this.source.append("public Box<%1$s> m%2$d(Box<%1$s> box) { return box; }%n".formatted(type.name(), index));
+		if (type.name().contains("Float")) {
+			this.floats.add("REcho_m" + index);
+		}
 		return type;
 	}
 

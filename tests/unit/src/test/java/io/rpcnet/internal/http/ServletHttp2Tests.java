@@ -2,9 +2,12 @@ package io.rpcnet.internal.http;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.apache.coyote.http2.Http2Protocol;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,6 +33,8 @@ class ServletHttp2Tests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone().webServer();
 
+	private final List<Http2Call> calls = new ArrayList<>();
+
 	// Tomcat's writes block if the socket is full but the flow-control window is not.
 	// BlockingCallExtension fails this class if the thread of the service blocks
 	@Test
@@ -52,8 +57,27 @@ class ServletHttp2Tests {
 		}
 	}
 
-	private ConfigurableApplicationContext start() {
-		return this.nodes.start(Application.class, "--rpcnet.http.contracts=*", "--rpcnet.http.anonymous=*");
+	@Test
+	void whenBodyStallsThenItsThreadIsFreed() throws Exception {
+		ConfigurableApplicationContext node = start("--rpcnet.http.read-timeout=100ms", "--server.tomcat.threads.max=2",
+				"--server.tomcat.threads.min-spare=1");
+		for (int i = 0; i < 3; i++) {
+			Http2Call call = call(node, "h2.Feed/v1/name", "content-length", "2");
+			this.calls.add(call);
+			assertThat(call.readData()).contains("\"status\":408");
+		}
+	}
+
+	@AfterEach
+	void closeCalls() throws IOException {
+		for (Http2Call call : this.calls) {
+			call.close();
+		}
+	}
+
+	private ConfigurableApplicationContext start(String... arguments) {
+		return this.nodes.properties("rpcnet.http.contracts=*", "rpcnet.http.anonymous=*")
+			.start(Application.class, arguments);
 	}
 
 	private static Http2Call call(ConfigurableApplicationContext node, String path, String... headers)
@@ -70,6 +94,7 @@ class ServletHttp2Tests {
 		TomcatConnectorCustomizer http2() {
 			Http2Protocol protocol = new Http2Protocol();
 			protocol.setWriteTimeout(300);
+			protocol.setStreamReadTimeout(Duration.ofHours(1).toMillis());
 			return (connector) -> connector.addUpgradeProtocol(protocol);
 		}
 
