@@ -24,12 +24,16 @@ import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MutableCoercionConfig;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.ArrayType;
+import tools.jackson.databind.util.StdDateFormat;
 
 /**
  * Rejects the input that Jackson would turn into another value. Typed clients cannot send
@@ -40,8 +44,8 @@ final class StrictValues extends ValueDeserializerModifier {
 	private static final long serialVersionUID = 1L;
 
 	private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
-			BigInteger.class, AtomicInteger.class, AtomicLong.class, OptionalInt.class, OptionalLong.class,
-			short[].class, int[].class, long[].class);
+			BigInteger.class, AtomicInteger.class, AtomicLong.class, byte[].class, short[].class, int[].class,
+			long[].class);
 
 	private static final Instant LAST_INSTANT = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
@@ -55,8 +59,17 @@ final class StrictValues extends ValueDeserializerModifier {
 		return lenient.rebuild()
 			.disable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE,
 					EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+			// Otherwise, 30 February would become 2 March
+			.defaultDateFormat(new StdDateFormat().withLenient(false))
+			// Modifiers are not applied to these types
+			.withCoercionConfig(OptionalInt.class, StrictValues::rejectFloats)
+			.withCoercionConfig(OptionalLong.class, StrictValues::rejectFloats)
 			.addModule(new SimpleModule("RpcNet strict values").setDeserializerModifier(new StrictValues()))
 			.build();
+	}
+
+	private static void rejectFloats(MutableCoercionConfig integer) {
+		integer.setCoercion(CoercionInputShape.Float, CoercionAction.Fail);
 	}
 
 	@Override
@@ -72,8 +85,8 @@ final class StrictValues extends ValueDeserializerModifier {
 	}
 
 	private static ValueDeserializer<?> modify(Class<?> type, ValueDeserializer<?> deserializer) {
-		if (INTEGERS.contains(type)) {
-			return new Integers(deserializer, type);
+		if (INTEGERS.contains(type) || type == Float.class || type == Double.class) {
+			return new Numbers(deserializer, type);
 		}
 		return Stream.of(Temporal.class, Date.class, Calendar.class).anyMatch((time) -> time.isAssignableFrom(type))
 				? new Dates(deserializer) : deserializer;
@@ -90,19 +103,22 @@ final class StrictValues extends ValueDeserializerModifier {
 				&& other.isSupported(ChronoField.YEAR) && other.get(ChronoField.YEAR) > 9999;
 	}
 
-	/** Rejects a fraction, and a byte above 127, which Jackson would make negative. */
-	private static final class Integers extends DelegatingDeserializer {
+	/**
+	 * Rejects a fraction for an integer, and a number that Jackson would turn into a
+	 * negative byte or an infinity.
+	 */
+	private static final class Numbers extends DelegatingDeserializer {
 
 		private final Class<?> type;
 
-		private Integers(ValueDeserializer<?> standard, Class<?> type) {
+		private Numbers(ValueDeserializer<?> standard, Class<?> type) {
 			super(standard);
 			this.type = type;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> standard) {
-			return new Integers(standard, this.type);
+			return new Numbers(standard, this.type);
 		}
 
 		@Override
@@ -121,11 +137,19 @@ final class StrictValues extends ValueDeserializerModifier {
 		}
 
 		private void check(JsonParser parser) {
-			boolean fraction = parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
-					&& parser.getDecimalValue().stripTrailingZeros().scale() > 0;
-			if (fraction || (this.type == Byte.class && parser.getValueAsInt() > Byte.MAX_VALUE)) {
-				throw InvalidFormatException.from(parser, "Not an integer of this type", null, this.type);
+			if (parser.currentToken() != null && parser.currentToken().isNumeric() && !fits(parser)) {
+				throw InvalidFormatException.from(parser, "Not a number of this type", null, this.type);
 			}
+		}
+
+		private boolean fits(JsonParser number) {
+			if (this.type == Float.class || this.type == Double.class) {
+				return Double.isFinite((this.type == Float.class) ? number.getFloatValue() : number.getDoubleValue());
+			}
+			boolean whole = number.hasToken(JsonToken.VALUE_NUMBER_INT)
+					|| number.getDecimalValue().stripTrailingZeros().scale() <= 0;
+			return whole && ((this.type != Byte.class && this.type != byte[].class)
+					|| number.getIntValue() <= Byte.MAX_VALUE);
 		}
 
 	}

@@ -9,7 +9,6 @@ import io.netty.buffer.CompositeByteBuf;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
 import io.rsocket.Payload;
-import io.rsocket.exceptions.Exceptions;
 import io.rsocket.frame.CancelFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;

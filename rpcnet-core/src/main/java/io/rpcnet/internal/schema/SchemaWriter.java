@@ -28,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.bean.BeanAsArraySerializer;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.bean.UnrolledBeanAsArraySerializer;
+import tools.jackson.databind.ser.jackson.RawSerializer;
 import tools.jackson.databind.ser.std.StdConvertingSerializer;
 
 /**
@@ -142,6 +143,10 @@ final class SchemaWriter {
 		}
 		JsonFormatVisitable found = (handler != null) ? handler : this.context.findContentValueSerializer(type, null);
 
+		if (found instanceof RawSerializer) {
+			// It reports a string, but writes any JSON
+			return;
+		}
 		if (found instanceof BeanAsArraySerializer || found instanceof UnrolledBeanAsArraySerializer) {
 			StringJoiner layout = new StringJoiner(", ", "an array of ", "");
 			((BeanSerializerBase) found).properties().forEachRemaining((property) -> layout.add(property.getName()));

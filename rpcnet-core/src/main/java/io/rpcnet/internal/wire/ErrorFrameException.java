@@ -1,5 +1,6 @@
 package io.rpcnet.internal.wire;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 import io.rsocket.exceptions.CustomRSocketException;
@@ -13,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 @SuppressWarnings("serial")
 final class ErrorFrameException extends CustomRSocketException {
 
-	private transient volatile @Nullable JsonNode parsed;
+	private final transient AtomicReference<@Nullable JsonNode> parsed = new AtomicReference<>();
 
 	ErrorFrameException(int errorCode, String data) {
 		super(errorCode, data);
@@ -21,10 +22,10 @@ final class ErrorFrameException extends CustomRSocketException {
 
 	/** Return the data as JSON, which the caller must not change. */
 	JsonNode data(Function<@Nullable String, ? extends JsonNode> parser) {
-		JsonNode known = this.parsed;
+		JsonNode known = this.parsed.get();
 		if (known == null) {
 			known = parser.apply(getMessage());
-			this.parsed = known;
+			this.parsed.set(known);
 		}
 		return known;
 	}

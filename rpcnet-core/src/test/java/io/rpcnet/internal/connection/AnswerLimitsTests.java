@@ -94,7 +94,7 @@ class AnswerLimitsTests {
 	}
 
 	@Test
-	void whenServerGoesOnSendingThenIsDisconnected() {
+	void whenServerSendsRejectedResponsesToTheirEndThenConnectionStaysOpen() {
 		// This server queues all fragments of a response at once, and still sends them
 		// after CANCEL
 		CloseableChannel server = RSocketServer
@@ -106,7 +106,7 @@ class AnswerLimitsTests {
 		Flux.range(0, 10)
 			.concatMap((number) -> this.client.requestResponse(text("#4000000")).onErrorComplete())
 			.blockLast(SOON);
-		StepVerifier.create(this.client.onClose()).expectComplete().verify(SOON);
+		assertThat(this.client.isDisposed()).isFalse();
 		server.dispose();
 	}
 

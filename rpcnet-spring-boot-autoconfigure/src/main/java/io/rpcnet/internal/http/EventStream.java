@@ -41,7 +41,7 @@ final class EventStream extends BaseSubscriber<byte[]> {
 	private static final int PREFETCH = 16;
 
 	/** Fewer items are requested if they would exceed this size together. */
-	private static final int PREFETCH_BYTES = 256 * 1024;
+	private static final int PREFETCH_BYTES = 4 * 1024 * 1024;
 
 	private static final String DATA = "data: ";
 
@@ -61,16 +61,19 @@ final class EventStream extends BaseSubscriber<byte[]> {
 	private @Nullable FluxSink<Event> sink;
 
 	/** How many items may be requested but unwritten, by the size of the last one. */
-	private volatile int window = 1;
+	private volatile int window;
 
 	/** How many items are requested but unwritten. */
-	private int ahead = 1;
+	private int ahead;
 
 	/**
 	 * Create a stream.
 	 * @param decoder turns the failure of the call into the one for the caller
+	 * @param forwarded whether the items come from another node. A local handler could
+	 * produce all that are requested at once, so the size of its first decides how many
 	 */
-	EventStream(UnreadResponse unread, Function<Throwable, RpcException> decoder) {
+	EventStream(UnreadResponse unread, Function<Throwable, RpcException> decoder, boolean forwarded) {
+		this.ahead = forwarded ? PREFETCH : 1;
 		this.unread = unread;
 		this.decoder = decoder;
 	}
@@ -105,7 +108,7 @@ final class EventStream extends BaseSubscriber<byte[]> {
 
 	@Override
 	protected void hookOnSubscribe(Subscription subscription) {
-		request(1);
+		request(this.ahead);
 	}
 
 	@Override
@@ -115,8 +118,12 @@ final class EventStream extends BaseSubscriber<byte[]> {
 		}
 		byte[] text = encode(DATA, json);
 		if (this.unread.tryAdd(text.length)) {
+			boolean first = this.window == 0;
 			this.window = Math.max(1, Math.min(PREFETCH, PREFETCH_BYTES / text.length));
+			// At once, because a source that cannot wait loses items without demand
+			int missing = first ? takeMissing() : 0;
 			emit(new Event(text, null, true));
+			requestMore(missing);
 		}
 		else {
 			dispose();
@@ -143,11 +150,22 @@ final class EventStream extends BaseSubscriber<byte[]> {
 		Event event = this.taken.remove();
 		if (event.item()) {
 			this.unread.remove(event.text().length);
-			int missing = this.window - --this.ahead;
-			if (2 * missing >= this.window) {
-				this.ahead += missing;
-				request(missing);
-			}
+			this.ahead--;
+			requestMore(takeMissing());
+		}
+	}
+
+	// In batches, because a request to another node is a frame
+	private int takeMissing() {
+		int missing = this.window - this.ahead;
+		int batch = (4 * missing >= this.window) ? missing : 0;
+		this.ahead += batch;
+		return batch;
+	}
+
+	private void requestMore(int count) {
+		if (count > 0) {
+			request(count);
 		}
 	}
 

@@ -166,7 +166,8 @@ final class HttpCall {
 							.transform(Operators
 								.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
 							.contextWrite(HttpCall::emptyContext),
-						this.parts.contracts().lacksWorker(this.path.contract()), decoder);
+						this.parts.contracts().lacksWorker(this.path.contract()),
+						this.parts.contracts().isForwarded(this.path.contract()), decoder);
 		}
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
 				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())

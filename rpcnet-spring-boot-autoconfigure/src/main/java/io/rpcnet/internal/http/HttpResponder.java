@@ -100,13 +100,15 @@ final class HttpResponder {
 	/**
 	 * Send a stream, or fail if it does so before its first event.
 	 * @param patient whether to delay the first heartbeat, because a failure is likely
+	 * @param forwarded whether the items come from another node
 	 * @param decoder turns the failure of the call into the one for the caller
 	 */
-	Mono<Void> sendEvents(Flux<byte[]> items, boolean patient, Function<Throwable, RpcException> decoder) {
+	Mono<Void> sendEvents(Flux<byte[]> items, boolean patient, boolean forwarded,
+			Function<Throwable, RpcException> decoder) {
 		this.exchange.expectEvents();
 		return this.parts.streams()
 			.track(this.exchange,
-					new EventStream(this.unread, decoder).send(items,
+					new EventStream(this.unread, decoder, forwarded).send(items,
 							this.parts.settings().properties().heartbeatInterval(), patient,
 							(failure) -> this.parts.problems().json(failure, target()), this::send));
 	}

@@ -83,19 +83,14 @@ final class OpenApiKeywords {
 
 	/**
 	 * Add the strings that JSON has for the floating-point values that are not finite.
-	 * Without a type beside them, generators still map the schema to a number.
+	 * With an {@code enum} or a type for them, generators would not map the schema to a
+	 * number.
 	 */
 	static void allowNonFinite(ObjectNode schema) {
 		if (Set.of("float", "double").contains(schema.path("format").asString(""))) {
 			ObjectNode number = schema.deepCopy();
-			schema.removeAll()
-				.putArray("anyOf")
-				.add(number)
-				.addObject()
-				.putArray("enum")
-				.add("NaN")
-				.add("Infinity")
-				.add("-Infinity");
+			ArrayNode choices = schema.removeAll().putArray("anyOf").add(number);
+			List.of("NaN", "Infinity", "-Infinity").forEach((name) -> choices.addObject().put("const", name));
 		}
 	}
 

@@ -18,6 +18,7 @@ import org.springframework.web.context.request.async.DeferredResult;
 import org.springframework.web.context.request.async.WebAsyncManager;
 import org.springframework.web.context.request.async.WebAsyncUtils;
 import org.springframework.web.filter.ShallowEtagHeaderFilter;
+import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 import org.springframework.web.util.WebUtils;
 import reactor.core.Disposable;
@@ -66,7 +67,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 	private volatile Dispatch dispatch;
 
 	/** Starts the next dispatch. Null before the first one has ended. */
-	private volatile @Nullable DeferredResult<Object> next;
+	private volatile @Nullable DeferredResult<@Nullable Object> next;
 
 	/** A stream whose events wait for the end of the current dispatch. */
 	private @Nullable HttpReply events;
@@ -149,10 +150,15 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 				? findCache((HttpServletResponse) cache.getResponse()) : cache;
 	}
 
-	/** Return the response to write to. A stream must not be collected in memory. */
+	/** Return a response that sends at once what is written to it. */
+	private static HttpServletResponse withoutCache(HttpServletResponse response) {
+		ContentCachingResponseWrapper cache = WebUtils.getNativeResponse(response, ContentCachingResponseWrapper.class);
+		return (cache != null) ? withoutCache((HttpServletResponse) cache.getResponse()) : response;
+	}
+
+	// A stream must not be collected in memory
 	private HttpServletResponse target(HttpServletResponse response) {
-		ContentCachingResponseWrapper cache = this.expectsEvents ? findCache(response) : null;
-		return (cache != null) ? target((HttpServletResponse) cache.getResponse()) : response;
+		return (this.expectsEvents && findCache(response) != null) ? withoutCache(response) : response;
 	}
 
 	private void startAsync(Dispatch current) throws Exception {
@@ -162,16 +168,18 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		}
 		AsyncWebRequest request = WebAsyncUtils.createAsyncWebRequest(current.request(), target(current.response()));
 		// Calls have deadlines of their own, and streams may have none
-		DeferredResult<Object> result = new DeferredResult<>(-1L);
+		DeferredResult<@Nullable Object> result = new DeferredResult<>(-1L);
 		result.onError((failure) -> close());
 		result.onCompletion(this::close);
 		WebAsyncManager manager = WebAsyncUtils.getAsyncManager(current.request());
 		manager.setAsyncWebRequest(request);
-		manager.startDeferredResultProcessing(result);
+		// If the container dispatches an error first, the error controller needs a
+		// context
+		manager.startDeferredResultProcessing(result, new ModelAndViewContainer());
 		this.next = result;
 		// respond() and hookFinally() write and read in the opposite order
 		if (this.ended || this.unsent.get() != null) {
-			result.setResult(this);
+			dispatchAgain();
 		}
 		else if (this.events != null) {
 			// This wrapper guards against use after the end of the request
@@ -181,9 +189,14 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 	}
 
 	private void dispatchAgain() {
-		DeferredResult<Object> result = this.next;
-		if (result != null) {
-			result.setResult(this);
+		DeferredResult<@Nullable Object> result = this.next;
+		try {
+			if (result != null) {
+				result.setResult(null);
+			}
+		}
+		catch (IllegalStateException ex) {
+			logger.trace("The container has already ended the request", ex);
 		}
 	}
 
@@ -256,7 +269,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		}
 		this.responding = true;
 		Dispatch current = this.dispatch;
-		HttpServletResponse response = target(current.response());
+		HttpServletResponse response = aside ? withoutCache(current.response()) : target(current.response());
 		try {
 			this.writer.begin(aside ? reply.closing() : reply, response, aside || reply.rest() != null);
 		}
@@ -315,7 +328,13 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		this.ended = true;
 		this.writing.dispose();
 		this.dispatch.thread().wake();
-		dispatchAgain();
+		if (this.writer.hasFailed()) {
+			// Most containers now end the request themselves, and reject another dispatch
+			Schedulers.parallel().schedule(this::dispatchAgain, 1, TimeUnit.SECONDS);
+		}
+		else {
+			dispatchAgain();
+		}
 	}
 
 	private record Dispatch(HttpServletRequest request, HttpServletResponse response, LentThread thread) {

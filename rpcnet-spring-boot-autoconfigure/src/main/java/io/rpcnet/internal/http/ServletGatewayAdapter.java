@@ -20,7 +20,6 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.core.Ordered;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.util.ClassUtils;
-import org.springframework.web.context.request.async.WebAsyncManager;
 import org.springframework.web.context.request.async.WebAsyncUtils;
 import org.springframework.web.servlet.HandlerAdapter;
 import org.springframework.web.servlet.ModelAndView;
@@ -70,9 +69,9 @@ public final class ServletGatewayAdapter implements HandlerAdapter, Ordered, Dis
 	@Override
 	public @Nullable ModelAndView handle(HttpServletRequest request, HttpServletResponse response, Object handler)
 			throws Exception {
-		WebAsyncManager async = WebAsyncUtils.getAsyncManager(request);
-		if (request.getAttribute(EXCHANGE) instanceof ServletExchange started && async.hasConcurrentResult()) {
-			async.clearConcurrentResult();
+		ServletExchange started = findStarted(request);
+		if (started != null) {
+			WebAsyncUtils.getAsyncManager(request).clearConcurrentResult();
 			started.resume(request, response);
 			return null;
 		}
@@ -83,6 +82,15 @@ public final class ServletGatewayAdapter implements HandlerAdapter, Ordered, Dis
 		request.setAttribute(EXCHANGE, exchange);
 		exchange.run(this.gateway);
 		return null;
+	}
+
+	/**
+	 * Return the exchange that an async dispatch continues, or null in the first
+	 * dispatch.
+	 */
+	static @Nullable ServletExchange findStarted(HttpServletRequest request) {
+		return (request.getAttribute(EXCHANGE) instanceof ServletExchange started
+				&& WebAsyncUtils.getAsyncManager(request).hasConcurrentResult()) ? started : null;
 	}
 
 	// With forwarded headers, the address may be any text, which must not be looked up

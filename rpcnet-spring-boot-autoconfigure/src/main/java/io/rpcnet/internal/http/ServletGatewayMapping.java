@@ -10,15 +10,18 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.http.server.RequestPath;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.cors.CorsConfigurationSource;
 import org.springframework.web.filter.ServerHttpObservationFilter;
 import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.HandlerExecutionChain;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.support.RouterFunctionMapping;
 import org.springframework.web.servlet.handler.AbstractHandlerMapping;
+import org.springframework.web.servlet.handler.WebRequestHandlerInterceptorAdapter;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMapping;
 import org.springframework.web.util.ServletRequestPathUtils;
 import org.springframework.web.util.pattern.PathPattern;
@@ -68,9 +71,26 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 			}
 			HandlerInterceptor[] interceptors = configured.getAdaptedInterceptors();
 			if (interceptors != null) {
-				setInterceptors((Object[]) interceptors);
+				setInterceptors(Stream.of(interceptors).filter((each) -> !isOpenInView(each)).toArray());
 			}
 		}
+	}
+
+	// A service must behave as it does over RSocket. With an open session, it would save
+	// the
+	// changes to entities that are otherwise detached, and a stream would keep its
+	// connection
+	private static boolean isOpenInView(HandlerInterceptor interceptor) {
+		Object wrapped = (interceptor instanceof WebRequestHandlerInterceptorAdapter)
+				? new DirectFieldAccessor(interceptor).getPropertyValue("requestInterceptor") : null;
+		return wrapped != null && wrapped.getClass().getSimpleName().equals("OpenEntityManagerInViewInterceptor");
+	}
+
+	@Override
+	protected HandlerExecutionChain getHandlerExecutionChain(Object handler, HttpServletRequest request) {
+		HandlerExecutionChain chain = super.getHandlerExecutionChain(handler, request);
+		return (ServletGatewayAdapter.findStarted(request) == null) ? chain : new HandlerExecutionChain(handler,
+				chain.getInterceptorList().stream().<HandlerInterceptor>map(RepeatedInterceptor::new).toList());
 	}
 
 	private void addHandlers(Contract contract, RouteTable routes) {

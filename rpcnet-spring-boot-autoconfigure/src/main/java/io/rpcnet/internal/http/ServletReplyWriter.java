@@ -28,6 +28,8 @@ final class ServletReplyWriter {
 
 	private final AtomicLong slices = new AtomicLong();
 
+	private volatile boolean failed;
+
 	ServletReplyWriter(HttpServletRequest request, boolean http1) {
 		this.writes = new BlockingTransfer(request, SocketChannel::shutdownOutput);
 		this.http1 = http1;
@@ -60,6 +62,7 @@ final class ServletReplyWriter {
 					// Not signalled, because the container may have cancelled the
 					// exchange
 					logger.debug("Cannot send an HTTP response", ex);
+					this.failed = true;
 					sink.complete();
 				}
 			})
@@ -73,10 +76,16 @@ final class ServletReplyWriter {
 				this.slices.incrementAndGet();
 			}
 			if (flush) {
-				response.flushBuffer();
+				// The wrapper of the ETag filter ignores flushBuffer()
+				response.getOutputStream().flush();
 			}
 			return bytes.length;
 		});
+	}
+
+	/** Return whether a part after the body could not be written. */
+	boolean hasFailed() {
+		return this.failed;
 	}
 
 	long progress() {

@@ -5,6 +5,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,6 +34,8 @@ import io.rpcnet.RpcStatus;
 @Configuration(proxyBeanMethods = false)
 @Import({ Counter.Service.class, Counter.Controller.class })
 class Counter {
+
+	static final Semaphore permits = new Semaphore(0);
 
 	/** Marks the methods that an interceptor guards. */
 	@Retention(RetentionPolicy.RUNTIME)
@@ -76,6 +79,11 @@ class Counter {
 		@RequiresPermission("refunds")
 		public void refund() {
 			throw new RpcException(RpcStatus.NOT_FOUND, "Nothing to refund");
+		}
+
+		/** Runs until the test permits it to end, even after its deadline. */
+		public void hold(String text) {
+			permits.acquireUninterruptibly();
 		}
 
 		public List<String> interrupted(String text) {

@@ -32,6 +32,7 @@ import org.springframework.security.web.authentication.HttpStatusEntryPoint;
 import org.springframework.security.web.context.RequestAttributeSecurityContextRepository;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.web.filter.ShallowEtagHeaderFilter;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
@@ -147,6 +148,11 @@ class ServletSetups implements WebMvcConfigurer, HandlerInterceptor {
 	}
 
 	@Bean
+	ShallowEtagHeaderFilter etagFilter() {
+		return new ShallowEtagHeaderFilter();
+	}
+
+	@Bean
 	RouterFunction<ServerResponse> route() {
 		return RouterFunctions.route().POST("/api/route", (request) -> ServerResponse.ok().body("route")).build();
 	}
@@ -157,10 +163,15 @@ class ServletSetups implements WebMvcConfigurer, HandlerInterceptor {
 	}
 
 	@Override
-	public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+	public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler)
+			throws IOException {
 		if (is("guard", request) && handler instanceof HandlerMethod method
 				&& method.hasMethodAnnotation(Counter.Guarded.class)) {
 			response.setStatus(402);
+			return false;
+		}
+		if (is("last permit", request) && request.getDispatcherType() == DispatcherType.ASYNC) {
+			response.sendError(429);
 			return false;
 		}
 		tenant.set(request.getHeader("X-Tenant"));

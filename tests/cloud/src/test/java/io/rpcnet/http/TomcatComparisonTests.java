@@ -74,6 +74,28 @@ class TomcatComparisonTests extends AbstractControllerComparisonTests {
 		assertThat(post("caching", "like.Counter/v1/" + method).body()).contains("[\"tea\"]");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "later", "stream" })
+	void interceptorCannotRejectACallThatHasRun(String method) {
+		assertThat(post("last permit", "like.Counter/v1/" + method).body()).contains("[\"tea\"]");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "none", "caching" })
+	void responseToAMissedDeadlineDoesNotWaitForTheHandler(String setup) {
+		seen.clear();
+		try {
+			assertThat(post(setup, "like.Counter/v1/hold", "Rpcnet-Timeout", "300").statusCode()).isEqualTo(504);
+		}
+		finally {
+			if (Counter.permits.hasQueuedThreads()) {
+				Counter.permits.release();
+				// The filter's report must not reach another test
+				Awaitility.await().atMost(WebNode.SOON).until(() -> setup.equals("none") || !seen.isEmpty());
+			}
+		}
+	}
+
 	@Test
 	void interruptFlagOfAHandlerDoesNotDropItsResponse() {
 		assertThat(post("none", "like.Counter/v1/interrupted").body()).hasSize(150_004);

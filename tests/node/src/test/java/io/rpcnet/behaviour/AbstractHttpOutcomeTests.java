@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
+import java.util.Date;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 import org.awaitility.Awaitility;
@@ -133,6 +135,10 @@ abstract class AbstractHttpOutcomeTests {
 			{"box":{"large":0.5}} | box.large
 			{"box":{"small":200}} | box.small
 			{"box":{"day":176722560}} | box.day
+			{"box":{"optional":1.5}} | box.optional
+			{"box":{"bytes":[200]}} | box.bytes
+			{"box":{"ratio":1e40}} | box.ratio
+			{"box":{"legacy":"2026-02-30T00:00:00Z"}} | box.legacy
 			{"box":{"zoned":1767225600000}} | box.zoned
 			""")
 	void inputThatWouldBecomeAnotherValueIsBadRequest(String body, String argument) {
@@ -163,6 +169,11 @@ abstract class AbstractHttpOutcomeTests {
 		assertThat(post("tenant", "{}", "x-tenant", "acme", "X-Other", "1").body())
 			.isEqualTo("{\"%s\":\"acme\"}".formatted(TENANT));
 		assertThat(post("tenant", "{}").body()).isEqualTo("{}");
+	}
+
+	@Test
+	void sourceThatCannotWaitLosesNoItemOfASmallBurst() {
+		assertThat(post("burst", "{}").body()).containsSubsequence("data: 0\n", "data: 4\n", "event: complete");
 	}
 
 	@Test
@@ -201,6 +212,8 @@ abstract class AbstractHttpOutcomeTests {
 
 		Flux<String> repeat(String text);
 
+		Flux<Integer> burst();
+
 	}
 
 	enum Size {
@@ -210,7 +223,7 @@ abstract class AbstractHttpOutcomeTests {
 	}
 
 	record Box(Set<Size> sizes, Map<Size, Integer> bySize, int[] counts, BigInteger large, byte small, LocalDate day,
-			ZonedDateTime zoned) {
+			ZonedDateTime zoned, OptionalInt optional, byte[] bytes, float ratio, Date legacy) {
 	}
 
 	@RpcService
@@ -266,6 +279,11 @@ abstract class AbstractHttpOutcomeTests {
 		@Override
 		public Map<String, String> tenant(RpcContext context) {
 			return context.metadata();
+		}
+
+		@Override
+		public Flux<Integer> burst() {
+			return Flux.range(0, 5).onBackpressureDrop();
 		}
 
 		@Override
