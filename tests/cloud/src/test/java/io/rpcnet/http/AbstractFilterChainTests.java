@@ -66,6 +66,11 @@ abstract class AbstractFilterChainTests {
 
 	abstract SpringApplicationBuilder application();
 
+	/** Return how often the request of a short stream may be dispatched. */
+	int maxDispatches() {
+		return 1;
+	}
+
 	@BeforeAll
 	void start(@TempDir Path certificates) {
 		// Tokens are relayed only over TLS
@@ -168,7 +173,7 @@ abstract class AbstractFilterChainTests {
 		authorizations.set(0);
 		assertThat(this.node.post("web.Desk/v1/count", "{\"to\":2}", Users.bearer("ada")).body())
 			.containsSubsequence("data: 1\n", "data: 2\n", "event: complete\n");
-		assertThat(authorizations).hasValueBetween(1, 2);
+		assertThat(authorizations).hasValueBetween(1, maxDispatches());
 	}
 
 	@Test

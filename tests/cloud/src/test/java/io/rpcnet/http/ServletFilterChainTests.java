@@ -49,6 +49,11 @@ class ServletFilterChainTests extends AbstractFilterChainTests {
 			.properties("server.servlet.context-path=/shop");
 	}
 
+	@Override
+	int maxDispatches() {
+		return 2;
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "caching", "replaying" })
 	void filterMayWrapRequestAndResponse(String filter) {
