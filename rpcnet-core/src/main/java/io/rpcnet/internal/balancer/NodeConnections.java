@@ -405,8 +405,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 				(dataMimeType != null) ? null : this.directors);
 	}
 
-	// A node that is excluded from one of its contracts gets it only for the sake of
-	// another
+	// A node that is excluded from one of its contracts gets the token only for the
+	// sake of another contract
 	private boolean mayHaveToken(Node connecting, List<String> names) {
 		NodeConnection known = this.connections.get(connecting.id());
 		Node node = (known != null) ? known.node() : connecting;

@@ -24,7 +24,7 @@ public final class FatalErrors {
 	 * predicate of {@code onErrorContinue} is the only hook that Reactor calls before it
 	 * rethrows. It never lets an operator continue.
 	 */
-	public static Context hook(Consumer<Throwable> listener) {
+	public static ContextView hook(Consumer<Throwable> listener) {
 		ContextView[] hook = { Context.empty() };
 		Mono.deferContextual((context) -> {
 			hook[0] = context;
@@ -36,7 +36,7 @@ public final class FatalErrors {
 			return false;
 		}, (thrown, item) -> {
 		}).subscribe(null, null, null, Context.empty());
-		return Context.of(hook[0]);
+		return hook[0];
 	}
 
 	// The error of an inner publisher goes downstream, where the application may recover
@@ -50,7 +50,7 @@ public final class FatalErrors {
 		return Flux.defer(() -> {
 			Sinks.Empty<Void> broken = Sinks.empty();
 			return Flux.from(source)
-				.contextWrite((context) -> context.putAll(hook(broken::tryEmitError).readOnly()))
+				.contextWrite((context) -> context.putAll(hook(broken::tryEmitError)))
 				.takeUntilOther(broken.asMono());
 		});
 	}

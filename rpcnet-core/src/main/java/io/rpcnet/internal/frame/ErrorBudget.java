@@ -36,7 +36,6 @@ final class ErrorBudget {
 		long now = System.nanoTime();
 		if (now - this.since > WINDOW) {
 			this.since = now;
-
 			this.unexpected = 0;
 		}
 	}

@@ -39,6 +39,14 @@ public final class Nullability {
 	}
 
 	/**
+	 * Return the first choice of a schema that allows null through {@code anyOf}, or else
+	 * the schema itself.
+	 */
+	public static JsonNode firstChoice(JsonNode schema) {
+		return schema.has("anyOf") ? schema.get("anyOf").path(0) : schema;
+	}
+
+	/**
 	 * Return the type of the values other than null, or an empty string if the schema is
 	 * a reference or allows anything.
 	 */

@@ -90,9 +90,7 @@ public record PayloadSchemas(ContractDescription contract, JsonNode method) {
 
 	/** Return the JSON pointer to the definition of a value, which may be nullable. */
 	private static String pointer(JsonNode schema) {
-		return (schema.has("anyOf") ? schema.get("anyOf").path(0) : schema).path("$ref")
-			.asString("#/none")
-			.substring(1);
+		return Nullability.firstChoice(schema).path("$ref").asString("#/none").substring(1);
 	}
 
 	// If nothing else refers to the definition

@@ -169,8 +169,7 @@ final class SchemaWriter {
 	}
 
 	// Kotlin's converters do not report their types. One boxes the result of a getter,
-	// and
-	// another unboxes a value class
+	// and another unboxes a value class
 	private @Nullable JavaType ofValueClass(JavaType type, @Nullable AnnotatedMember member) {
 		Method unbox = ClassUtils.getMethodIfAvailable(type.getRawClass(), "unbox-impl");
 		if (unbox != null) {

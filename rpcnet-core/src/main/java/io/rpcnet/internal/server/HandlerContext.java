@@ -38,8 +38,7 @@ final class HandlerContext extends DerivedContext {
 		Context known = this.whole;
 		if (known == null) {
 			Consumer<Throwable> dropped = this::dropped;
-			known = this.caller.put(DroppedErrors.KEY, dropped)
-				.putAll(FatalErrors.hook(this.call::failIfFatal).readOnly());
+			known = this.caller.put(DroppedErrors.KEY, dropped).putAll(FatalErrors.hook(this.call::failIfFatal));
 			known = this.call.putSecurityInto(this.call.context().putInto(known));
 			if (this.span != null) {
 				known = this.span.putInto(known);

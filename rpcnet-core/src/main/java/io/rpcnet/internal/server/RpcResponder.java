@@ -61,8 +61,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 
 	private ServerCall newCall() {
 		// Operators of earlier handlers may have left keys on this event loop. Those on
-		// the
-		// thread of an HTTP request belong to its filters
+		// the thread of an HTTP request belong to its filters
 		if (this.admission.origin() == CallOrigin.RSOCKET) {
 			CallLabels.clearMdc();
 		}

@@ -86,8 +86,7 @@ final class BlockingTransfer {
 	}
 
 	// With HTTP/1, Tomcat ignores interrupts, and has no API for a timeout per request.
-	// If
-	// its fields change, the timeouts of its connector still apply
+	// If its fields change, the timeouts of its connector still apply
 	private boolean tryShutDownTomcatSocket() {
 		Object found = ServletGatewayAdapter.original(this.request);
 		try {

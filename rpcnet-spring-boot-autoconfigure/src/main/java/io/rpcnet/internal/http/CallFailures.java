@@ -1,7 +1,5 @@
 package io.rpcnet.internal.http;
 
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.function.Function;
 
 import io.rpcnet.RpcException;
@@ -18,9 +16,6 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 record CallFailures(String requestId, boolean idempotent) implements Function<Throwable, RpcException> {
 
-	private static final Set<RpcStatus> INVITING_RETRIES = EnumSet.of(RpcStatus.UNAVAILABLE, RpcStatus.CANCELLED,
-			RpcStatus.RESOURCE_EXHAUSTED);
-
 	@Override
 	public RpcException apply(Throwable thrown) {
 		RpcException failure = WireErrors.decode(thrown, this.requestId, this.idempotent);
@@ -33,10 +28,9 @@ record CallFailures(String requestId, boolean idempotent) implements Function<Th
 	}
 
 	private RpcException ofNestedCall(RpcException failure) {
-		if (INVITING_RETRIES.contains(failure.status())) {
-			return replace(failure, this.idempotent ? RpcStatus.UNAVAILABLE : RpcStatus.ABORTED);
-		}
 		return switch (failure.status()) {
+			case UNAVAILABLE, CANCELLED, RESOURCE_EXHAUSTED ->
+				replace(failure, this.idempotent ? RpcStatus.UNAVAILABLE : RpcStatus.ABORTED);
 			case NOT_FOUND -> failure;
 			case DEADLINE_EXCEEDED, ABORTED -> replace(failure, failure.status());
 			default -> replace(failure, RpcStatus.INTERNAL);

@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Schedulers;
@@ -159,15 +160,12 @@ final class HttpCall {
 		HttpAcceptor acceptor = this.parts.acceptor();
 		CallFailures decoder = new CallFailures(this.responder.requestId(), method.isIdempotent());
 		if (method.interaction() == Interaction.REQUEST_STREAM) {
-			return this.responder
-				.sendEvents(
-						acceptor.requestStream(this.head.peer(), this.caller, request.payload())
-							.map(method::result)
-							.transform(Operators
-								.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
-							.contextWrite(HttpCall::emptyContext),
-						this.parts.contracts().lacksWorker(this.path.contract()),
-						this.parts.contracts().isForwarded(this.path.contract()), decoder);
+			Flux<byte[]> items = acceptor.requestStream(this.head.peer(), this.caller, request.payload())
+				.map(method::result)
+				.transform(Operators.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
+				.contextWrite(HttpCall::emptyContext);
+			return this.responder.sendEvents(items, this.parts.contracts().lacksWorker(this.path.contract()),
+					this.parts.contracts().isForwarded(this.path.contract()), decoder);
 		}
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
 				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())
@@ -204,11 +202,11 @@ final class HttpCall {
 	 * @param acceptor runs or forwards calls
 	 * @param streams tracks event streams for the shutdown
 	 * @param problems describes failures
-	 * @param bodies ends slow transfers
+	 * @param stalls ends slow transfers
 	 * @param draining tells whether this node drains
 	 */
 	record Parts(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-			HttpAcceptor acceptor, OpenStreams streams, Problems problems, StallWatch bodies,
+			HttpAcceptor acceptor, OpenStreams streams, Problems problems, StallWatch stalls,
 			BooleanSupplier draining) {
 
 	}

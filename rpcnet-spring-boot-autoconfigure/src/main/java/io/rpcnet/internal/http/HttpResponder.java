@@ -42,8 +42,8 @@ final class HttpResponder {
 	HttpResponder(HttpExchange exchange, HttpCall.Parts parts) {
 		this.exchange = exchange;
 		this.parts = parts;
-		this.body = new RequestBody(exchange, parts.settings(), parts.bodies());
-		this.unread = new UnreadResponse(exchange, parts.settings().properties().writeTimeout(), parts.bodies());
+		this.body = new RequestBody(exchange, parts.settings(), parts.stalls());
+		this.unread = new UnreadResponse(exchange, parts.settings().properties().writeTimeout(), parts.stalls());
 	}
 
 	String requestId() {

@@ -61,7 +61,7 @@ final class OpenApiTypes {
 	 */
 	static OpenApiTypes ofResponse(JsonNode document, String name) {
 		OpenApiTypes types = new OpenApiTypes(document, false);
-		types.describeValue(withoutNull(document), name, 0, types.payload, types.root());
+		types.describeValue(Nullability.firstChoice(document), name, 0, types.payload, types.root());
 		return types.describeTypes();
 	}
 
@@ -136,7 +136,7 @@ final class OpenApiTypes {
 	 */
 	private ObjectNode describe(JsonNode source, String name, int depth, OpenApiType owner) {
 		ObjectNode value = JsonNodeFactory.instance.objectNode();
-		describeValue(withoutNull(source), name, depth, owner, value);
+		describeValue(Nullability.firstChoice(source), name, depth, owner, value);
 		if (value.isEmpty() || !(source.has("anyOf") || source.path("type").isArray())) {
 			return value;
 		}
@@ -148,7 +148,9 @@ final class OpenApiTypes {
 		if (value.has("anyOf")) {
 			value.withArrayProperty("anyOf").addObject().put("type", "null");
 		}
-		Nullability.allow(value);
+		else {
+			Nullability.allow(value);
+		}
 		return value;
 	}
 
@@ -197,10 +199,6 @@ final class OpenApiTypes {
 	private int add(String name, String stem, JsonNode source) {
 		this.types.add(new OpenApiType(name, stem, source));
 		return this.types.size() - 1;
-	}
-
-	private static JsonNode withoutNull(JsonNode schema) {
-		return schema.has("anyOf") ? schema.path("anyOf").path(0) : schema;
 	}
 
 	private static String definitionName(JsonNode reference) {

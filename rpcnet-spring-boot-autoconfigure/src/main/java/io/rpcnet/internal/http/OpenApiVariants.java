@@ -24,7 +24,7 @@ final class OpenApiVariants {
 	/** Describe a schema without what may differ between its variants. */
 	static String shape(JsonNode schema) {
 		if (schema.has("anyOf")) {
-			return shape(schema.get("anyOf").path(0));
+			return shape(Nullability.firstChoice(schema));
 		}
 		StringBuilder shape = new StringBuilder(Nullability.typeOf(schema));
 		for (String keyword : List.of("$ref", "format", "enum", "oneOf", "discriminator")) {
@@ -50,7 +50,8 @@ final class OpenApiVariants {
 		if (one.has("anyOf") || other.has("anyOf")) {
 			ObjectNode wider = (ObjectNode) ((one.path("anyOf").size() >= other.path("anyOf").size()) ? one : other)
 				.deepCopy();
-			wider.withArrayProperty("anyOf").set(0, merge(firstChoice(one), firstChoice(other)));
+			wider.withArrayProperty("anyOf")
+				.set(0, merge(Nullability.firstChoice(one), Nullability.firstChoice(other)));
 			return wider;
 		}
 		ObjectNode merged = first.objectNode();
@@ -61,10 +62,6 @@ final class OpenApiVariants {
 			}
 		});
 		return merged;
-	}
-
-	private static JsonNode firstChoice(JsonNode schema) {
-		return schema.has("anyOf") ? schema.get("anyOf").path(0) : schema;
 	}
 
 	/** Return the value of a keyword that holds for both schemas, or null. */

@@ -173,8 +173,8 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		result.onCompletion(this::close);
 		WebAsyncManager manager = WebAsyncUtils.getAsyncManager(current.request());
 		manager.setAsyncWebRequest(request);
-		// If the container dispatches an error first, the error controller needs a
-		// context
+		// If the container dispatches an error first, the error controller
+		// needs a context
 		manager.startDeferredResultProcessing(result, new ModelAndViewContainer());
 		this.next = result;
 		// respond() and hookFinally() write and read in the opposite order

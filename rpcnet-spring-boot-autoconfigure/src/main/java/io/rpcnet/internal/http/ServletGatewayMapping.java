@@ -77,9 +77,8 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 	}
 
 	// A service must behave as it does over RSocket. With an open session, it would save
-	// the
-	// changes to entities that are otherwise detached, and a stream would keep its
-	// connection
+	// the changes to entities that are otherwise detached, and a stream would keep
+	// its connection
 	private static boolean isOpenInView(HandlerInterceptor interceptor) {
 		Object wrapped = (interceptor instanceof WebRequestHandlerInterceptorAdapter)
 				? new DirectFieldAccessor(interceptor).getPropertyValue("requestInterceptor") : null;

@@ -59,8 +59,8 @@ final class ServletReplyWriter {
 					reply.confirmPart();
 				}
 				catch (IOException | RuntimeException ex) {
-					// Not signalled, because the container may have cancelled the
-					// exchange
+					// Not signalled, because the container may have
+					// cancelled the exchange
 					logger.debug("Cannot send an HTTP response", ex);
 					this.failed = true;
 					sink.complete();

@@ -49,9 +49,12 @@ final class UnreadResponse implements StallWatch.Transfer {
 	 * @return false if there is no memory for it
 	 */
 	synchronized boolean tryAdd(int size) {
+		if (this.released) {
+			return true;
+		}
 		long cost = cost(size);
-		if (this.released || (cost > 0 && !PayloadMemory.OF_PROCESS.tryReserve(cost))) {
-			return this.released;
+		if (cost > 0 && !PayloadMemory.OF_PROCESS.tryReserve(cost)) {
+			return false;
 		}
 		this.reserved += cost;
 		if (this.parts++ == 0) {
