@@ -67,7 +67,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 	private volatile Dispatch dispatch;
 
 	/** Starts the next dispatch. Null before the first one has ended. */
-	private volatile @Nullable DeferredResult<@Nullable Object> next;
+	private volatile @Nullable DeferredResult<Object> next;
 
 	/** A stream whose events wait for the end of the current dispatch. */
 	private @Nullable HttpReply events;
@@ -168,7 +168,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		}
 		AsyncWebRequest request = WebAsyncUtils.createAsyncWebRequest(current.request(), target(current.response()));
 		// Calls have deadlines of their own, and streams may have none
-		DeferredResult<@Nullable Object> result = new DeferredResult<>(-1L);
+		DeferredResult<Object> result = new DeferredResult<>(-1L);
 		result.onError((failure) -> close());
 		result.onCompletion(this::close);
 		WebAsyncManager manager = WebAsyncUtils.getAsyncManager(current.request());
@@ -189,7 +189,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 	}
 
 	private void dispatchAgain() {
-		DeferredResult<@Nullable Object> result = this.next;
+		DeferredResult<Object> result = this.next;
 		try {
 			if (result != null) {
 				result.setResult(null);
