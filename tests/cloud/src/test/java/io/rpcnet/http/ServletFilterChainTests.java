@@ -51,7 +51,8 @@ class ServletFilterChainTests extends AbstractFilterChainTests {
 
 	@Override
 	int maxDispatches() {
-		return 2;
+		// The request, the first item if it is not ready by then, and the end
+		return 3;
 	}
 
 	@ParameterizedTest
