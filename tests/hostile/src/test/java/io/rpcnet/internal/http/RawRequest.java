@@ -50,7 +50,6 @@ final class RawRequest implements AutoCloseable {
 		return this.socket.getInputStream().available() > 0;
 	}
 
-	/** Read a response. Its body is empty unless it declares its length. */
 	/** Read no more than the status of the response. */
 	int status() throws IOException {
 		return Integer.parseInt(readLine().split(" ")[1]);
@@ -67,6 +66,7 @@ final class RawRequest implements AutoCloseable {
 		}
 	}
 
+	/** Read a response. Its body is empty unless it declares its length. */
 	Response response() throws IOException {
 		int status = status();
 		Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
