@@ -9,6 +9,8 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
+import io.rpcnet.internal.contract.Contract;
+
 /**
  * Suggests what to use instead of a type that Jackson cannot read or write.
  */
@@ -78,8 +80,7 @@ final class Replacements {
 	 * @param own the advice if the class belongs to the application
 	 */
 	static String ofClass(Class<?> type, String own) {
-		boolean library = Libraries.contain(type) || type.getName().startsWith("org.springframework.")
-				|| type.getName().startsWith("kotlin.");
+		boolean library = Libraries.contain(type) || Contract.isOfFramework(type);
 		return library ? IN_ITS_PLACE.formatted("a record or a simple value") : own;
 	}
 

@@ -52,7 +52,7 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 	 */
 	public static List<Contract> exportedBy(Class<?> serviceType) {
 		List<Class<?>> interfaces = Arrays.stream(ClassUtils.getAllInterfacesForClass(serviceType))
-			.filter((candidate) -> !isOfFramework(candidate))
+			.filter((candidate) -> candidate.isAnnotationPresent(RpcContract.class) || !isOfFramework(candidate))
 			.<Class<?>>map((candidate) -> candidate)
 			.toList();
 		List<Class<?>> annotated = interfaces.stream()
@@ -73,7 +73,12 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 	 * @return false for the types of an application
 	 */
 	public static boolean isOfFramework(Class<?> type) {
-		return FOREIGN_PACKAGES.stream().anyMatch(type.getName()::startsWith);
+		return isOfFramework(type.getName());
+	}
+
+	/** Return whether a class name belongs to the JDK or a framework. */
+	public static boolean isOfFramework(String name) {
+		return FOREIGN_PACKAGES.stream().anyMatch(name::startsWith) && !name.startsWith("org.springframework.samples.");
 	}
 
 	/**

@@ -72,7 +72,8 @@ public record ErrorProperty(String name, Type type, AccessibleObject getter, @Nu
 	}
 
 	private static boolean isOfApplication(Class<?> owner) {
-		return owner != RpcException.class && !Contract.isOfFramework(owner);
+		return owner != RpcException.class
+				&& (!Contract.isOfFramework(owner) || DeclaredError.annotatedClass(owner) != null);
 	}
 
 	private static boolean isVisible(Member member) {

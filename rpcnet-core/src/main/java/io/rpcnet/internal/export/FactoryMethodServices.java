@@ -21,6 +21,7 @@ import org.springframework.core.type.MethodMetadata;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcService;
+import io.rpcnet.internal.contract.Contract;
 
 /**
  * Finds services whose {@code @Bean} method declares only their contract as return type.
@@ -60,7 +61,7 @@ public final class FactoryMethodServices {
 	 * Return whether a method of Spring or of this library creates a bean. Nearly all
 	 * beans are such ones, and none of them is a service.
 	 */
-	static boolean isOfLibrary(ConfigurableListableBeanFactory beans, String name) {
+	public static boolean isOfLibrary(ConfigurableListableBeanFactory beans, String name) {
 		MethodMetadata method = factoryMethod(beans, name);
 		return method != null && isOfLibrary(method.getDeclaringClassName());
 	}
@@ -68,7 +69,7 @@ public final class FactoryMethodServices {
 	private static boolean isOfLibrary(String declaring) {
 		boolean ours = declaring.startsWith("io.rpcnet.")
 				&& (declaring.endsWith("AutoConfiguration") || declaring.contains("AutoConfiguration$"));
-		return ours || declaring.startsWith("org.springframework.");
+		return ours || Contract.isOfFramework(declaring);
 	}
 
 	private static boolean makesService(MethodMetadata method, @Nullable Class<?> returned,

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 import io.rpcnet.RpcService;
+import io.rpcnet.internal.contract.Contract;
 
 /**
  * Warns about services that are not exported: the return type of their {@code @Bean}
@@ -55,7 +56,7 @@ public record HiddenServices(ConfigurableListableBeanFactory beans, BooleanSuppl
 	private static boolean isOfSpring(BeanDefinition definition) {
 		String source = (definition.getFactoryMethodName() != null) ? definition.getFactoryBeanName()
 				: definition.getBeanClassName();
-		return source != null && source.startsWith("org.springframework.");
+		return source != null && Contract.isOfFramework(source);
 	}
 
 	private static boolean isService(Object bean) {
