@@ -17,9 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * ('rpcnet.dev.enabled'). A node never joins a cluster if 'rpcnet.node.attach-to' is set.
  * @param address Network address that the gossip listener binds to. Gossip uses TCP.
  * Defaults to all addresses.
- * @param port TCP port of the gossip listener. Defaults to 7946 or, in development mode,
- * to any free port if 7946 is in use. Set to 0 to use any free port, which is then
- * available as 'local.rpcnet.cluster.port'.
+ * @param port TCP port of the gossip listener. Defaults to 7946. If that port is in use,
+ * a node in development mode, or with seeds but no RPC listener, uses any free port. Set
+ * to 0 to use any free port, which is then available as 'local.rpcnet.cluster.port'.
  * @param advertisedAddress Host name or IP address, without a port, that other members
  * use to connect to the gossip listener. Defaults to 'rpcnet.cluster.address' if that is
  * a specific address, otherwise to a routable address of this machine.
@@ -96,7 +96,7 @@ public record ClusterProperties(@Nullable Boolean enabled, @Nullable InetAddress
 	 * @param enabled Whether gossip uses mutual TLS (mTLS).
 	 * @param bundle Name of the SSL bundle for gossip, which contains this node's
 	 * certificate, its private key and the certificate authority (CA) of the cluster.
-	 * Defaults to 'rpcnet.server.ssl.bundle'.
+	 * Defaults to 'rpcnet.server.ssl.bundle', and then to 'rpcnet.client.ssl.bundle'.
 	 * @param peerIdentities Identities that are accepted in the certificates of other
 	 * members. Each entry is a DNS name, such as '*.shop.example.com', or a SPIFFE ID,
 	 * such as 'spiffe://example.com/shop/*'. A member's certificate must match at least

@@ -10,6 +10,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -53,7 +54,7 @@ public final class ClusterAutoConfiguration {
 	@ConditionalOnMissingBean(ClusterMembership.class)
 	ScaleCubeMembership clusterMembership(ClusterProperties cluster, NodeProperties node,
 			ObjectProvider<TlsContexts> tlsContexts, ObjectProvider<NodeMetadataContributor> contributors,
-			ConfigurableEnvironment environment, ApplicationEventPublisher publisher,
+			ConfigurableEnvironment environment, ApplicationContext application,
 			ObjectProvider<LoggingSystem> loggingSystem, ObjectProvider<EarlierMembers> earlier,
 			ObjectProvider<DevNodes> nodes, ObjectProvider<RpcServer> server) {
 		loggingSystem.ifAvailable(ClusterAutoConfiguration::quietEngine);
@@ -62,7 +63,8 @@ public final class ClusterAutoConfiguration {
 		// With ahead-of-time processing, the bean is there if the build had the setting
 		DevNodes neighbours = development ? nodes.getIfAvailable() : null;
 		MembershipSettings settings = MembershipSettingsReader
-			.read(cluster, tls(cluster.ssl(), tlsContexts), development, earlier.getIfAvailable(() -> List::of),
+			.read(cluster, tls(cluster.ssl(), tlsContexts), development || isPureCaller(cluster, application),
+					earlier.getIfAvailable(() -> List::of),
 					(bound) -> (neighbours != null)
 							? neighbours.meet(cluster.namespace(), bound,
 									server.stream().map(RpcServer::advertisedAddress).findFirst().orElse(null))
@@ -71,7 +73,13 @@ public final class ClusterAutoConfiguration {
 		return new ScaleCubeMembership(alone ? settings.alone() : settings, NodeDescriber.describe(node, environment),
 				() -> contributors.orderedStream().toList(),
 				(port) -> LocalPorts.publish(environment, "local.rpcnet.cluster.port", port),
-				(event) -> publisher.publishEvent(event));
+				(event) -> application.publishEvent(event));
+	}
+
+	// Other members learn the port of a caller when it joins
+	private static boolean isPureCaller(ClusterProperties cluster, ApplicationContext application) {
+		return !cluster.seeds().isEmpty() && cluster.advertisedPort() == null
+				&& application.getBeanNamesForType(RpcServer.class, true, false).length == 0;
 	}
 
 	// RpcNet logs joining and leaving nodes itself. At WARN the engine logs each member

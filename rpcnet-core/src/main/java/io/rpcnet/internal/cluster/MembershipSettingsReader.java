@@ -31,7 +31,11 @@ public final class MembershipSettingsReader {
 	private MembershipSettingsReader() {
 	}
 
-	public static MembershipSettings read(ClusterProperties cluster, @Nullable TlsContext tls, boolean development,
+	/**
+	 * Read the settings.
+	 * @param anyPort whether a free port may replace the default port if that is in use
+	 */
+	public static MembershipSettings read(ClusterProperties cluster, @Nullable TlsContext tls, boolean anyPort,
 			EarlierMembers earlier, Function<InetSocketAddress, List<HostAndPort>> neighbours) {
 		check("port", cluster.port(), 0);
 		check("advertised-port", cluster.advertisedPort(), 1);
@@ -50,7 +54,7 @@ public final class MembershipSettingsReader {
 		checkExpected(cluster);
 		int listened = (cluster.port() != null) ? cluster.port() : DEFAULT_PORT;
 		return new MembershipSettings(new InetSocketAddress(cluster.address(), listened),
-				development && cluster.port() == null, cluster.advertisedAddress(), cluster.advertisedPort(),
+				anyPort && cluster.port() == null, cluster.advertisedAddress(), cluster.advertisedPort(),
 				cluster.seeds().stream().map(MembershipSettingsReader::seed).toList(), earlier, neighbours,
 				cluster.startup(), cluster.startupTimeout(), cluster.namespace(), tls);
 	}

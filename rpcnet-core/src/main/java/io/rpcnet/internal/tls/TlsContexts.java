@@ -20,6 +20,7 @@ import org.springframework.core.env.PropertyResolver;
 import org.springframework.core.env.PropertySourcesPropertyResolver;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
@@ -30,7 +31,8 @@ import io.rpcnet.tls.RpcCertificates;
 /**
  * Creates the {@link TlsContext} of each side that speaks TLS: the RPC listener, the RPC
  * client and gossip. A side uses the SSL bundle that its settings name, else the
- * server's, else the one of development mode.
+ * server's, else the one of development mode. Gossip finally falls back to the client's
+ * bundle.
  */
 public final class TlsContexts implements AutoCloseable {
 
@@ -41,7 +43,11 @@ public final class TlsContexts implements AutoCloseable {
 
 	private static final String SERVER_BUNDLE_PROPERTY = "rpcnet.server.ssl.bundle";
 
+	private static final String CLIENT_PREFIX = "rpcnet.client.ssl";
+
 	private final SslBundles bundles;
+
+	private final @Nullable String clientBundle;
 
 	private final @Nullable String serverBundle;
 
@@ -88,6 +94,7 @@ public final class TlsContexts implements AutoCloseable {
 			PropertyResolver settings, ResourceLoader resources, Function<String, @Nullable SslBundle> reader) {
 		this.bundles = bundles;
 		this.serverBundle = serverBundle;
+		this.clientBundle = settings.getProperty(CLIENT_PREFIX + ".bundle");
 		this.development = development;
 		this.files = new BundleFiles(settings, resources);
 		this.updates = new BundleUpdates(this, bundles, reader);
@@ -135,7 +142,11 @@ public final class TlsContexts implements AutoCloseable {
 	 * certificates, or if no certificate can have one of the names
 	 */
 	public TlsContext getForMember(String side, String prefix, @Nullable String bundle, List<String> identities) {
-		Use use = find(side, prefix, bundle, new Admission(ClientAuth.REQUIRE, identities(prefix, identities)));
+		Admission admission = new Admission(ClientAuth.REQUIRE, identities(prefix, identities));
+		boolean ofClient = bundle == null && this.serverBundle == null && !this.development
+				&& StringUtils.hasText(this.clientBundle);
+		Use use = ofClient ? find(side, CLIENT_PREFIX, this.clientBundle, admission)
+				: find(side, prefix, bundle, admission);
 		TlsMaterial material = this.opened.get(use.bundle());
 		if (material != null) {
 			material.chains().forEach((chain) -> chain.warnOfUses(use.bundle()));
