@@ -20,9 +20,9 @@ import org.springframework.util.unit.DataSize;
  * zero.
  * @param waitForWorker Maximum time that a call waits, within its timeout, for an
  * eligible node to become available. The call then fails with 'UNAVAILABLE', or with
- * 'UNIMPLEMENTED' if no member exports the contract. With the default value, the wait is
- * extended while the first connection to a member is being established. Must be greater
- * than zero.
+ * 'UNIMPLEMENTED' if no member exports the contract. With the default value or a longer
+ * one, the wait is extended while the first connection to a member is being established.
+ * Must be greater than zero.
  * @param keepaliveInterval Interval at which a client sends keepalive frames on each
  * connection. Must be greater than zero.
  * @param keepaliveMaxLifetime Time after which a client considers a connection lost if

@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * 'client' only calls other nodes.
  * @param zone Availability zone, or other failure domain, that this node runs in. Typed
  * clients prefer nodes in their own zone if 'rpcnet.client.load-balancing.prefer-zone' is
- * true.
+ * true. It is also the value of the 'zone' tag, unless that tag is set.
  * @param region Region that this node runs in. Typed clients do not use it to select
  * nodes.
  * @param weight Load balancing weight, which determines this node's share of calls

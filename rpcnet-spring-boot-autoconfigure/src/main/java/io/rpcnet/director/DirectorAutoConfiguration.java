@@ -8,6 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
@@ -45,8 +46,8 @@ public final class DirectorAutoConfiguration {
 	}
 
 	@Bean
-	AttachGrants rpcAttachGrants(DirectorProperties properties) {
-		return new AttachGrants(new DirectorPropertiesReader(properties).attach());
+	AttachGrants rpcAttachGrants(DirectorProperties properties, Environment environment) {
+		return new AttachGrants(new DirectorPropertiesReader(properties).attach(environment));
 	}
 
 	@Bean

@@ -11,7 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
+import org.springframework.util.StringUtils;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
@@ -31,6 +33,8 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 	private static final String ATTACH = "rpcnet.director.attach";
 
 	private static final String WITHHOLD_TOKENS = "rpcnet.director.withhold-tokens";
+
+	private static final String MIN_WORKERS = "rpcnet.cluster.readiness.min-workers";
 
 	private static final String OVERFLOW = "rpcnet.director.overflow";
 
@@ -67,8 +71,14 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 	}
 
 	/** Return the name patterns of the contracts that attached workers may serve. */
-	Map<String, List<String>> attach() {
+	Map<String, List<String>> attach(Environment environment) {
 		this.properties.attach().values().forEach((names) -> names.forEach((name) -> check(ATTACH, name)));
+		if (!this.properties.attach().isEmpty() && !StringUtils.hasText(environment.getProperty(MIN_WORKERS))) {
+			logger
+				.warn("This director is not ready until it has a worker, and workers cannot attach through a load balancer "
+						+ "that waits for its readiness. Set '{}' to 0 if all workers attach in this way, or to 1 otherwise",
+						MIN_WORKERS);
+		}
 		return this.properties.attach();
 	}
 

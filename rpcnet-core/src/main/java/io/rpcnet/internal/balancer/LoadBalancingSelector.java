@@ -69,8 +69,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * Create a selector that knows no node yet.
 	 * @param contract the contract that nodes must export; {@link #ANY_VERSION} stands
 	 * for all of its versions
-	 * @param waitForWorker how long a call waits for a node; null for the default, and
-	 * longer while a member is connected to for the first time
+	 * @param waitForWorker how long a call waits for a node; null for the default
 	 * @param addresses the fixed addresses of the contract; empty to follow membership
 	 */
 	public LoadBalancingSelector(NodeContract contract, NodeConnections connections, @Nullable Duration waitForWorker,
@@ -305,8 +304,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * Choose a node, and wait for one if there is none.
 	 * <p>
 	 * The time limit starts when this node has joined the cluster, or knows that it is
-	 * alone. Unless a limit is configured, the call also waits for members that are
-	 * connected to for the first time, which takes long on a busy machine.
+	 * alone. Unless the limit is below the default, the call also waits for members that
+	 * are connected to for the first time, which takes long on a busy machine.
 	 * @param tags the tags that it must have
 	 * @param refusing the ids of the nodes that have refused the call
 	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
@@ -369,7 +368,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	private Mono<Void> untilNoneIsExpected(Supplier<List<Mono<Void>>> coming) {
-		if (this.waitForWorker != null || isFixed()) {
+		if (waitTime().compareTo(USUAL_WAIT) < 0 || isFixed()) {
 			return Mono.empty();
 		}
 		return Mono.defer(() -> {

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.cluster;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -55,9 +57,18 @@ public final class NodePropertiesReader {
 			.region(node.region())
 			.weight(node.weight())
 			.applicationVersion(version)
-			.tags(node.tags())
+			.tags(tags(node))
 			.application(application)
 			.build();
+	}
+
+	private static Map<String, String> tags(NodeProperties node) {
+		Map<String, String> tags = new LinkedHashMap<>(node.tags());
+		// A client fails to start if it requests a tag that is not valid
+		if (node.zone() != null && isTag("zone", node.zone())) {
+			tags.putIfAbsent("zone", node.zone());
+		}
+		return tags;
 	}
 
 	private static String defaultLabel(String application, String id) {

@@ -24,10 +24,12 @@ import io.rpcnet.internal.contract.Interaction;
 public final class MeteredCalls implements CallMonitor {
 
 	/**
-	 * Buckets for latencies, unless the application configures others.
+	 * Buckets for latencies up to the default timeout, unless the application configures
+	 * others.
 	 */
 	static final List<Duration> BUCKETS = List.of(Duration.ofMillis(1), Duration.ofMillis(5), Duration.ofMillis(10),
-			Duration.ofMillis(50), Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofSeconds(1));
+			Duration.ofMillis(50), Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofSeconds(1),
+			Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(10));
 
 	private final MeterRegistry registry;
 

@@ -5,7 +5,6 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,11 +18,7 @@ import io.rpcnet.internal.call.NodeMonitor;
  */
 final class MeteredNode implements NodeMonitor {
 
-	/** Extends the buckets of latencies, as callers wait ten seconds by default. */
-	private static final Duration[] BUCKETS = Stream
-		.concat(MeteredCalls.BUCKETS.stream(),
-				Stream.of(Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(10)))
-		.toArray(Duration[]::new);
+	private static final Duration[] BUCKETS = MeteredCalls.BUCKETS.toArray(Duration[]::new);
 
 	/** Statuses that the caller caused, whichever node it called. */
 	private static final Set<RpcStatus> OF_CALLERS = EnumSet.of(RpcStatus.CANCELLED, RpcStatus.INVALID_ARGUMENT,
