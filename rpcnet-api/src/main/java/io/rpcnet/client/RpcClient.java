@@ -9,8 +9,9 @@ import java.lang.annotation.Target;
 import org.springframework.beans.factory.annotation.Value;
 
 /**
- * Injects the typed client for a contract imported with {@code @ImportRpcClients}, even
- * if a local bean implements the contract. Plain injection would choose the local bean.
+ * Injects the typed client for a contract, which needs no {@code @ImportRpcClients}. It
+ * does so even if a local bean implements the contract. Plain injection would choose the
+ * local bean.
  *
  * <pre class="code">
  * Director(&#64;RpcClient(tags = "zone=eu-west-1a") WordCount words) {

@@ -10,11 +10,13 @@ import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
@@ -52,6 +54,7 @@ import io.rpcnet.internal.forward.ForwardingRuntimeHints;
 import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.injection.InjectedClient;
+import io.rpcnet.internal.injection.InjectionPointScanner;
 import io.rpcnet.internal.injection.RpcClientFactoryBean;
 import io.rpcnet.internal.injection.TaggedClients;
 import io.rpcnet.internal.net.EventLoops;
@@ -226,6 +229,20 @@ public final class RpcClientAutoConfiguration {
 
 	private static List<String> mimeTypes(ObjectProvider<PayloadCodec> codecs) {
 		return PayloadCodecs.with(codecs.orderedStream().toList()).stream().map(PayloadCodec::mimeType).toList();
+	}
+
+	/**
+	 * Separate, because Spring loads the class that declares a post-processor early.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	static class InjectionPoints {
+
+		@Bean(InjectionPointScanner.NAME)
+		@ConditionalOnMissingBean(name = InjectionPointScanner.NAME, search = SearchStrategy.CURRENT)
+		static InjectionPointScanner rpcInjectionPointScanner() {
+			return new InjectionPointScanner();
+		}
+
 	}
 
 	/**

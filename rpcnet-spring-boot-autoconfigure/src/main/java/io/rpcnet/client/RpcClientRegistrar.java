@@ -3,20 +3,15 @@ package io.rpcnet.client;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
-import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
@@ -25,9 +20,7 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcContract;
-import io.rpcnet.internal.contract.ContractNames;
-import io.rpcnet.internal.injection.ImportedContract;
-import io.rpcnet.internal.injection.RpcClientFactoryBean;
+import io.rpcnet.internal.injection.ClientDefinitions;
 
 /**
  * Registers a client bean for each contract that {@link ImportRpcClients} imports.
@@ -56,8 +49,8 @@ record RpcClientRegistrar(Environment environment,
 					"@ImportRpcClients on {} imports nothing: no interface in {} has @RpcContract. List the contracts in 'types', or their packages in 'basePackages'",
 					importing.getClassName(), Arrays.toString(packages));
 		}
-		contracts.forEach((contract) -> register(contract, registry));
-		imported(registry).forEach(new ContractNames()::add);
+		contracts.forEach(RpcClientRegistrar::requireInterface);
+		ClientDefinitions.register(contracts, registry);
 	}
 
 	private void scan(String basePackage, Set<Class<?>> contracts) {
@@ -69,36 +62,12 @@ record RpcClientRegistrar(Environment environment,
 		}
 	}
 
-	// Includes the contracts of other classes with the annotation
-	private static Stream<Class<?>> imported(BeanDefinitionRegistry registry) {
-		return Arrays.stream(registry.getBeanDefinitionNames())
-			.map(registry::getBeanDefinition)
-			.filter((definition) -> RpcClientFactoryBean.class.getName().equals(definition.getBeanClassName()))
-			.map((definition) -> definition.getAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE))
-			.filter(Class.class::isInstance)
-			.map((type) -> (Class<?>) type);
-	}
-
-	private static void register(Class<?> contract, BeanDefinitionRegistry registry) {
+	private static void requireInterface(Class<?> contract) {
 		if (!contract.isInterface()) {
 			throw new FailureAnalyzedException(
 					"@ImportRpcClients names %s, which is not an interface.".formatted(contract.getName()),
 					"Specify the contract's interface, because a typed client is a proxy of that interface.");
 		}
-		String name = ImportedContract.clientBeanName(contract);
-		if (registry.containsBeanDefinition(name)) {
-			return;
-		}
-		RootBeanDefinition definition = new RootBeanDefinition(RpcClientFactoryBean.class);
-		definition.setTargetType(ResolvableType.forClassWithGenerics(RpcClientFactoryBean.class, contract));
-		definition.getConstructorArgumentValues().addIndexedArgumentValue(0, contract);
-		definition.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
-		definition.setAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE, contract);
-		definition.setFallback(true);
-		registry.registerBeanDefinition(name, definition);
-		RootBeanDefinition imported = new RootBeanDefinition(ImportedContract.class);
-		imported.getConstructorArgumentValues().addIndexedArgumentValue(0, contract);
-		registry.registerBeanDefinition(ImportedContract.beanName(contract), imported);
 	}
 
 	/** Scans for interfaces, where component scanning accepts only classes. */

@@ -5,17 +5,17 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Keeps the JVM alive, as a web server does, although event loops are daemon threads.
  */
-final class JvmKeeper {
+public final class JvmKeeper {
 
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-	JvmKeeper() {
+	public JvmKeeper() {
 		Thread thread = new Thread(this.released::join, "rpcnet-keep-alive");
 		thread.setDaemon(false);
 		thread.start();
 	}
 
-	void release() {
+	public void release() {
 		this.released.complete(null);
 	}
 

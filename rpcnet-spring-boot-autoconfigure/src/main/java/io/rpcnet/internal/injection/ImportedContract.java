@@ -3,9 +3,9 @@ package io.rpcnet.internal.injection;
 import io.rpcnet.internal.contract.Contract;
 
 /**
- * A contract that {@code @ImportRpcClients} imports. This bean stays when a test replaces
- * the client bean. Public for the code that is generated ahead of time in the package of
- * the contract.
+ * A contract that {@code @ImportRpcClients} or {@code @RpcClient} names. This bean stays
+ * when a test replaces the client bean. Public for the code that is generated ahead of
+ * time in the package of the contract.
  *
  * @param type the contract's interface
  */

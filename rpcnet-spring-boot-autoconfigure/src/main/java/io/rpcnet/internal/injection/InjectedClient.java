@@ -39,27 +39,33 @@ public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans
 	public Object client() {
 		Class<?> contract = (this.point instanceof DependencyDescriptor dependency) ? dependency.getDependencyType()
 				: Object.class;
-		if (!this.beans.containsBean(ImportedContract.beanName(contract))) {
-			throw new FailureAnalyzedException(
-					"@RpcClient at %s requires a client of %s, which no @ImportRpcClients imports."
-						.formatted(this.point, contract.getName()),
-					isContainer(contract) ? "Inject a single client, of the contract's type."
-							: "Import it with @ImportRpcClients(types = %s.class)."
-								.formatted(contract.getSimpleName()));
-		}
 		String name = ImportedContract.clientBeanName(contract);
+		boolean registered = this.beans.containsBean(name);
+		if (!registered && !mayBeContract(contract)) {
+			throw new FailureAnalyzedException(
+					"@RpcClient at %s requires a client of %s, which is not the interface of a contract."
+						.formatted(this.point, contract.getName()),
+					"Inject a single client, with the contract's interface as its type.");
+		}
 		Map<String, String> tags = tags();
-		return (tags.isEmpty() || !this.beans.isFactoryBean(name)) ? this.beans.getBean(name) : tagged(contract, tags);
+		// Injection points outside the declared classes of beans, as in a test, have no
+		// bean
+		return (registered && (tags.isEmpty() || !this.beans.isFactoryBean(name))) ? this.beans.getBean(name)
+				: create(contract, tags);
 	}
 
-	private static boolean isContainer(Class<?> type) {
-		return type.isArray() || Iterable.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+	static boolean mayBeContract(Class<?> type) {
+		return type.isInterface() && !Iterable.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type);
 	}
 
-	private Object tagged(Class<?> contract, Map<String, String> tags) {
-		RpcClientFactory factory = this.beans.getBean(RpcClientFactory.class);
+	private Object create(Class<?> contract, Map<String, String> tags) {
+		RpcClientFactory factory = RpcClientFactoryBean.require(this.beans.getBeanProvider(RpcClientFactory.class),
+				contract);
 		if (factory instanceof ProxyRpcClientFactory ours) {
 			return this.taggedClients.get(ours, contract, tags);
+		}
+		if (tags.isEmpty()) {
+			return factory.create(contract);
 		}
 		throw new FailureAnalyzedException(
 				"@RpcClient at %s has tags, which the RpcClientFactory of this application, %s, does not support."

@@ -44,7 +44,7 @@ final class MissingClientFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchB
 		return new FailureAnalysis(
 				"There is no bean of type %s, which is an RPC contract: the application neither imports a client for it nor implements it."
 					.formatted(type.getName()),
-				("To call the contract, add @ImportRpcClients(types = %s.class) to a configuration class. "
+				("To call the contract, add @RpcClient to the injection point, or add @ImportRpcClients(types = %s.class) to a configuration class. "
 						+ "To implement it in this application, add @RpcService to the implementing class.")
 					.formatted(type.getSimpleName()),
 				cause);

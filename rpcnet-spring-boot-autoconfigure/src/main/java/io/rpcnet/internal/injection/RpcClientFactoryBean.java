@@ -7,6 +7,7 @@ import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.client.RpcClientFactory;
 
@@ -46,13 +47,22 @@ public final class RpcClientFactoryBean<T> implements FactoryBean<T>, BeanFactor
 
 	@Override
 	public T getObject() {
-		T client = this.factory.getObject().create(this.contract);
+		T client = require(this.factory, this.contract).create(this.contract);
 		if (this.beans != null && this.name != null) {
 			// Spring destroys dependent beans first: users of the client must end before
 			// the connections, even if they were created earlier
 			this.beans.registerDependentBean(CONNECTIONS, this.name);
 		}
 		return client;
+	}
+
+	static RpcClientFactory require(ObjectProvider<RpcClientFactory> factory, Class<?> contract) {
+		return factory.getIfAvailable(() -> {
+			throw new FailureAnalyzedException(
+					"A bean needs a client of %s, but this context does not have RpcClientAutoConfiguration."
+						.formatted(contract.getName()),
+					"In a slice test, replace the client with @MockitoBean. Otherwise, do not exclude that auto-configuration.");
+		});
 	}
 
 	@Override
