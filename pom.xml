@@ -128,6 +128,9 @@
 	spring-security-web (optional)  the application's authentication requirements for calls over HTTP
 	spring-security-oauth2-client (optional)  tokens by client credentials, when a user adds it
 	spring-webmvc, spring-webflux, jakarta.servlet-api (optional)  calls over HTTP, and the HTTP status of failed calls, in web applications
+	spring-web (optional)      the status of ResponseStatusException and @ResponseStatus in handlers
+	spring-data-commons (optional)  pages and sort orders as payloads, when a user adds it
+	spring-orm, jakarta.persistence-api (optional)  an open EntityManager around handlers, when a user adds JPA
 	reactor-netty-core (optional)  closes the connections of stalled HTTP streams, on WebFlux
 	spring-cloud-commons, -loadbalancer (optional)  members as services, when a user adds them
 	protobuf-java (optional)   a payload format, when a user adds it

@@ -9,7 +9,7 @@ groups:
       - alert: HighErrorRate
         expr: |
           sum by (job, instance) (rate(rpc_errors_total{side="server",
-            type!~"cancelled|invalid_argument|not_found|permission_denied|unauthenticated"}[5m]))
+            type!~"cancelled|invalid_argument|not_found|too_many_requests|permission_denied|unauthenticated"}[5m]))
           / sum by (job, instance) (rate(rpc_requests_total{side="server"}[5m])) > 0.05
         for: 2m
         labels:
@@ -116,7 +116,7 @@ groups:
       # Includes calls for which no node was available, and calls rejected by authentication or authorization.
       - alert: ClientCallsFail
         expr: |
-          sum by (job, instance) (rate(rpc_errors_total{side="client", type!~"cancelled|invalid_argument|not_found"}[2m]))
+          sum by (job, instance) (rate(rpc_errors_total{side="client", type!~"cancelled|invalid_argument|not_found|too_many_requests"}[2m]))
           / sum by (job, instance) (rate(rpc_requests_total{side="client"}[2m])) > 0.9
         for: 2m
         labels:

@@ -9,8 +9,10 @@ import java.lang.annotation.Target;
 /**
  * Marks an exception as a business error. If a contract method declares the exception in
  * its {@code throws} clause, the caller receives an instance of the same class, with its
- * message and its properties. Business errors are never retried, and do not count as
- * failures of the node.
+ * message and its properties. An unchecked exception that the method does not declare
+ * arrives as an {@link RpcException} with its type and details, unless it comes from a
+ * nested call. Business errors are never retried, and do not count as failures of the
+ * node.
  *
  * <pre class="code">
  * &#064;RpcError(type = "shop/out-of-stock")

@@ -169,6 +169,39 @@ public class RpcException extends RuntimeException {
 		return new RpcException(this, details, this.businessError);
 	}
 
+	/**
+	 * Return a copy of this exception with a type, which lets callers distinguish
+	 * failures with the same status.
+	 * @param type the error type, such as {@code shop/out-of-stock}
+	 * @return the copy
+	 */
+	public RpcException withType(String type) {
+		return copy(type, this.retryable, this.retryAfter);
+	}
+
+	/**
+	 * Return a copy of this exception that is retryable or not, whatever its status.
+	 * @param retryable whether the call may be retried on another node
+	 * @return the copy
+	 */
+	public RpcException withRetryable(boolean retryable) {
+		return copy(this.type, retryable, this.retryAfter);
+	}
+
+	/**
+	 * Return a copy of this exception with a delay before a retry.
+	 * @param retryAfter how long the caller should wait, or null if unknown
+	 * @return the copy
+	 */
+	public RpcException withRetryAfter(@Nullable Duration retryAfter) {
+		return copy(this.type, this.retryable, retryAfter);
+	}
+
+	private RpcException copy(String type, boolean retryable, @Nullable Duration retryAfter) {
+		return InternalRpcException.copyDetails(this, new RpcException(this.status, String.valueOf(getMessage()), type,
+				retryable, this.requestId, retryAfter, getCause()));
+	}
+
 	@Nullable Object rawDetails() {
 		return this.details;
 	}

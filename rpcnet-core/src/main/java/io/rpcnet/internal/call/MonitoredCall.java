@@ -31,4 +31,12 @@ public interface MonitoredCall {
 	 */
 	long responseBytes();
 
+	/**
+	 * Return whether the handler has failed the call with a 4xx status of HTTP.
+	 * @return whether the failure is the caller's fault, whatever its status
+	 */
+	default boolean isCallersFault() {
+		return false;
+	}
+
 }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.wire.NotExecutedException;
@@ -56,10 +57,9 @@ final class ClientFailures {
 		}
 		RpcException decoded = decode(call, failure);
 		CachedToken ownToken = call.clientMethod().ownToken();
-		// A client interceptor may also reject a call, but that does not invalidate the
-		// token
+		// A rejection by a client interceptor or a handler does not invalidate the token
 		if (ownToken != null && decoded.status() == RpcStatus.UNAUTHENTICATED
-				&& failure instanceof RSocketErrorException) {
+				&& failure instanceof RSocketErrorException && !ResponseStatuses.isMapped(decoded)) {
 			ownToken.replace();
 		}
 		return decoded;

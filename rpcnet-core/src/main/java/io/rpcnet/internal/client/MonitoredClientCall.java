@@ -19,6 +19,7 @@ import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.MonitoredCall;
+import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -61,6 +62,8 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	private volatile int progress;
 
 	private volatile @Nullable CallSpan span;
+
+	private boolean callersFault;
 
 	/** The node that the call was last sent to. */
 	private volatile @Nullable Node node;
@@ -240,11 +243,12 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		}
 		try {
 			if (before == BEGUN) {
+				this.callersFault = ResponseStatuses.isMapped(cause);
 				long now = EventLoops.arrival();
 				// An event loop's clock is the time of its last read, and a call that
 				// fails immediately may have begun after that read
 				this.method.monitor().ended(this, failure, Math.max(0, now - this.startedAt));
-				endAtNode(failure, now);
+				endAtNode(this.callersFault ? RpcStatus.INVALID_ARGUMENT : failure, now);
 			}
 			else if (before == NEW && failure != null) {
 				this.method.monitor().refused(this, failure);
@@ -253,6 +257,11 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		catch (Throwable ex) {
 			UserCodeErrors.log(this, ex);
 		}
+	}
+
+	@Override
+	public final boolean isCallersFault() {
+		return this.callersFault;
 	}
 
 	private void endWait() {

@@ -1,12 +1,15 @@
 package io.rpcnet.internal.codec;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,7 +40,12 @@ public final class MethodErrors {
 
 	private static final String KEEP_VALUES = "let each getter return its field unchanged, or exclude the property with @JsonIgnore";
 
+	/** The rebuilt exceptions whose class disables suppressed exceptions. */
+	private static final Map<Throwable, Boolean> unmarked = Collections.synchronizedMap(new WeakHashMap<>());
+
 	private final List<DeclaredError> declared;
+
+	private final Map<Class<?>, DeclaredError> undeclared = new ConcurrentHashMap<>();
 
 	private final DetailsCodec details;
 
@@ -77,15 +85,43 @@ public final class MethodErrors {
 	public @Nullable RpcException encode(Throwable thrown) {
 		for (DeclaredError error : this.declared) {
 			if (error.exception().isInstance(thrown)) {
-				String message = message(thrown, error.type());
-				RpcException sent = InternalRpcException.with(
-						new RpcException(error.status(), message, error.type(), false, null, thrown),
-						this.details.encoded(json(error, thrown)), true);
+				RpcException sent = encode(error, thrown);
 				check(error, sent);
 				return sent;
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Convert an exception that the method does not declare. Runs its getters, which may
+	 * throw.
+	 * @return the failure to send, or null unless the exception is an unchecked business
+	 * error
+	 */
+	public @Nullable RpcException encodeUndeclared(Throwable thrown) {
+		Class<?> annotated = (thrown instanceof RuntimeException) ? DeclaredError.annotatedClass(thrown.getClass())
+				: null;
+		return (annotated != null)
+				? encode(this.undeclared.computeIfAbsent(annotated, DeclaredError::withoutConstructors), thrown) : null;
+	}
+
+	private RpcException encode(DeclaredError error, Throwable thrown) {
+		return InternalRpcException.with(
+				new RpcException(error.status(), message(thrown, error.type()), error.type(), false, null, thrown),
+				this.details.encoded(json(error, thrown)), true);
+	}
+
+	/** Return whether the method declares an error type. */
+	public boolean declares(String type) {
+		return this.declared.stream().anyMatch((error) -> error.type().equals(type));
+	}
+
+	/** Return whether a typed client has created an exception from a business error. */
+	public static boolean isRebuilt(Throwable thrown) {
+		return Stream.of(thrown.getSuppressed())
+			.anyMatch((sent) -> sent instanceof RpcException call && call.isBusinessError())
+				|| (DeclaredError.annotatedClass(thrown.getClass()) != null && unmarked.containsKey(thrown));
 	}
 
 	/** Warn if callers will get other values than those that are sent. */
@@ -164,6 +200,9 @@ public final class MethodErrors {
 			}
 			// Shows the request id in stack traces
 			rebuilt.addSuppressed(sent);
+			if (rebuilt.getSuppressed().length == 0) {
+				unmarked.put(rebuilt, true);
+			}
 			return rebuilt;
 		}
 		catch (RuntimeException | LinkageError ex) {

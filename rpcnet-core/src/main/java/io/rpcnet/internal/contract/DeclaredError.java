@@ -87,6 +87,19 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 	}
 
 	private static DeclaredError of(Class<?> exception) {
+		DeclaredError sent = withoutConstructors(exception);
+		Assert.isTrue(!Modifier.isAbstract(exception.getModifiers()),
+				"it is abstract. Declare its subclasses instead, or make it sealed");
+		Assert.isTrue(!ClassUtils.isInnerClass(exception), "it is an inner class. Make it static");
+		return new DeclaredError(exception, sent.type, sent.status, sent.properties,
+				ErrorConstructor.find(exception, sent.properties));
+	}
+
+	/**
+	 * Read an error that is only sent, and never rebuilt.
+	 * @throws IllegalArgumentException if it cannot be sent
+	 */
+	public static DeclaredError withoutConstructors(Class<?> exception) {
 		RpcError annotation = Objects.requireNonNull(annotatedClass(exception)).getAnnotation(RpcError.class);
 		Assert.isTrue(TYPE.matcher(annotation.type()).matches(),
 				() -> ("its type is '%s'. Use 1 to 128 letters, digits, '.', '_', '-' or '/', such as "
@@ -94,17 +107,13 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 					.formatted(annotation.type()));
 		Assert.isTrue(annotation.status() == RpcStatus.INVALID_ARGUMENT || annotation.status() == RpcStatus.NOT_FOUND,
 				() -> "its status is %s. Use INVALID_ARGUMENT or NOT_FOUND".formatted(annotation.status()));
-		Assert.isTrue(!Modifier.isAbstract(exception.getModifiers()),
-				"it is abstract. Declare its subclasses instead, or make it sealed");
-		Assert.isTrue(!ClassUtils.isInnerClass(exception), "it is an inner class. Make it static");
 		List<ErrorProperty> properties = ErrorProperty.of(exception);
 		// A Class would let the server load any class in the caller
 		properties.forEach((property) -> Assert.isTrue(property.rawType() != Class.class,
 				() -> ("its property '%s' is a Class or has a raw generic type. Use a concrete type, or make the "
 						+ "field transient")
 					.formatted(property.name())));
-		return new DeclaredError(exception, annotation.type(), annotation.status(), properties,
-				ErrorConstructor.find(exception, properties));
+		return new DeclaredError(exception, annotation.type(), annotation.status(), properties, List.of());
 	}
 
 	/**

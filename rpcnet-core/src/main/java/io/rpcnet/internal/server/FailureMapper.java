@@ -11,11 +11,14 @@ import reactor.core.Exceptions;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.call.WrappedFailures;
+import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.wire.FailureOrigin;
 import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
@@ -42,11 +45,13 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 		Throwable unwrapped = unwrap(failure);
 		Throwable described = UserCodeErrors.described(unwrapped);
 		Throwable reason = WrappedFailures.unwrap(described);
-		RpcException declared = (called != null) ? map(called.errors()::encode, reason) : null;
+		RpcException declared = (called != null)
+				? map(called.errors()::encode, isUndeclaredError(reason) ? called.errors().decode(reason) : reason)
+				: null;
 		if (declared != null) {
 			return declared;
 		}
-		if (reason instanceof RpcException known) {
+		if (reason instanceof RpcException known && !isUndeclaredError(known)) {
 			// Before the call has begun, only this node can have refused it
 			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
 		}
@@ -56,8 +61,25 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 			if (mapped == null && reason != described) {
 				mapped = mapKnown(reason, called, call);
 			}
+			if (mapped == null && called != null) {
+				mapped = map((thrown) -> mapAnnotated(thrown, called), reason);
+			}
 			return (mapped != null) ? mapped : mapUnexpected(described, call);
 		}
+	}
+
+	// A nested call has failed with a business error that is in no contract
+	private static boolean isUndeclaredError(Throwable failure) {
+		return failure instanceof RpcException known && known.isBusinessError() && known.getCause() != null
+				&& WireErrors.origin(known.getCause()) == FailureOrigin.UNDECLARED_ERROR;
+	}
+
+	private static @Nullable RpcException mapAnnotated(Throwable failure, ServiceMethod called) {
+		if (MethodErrors.isRebuilt(failure)) {
+			return null;
+		}
+		RpcException error = called.errors().encodeUndeclared(failure);
+		return (error != null) ? error : ResponseStatuses.map(failure);
 	}
 
 	private static RpcException own(RpcException thrown) {
@@ -83,9 +105,9 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 
 	private static RpcException mapUnexpected(Throwable described, MonitoredServerCall call) {
 		RpcException disclosed = WireErrors.disclose(described);
-		if (disclosed.status() == RpcStatus.INTERNAL) {
+		if (disclosed.status() == RpcStatus.INTERNAL || disclosed.isBusinessError()) {
 			logger.error("Call to '{}' failed with {}, request id {}{}", Printable.text(call.route()),
-					disclosed.status(), call.requestId(), advice(described), Printable.thrown(described));
+					RpcStatus.INTERNAL, call.requestId(), advice(described), Printable.thrown(described));
 			String node = call.labels().worker();
 			return new RpcException(RpcStatus.INTERNAL,
 					"The handler of '%s' failed: look for the request id '%s' in the log of %s.".formatted(
@@ -97,8 +119,9 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 	}
 
 	private static String advice(Throwable unexpected) {
-		return (DeclaredError.annotatedClass(WrappedFailures.unwrap(unexpected).getClass()) == null) ? ""
-				: ". To send an exception with @RpcError, declare its own class in the throws clause of the contract's method";
+		Throwable reason = WrappedFailures.unwrap(unexpected);
+		return (DeclaredError.annotatedClass(reason.getClass()) == null && !isUndeclaredError(reason)) ? ""
+				: ". To send a business error that is checked or comes from a nested call, declare its own class in the throws clause of the contract's method";
 	}
 
 	/**

@@ -9,6 +9,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.MonitoredCall;
+import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.net.EventLoops;
 
@@ -27,6 +28,8 @@ abstract class MonitoredServerCall implements MonitoredCall {
 	private final long started = EventLoops.arrival();
 
 	private @Nullable CallSpan span;
+
+	private boolean callersFault;
 
 	private long requestBytes;
 
@@ -161,6 +164,7 @@ abstract class MonitoredServerCall implements MonitoredCall {
 		}
 		onEnd();
 		try {
+			this.callersFault = ResponseStatuses.isMapped(cause);
 			if (this.span != null) {
 				this.span.end(failure, cause);
 			}
@@ -180,6 +184,11 @@ abstract class MonitoredServerCall implements MonitoredCall {
 			logThrown(ex);
 		}
 		return true;
+	}
+
+	@Override
+	public final boolean isCallersFault() {
+		return this.callersFault;
 	}
 
 	/** Open a scope in which log lines have the MDC keys and trace ids of this call. */

@@ -49,6 +49,9 @@ final class ServerFailures {
 		if (call.isHandlerRejected() || failure instanceof NotExecutedException) {
 			return FailureOrigin.REJECTION;
 		}
+		if (failure.isBusinessError() && !call.serviceMethod().errors().declares(failure.type())) {
+			return FailureOrigin.UNDECLARED_ERROR;
+		}
 		return call.hasEndedBeforeHandler() ? FailureOrigin.BEFORE_HANDLER : FailureOrigin.UNKNOWN;
 	}
 

@@ -19,6 +19,9 @@ public enum FailureOrigin {
 	/** A call that the handler or an interceptor has made. */
 	NESTED_CALL("nested", true),
 
+	/** The handler has thrown a business error that its method does not declare. */
+	UNDECLARED_ERROR("declared", false),
+
 	/** The handler may have run. */
 	UNKNOWN("", false);
 

@@ -20,7 +20,7 @@ record CallFailures(String requestId, boolean idempotent) implements Function<Th
 	public RpcException apply(Throwable thrown) {
 		RpcException failure = WireErrors.decode(thrown, this.requestId, this.idempotent);
 		return switch (WireErrors.origin(thrown)) {
-			case REJECTION, BEFORE_HANDLER -> failure;
+			case REJECTION, BEFORE_HANDLER, UNDECLARED_ERROR -> failure;
 			case NESTED_CALL -> ofNestedCall(failure);
 			case UNKNOWN -> (Problems.invitesRetry(failure) && !this.idempotent && failure.retryAfter() == null)
 					? replace(failure, RpcStatus.ABORTED) : failure;

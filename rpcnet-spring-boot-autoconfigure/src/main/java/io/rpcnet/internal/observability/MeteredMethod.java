@@ -93,6 +93,10 @@ final class MeteredMethod implements MethodMonitor {
 		return counter("rpc.requests", "Finished calls", "status", status);
 	}
 
+	private Counter errors(String type) {
+		return counter("rpc.errors", "Failed calls", "type", type);
+	}
+
 	private Counter counter(String name, String description, String tag, String value) {
 		return own(
 				Counter.builder(name).description(description).tags(this.tags.and(tag, value)).register(this.registry));
@@ -169,6 +173,10 @@ final class MeteredMethod implements MethodMonitor {
 			this.succeeded.increment();
 			this.side.responses().record(call.responseBytes());
 		}
+		else if (failure == RpcStatus.RESOURCE_EXHAUSTED && call.isCallersFault()) {
+			// Alerts must not take the application's own rate limit for overload
+			new Failures(requests(failure.name()), errors("too_many_requests")).count();
+		}
 		else {
 			failures(failure).count();
 		}
@@ -190,8 +198,7 @@ final class MeteredMethod implements MethodMonitor {
 		Failures known = this.failures.get(status.ordinal());
 		if (known == null) {
 			// The registry returns the same meters if two threads get here
-			known = new Failures(requests(status.name()),
-					counter("rpc.errors", "Failed calls", "type", status.name().toLowerCase(Locale.ROOT)));
+			known = new Failures(requests(status.name()), errors(status.name().toLowerCase(Locale.ROOT)));
 			this.failures.set(status.ordinal(), known);
 		}
 		return known;

@@ -1,0 +1,81 @@
+package io.rpcnet.internal.call;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.server.ResponseStatusException;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+
+/**
+ * Maps the exceptions with which Spring's controllers respond with a 4xx status. The
+ * error type contains that status, and tells every node on the way that the failure is
+ * the caller's fault.
+ */
+public final class ResponseStatuses {
+
+	private static final boolean WEB_PRESENT = ClassUtils.isPresent("org.springframework.web.ErrorResponseException",
+			ResponseStatuses.class.getClassLoader());
+
+	private static final String TYPE = "rpcnet/http_";
+
+	private static final int MAX_CAUSES = 16;
+
+	private ResponseStatuses() {
+	}
+
+	/** Return the failure for the caller, or null if the exception has no 4xx status. */
+	public static @Nullable RpcException map(Throwable failure) {
+		return WEB_PRESENT ? Web.map(failure) : null;
+	}
+
+	/** Return whether this node or another one has mapped a failure from a 4xx status. */
+	public static boolean isMapped(@Nullable Throwable failure) {
+		return failure instanceof RpcException known && StringUtils.startsWithIgnoreCase(known.type(), TYPE);
+	}
+
+	private static final class Web {
+
+		// Spring MVC and WebFlux also look at the causes
+		private static @Nullable RpcException map(Throwable failure) {
+			Throwable cause = failure;
+			for (int i = 0; i < MAX_CAUSES && cause != null; i++, cause = cause.getCause()) {
+				if (cause instanceof ErrorResponseException response) {
+					return map(response.getStatusCode(), (response instanceof ResponseStatusException status)
+							? status.getReason() : response.getBody().getDetail(), failure);
+				}
+				ResponseStatus annotation = AnnotatedElementUtils.findMergedAnnotation(cause.getClass(),
+						ResponseStatus.class);
+				if (annotation != null) {
+					return map(annotation.code(), annotation.reason(), failure);
+				}
+			}
+			return null;
+		}
+
+		private static @Nullable RpcException map(HttpStatusCode code, @Nullable String reason, Throwable failure) {
+			if (!code.is4xxClientError()) {
+				return null;
+			}
+			RpcStatus status = switch (code.value()) {
+				case 401 -> RpcStatus.UNAUTHENTICATED;
+				case 403 -> RpcStatus.PERMISSION_DENIED;
+				case 404 -> RpcStatus.NOT_FOUND;
+				case 429 -> RpcStatus.RESOURCE_EXHAUSTED;
+				default -> RpcStatus.INVALID_ARGUMENT;
+			};
+			String phrase = (code instanceof HttpStatus known) ? known.getReasonPhrase()
+					: "HTTP status " + code.value();
+			return new RpcException(status, (reason != null && !reason.isBlank()) ? reason : phrase,
+					TYPE + code.value(), false, null, failure);
+		}
+
+	}
+
+}
