@@ -33,12 +33,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param earlyRejection Whether to reject a call to a blocking handler with a retryable
  * 'RESOURCE_EXHAUSTED' error as soon as it is expected to miss its deadline. If false,
  * calls wait until their deadline.
+ * @param validateArguments Whether to apply the Bean Validation constraints of a
+ * contract's parameters if the application has a validator. Spring validates a service
+ * with '@Validated' in any case.
+ * @param openEntityManager Whether to keep a JPA 'EntityManager' open while a blocking
+ * handler runs and its result is serialized, as 'spring.jpa.open-in-view' does for
+ * controllers. Defaults to false, with a warning if open-in-view is active and a contract
+ * uses an entity.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.server.handlers")
 public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("10000") int queueCapacity,
 		@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Contract> contracts,
-		@DefaultValue("true") boolean earlyRejection) {
+		@DefaultValue("true") boolean earlyRejection, @DefaultValue("true") boolean validateArguments,
+		@Nullable Boolean openEntityManager) {
 
 	/**
 	 * Create an instance.
@@ -48,7 +56,7 @@ public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("100
 	}
 
 	/**
-	 * Create an instance with early rejection.
+	 * Create an instance with early rejection and validation.
 	 * @param maxThreads the maximum number of threads, or null for 10 per processor
 	 * @param queueCapacity the maximum number of queued calls per thread
 	 * @param interruptOnCancel whether to interrupt handlers, or null for the default
@@ -56,7 +64,7 @@ public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("100
 	 */
 	public HandlerProperties(@Nullable Integer maxThreads, int queueCapacity, @Nullable Boolean interruptOnCancel,
 			Map<String, Contract> contracts) {
-		this(maxThreads, queueCapacity, interruptOnCancel, contracts, true);
+		this(maxThreads, queueCapacity, interruptOnCancel, contracts, true, true, null);
 	}
 
 	/**

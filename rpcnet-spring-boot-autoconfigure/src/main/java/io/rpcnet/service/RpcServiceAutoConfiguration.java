@@ -66,7 +66,6 @@ import io.rpcnet.internal.server.RouteTable;
 import io.rpcnet.internal.server.RoutedServices;
 import io.rpcnet.internal.server.RpcConnectionAcceptor;
 import io.rpcnet.internal.server.ServerRuntime;
-import io.rpcnet.internal.server.StreamValidation;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
@@ -153,6 +152,7 @@ public final class RpcServiceAutoConfiguration {
 			ObjectProvider<RouteForwarder> forwarder, Environment environment, ConfigurableListableBeanFactory beans,
 			Callers callers, HandlerProperties handlers, @Qualifier("rpcHandlerScheduler") Scheduler scheduler) {
 		rules.ifAvailable(routes::protect);
+		routes.validateArguments(beans);
 		HandlerSettings settings = HandlerSettings.read(environment, routes);
 		routes.apply(InterruptPolicy.read(handlers, settings, beans, routes, HandlerSchedulers.isVirtual(scheduler)),
 				new HandlerLimits(settings), handlers.earlyRejection());
@@ -161,7 +161,8 @@ public final class RpcServiceAutoConfiguration {
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),
 				CallGateResolver.resolve(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
 				refusals.orderedStream().toList(), forwarder.getIfAvailable(), new NodeLabel(membership, node), callers,
-				new DroppedOneWayCalls(Side.SERVER, routes.monitor()), new StreamValidation(routes, beans));
+				new DroppedOneWayCalls(Side.SERVER, routes.monitor()),
+				new HandlerScopeReader(beans).read(handlers, routes.contracts()));
 	}
 
 	@Bean

@@ -2,7 +2,6 @@ package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,7 +46,7 @@ public final class ContractHints {
 				hints.registerMethod(defaults, ExecutableMode.INVOKE);
 			}
 			method.errors().forEach((error) -> register(error, hints, bound));
-			for (Type payload : payloads(method)) {
+			for (Type payload : method.payloadTypes()) {
 				if (PayloadCodecs.isMessage(payload)) {
 					registerMessage((Class<?>) payload, hints);
 				}
@@ -66,18 +65,6 @@ public final class ContractHints {
 					MemberCategory.INVOKE_DECLARED_METHODS, MemberCategory.ACCESS_DECLARED_FIELDS);
 		}
 		error.properties().forEach((property) -> bound.add(property.type()));
-	}
-
-	private static List<Type> payloads(ContractMethod method) {
-		List<Type> payloads = new ArrayList<>();
-		method.values().forEach((value) -> payloads.add(value.type()));
-		if (method.stream() != null) {
-			payloads.add(method.stream().type());
-		}
-		if (method.resultType() != null) {
-			payloads.add(method.resultType());
-		}
-		return payloads;
 	}
 
 	// The generated code of a message needs no other reflection

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -24,6 +25,7 @@ import tools.jackson.databind.exc.MismatchedInputException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
@@ -131,6 +133,19 @@ public final class PayloadCodecs {
 	 */
 	public static ObjectMapper jsonMapper() {
 		return JacksonMappers.json(JacksonMappers.findModules());
+	}
+
+	/**
+	 * Return the classes that the CBOR and JSON payloads of contracts contain, at any
+	 * depth.
+	 */
+	public static Stream<Class<?>> classesIn(List<Contract> contracts) {
+		TypeInspector inspector = new TypeInspector(jsonMapper());
+		return contracts.stream()
+			.flatMap((contract) -> contract.methods().stream())
+			.flatMap((method) -> method.payloadTypes().stream())
+			.distinct()
+			.flatMap(inspector::classesIn);
 	}
 
 	/**

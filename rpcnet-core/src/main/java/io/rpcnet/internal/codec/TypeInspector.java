@@ -1,8 +1,10 @@
 package io.rpcnet.internal.codec;
 
+import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,16 @@ record TypeInspector(ObjectMapper mapper) {
 		Set<JavaType> seen = new HashSet<>();
 		inspect(type, seen);
 		return seen;
+	}
+
+	/** Return the classes in a type, or none if it needs another format. */
+	Stream<Class<?>> classesIn(Type type) {
+		try {
+			return inspect(this.mapper.constructType(type)).stream().map(JavaType::getRawClass);
+		}
+		catch (IllegalArgumentException ex) {
+			return Stream.empty();
+		}
 	}
 
 	private void inspect(@Nullable JavaType type, Set<JavaType> seen) {

@@ -3,6 +3,7 @@ package io.rpcnet.internal.contract;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,23 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 */
 	public @Nullable Type resultType() {
 		return this.result.type();
+	}
+
+	/**
+	 * Return the types of the arguments, of the items of the caller's stream, and of the
+	 * result.
+	 * @return the types that are sent, in this order
+	 */
+	public List<Type> payloadTypes() {
+		List<Type> types = new ArrayList<>();
+		this.values.forEach((value) -> types.add(value.type()));
+		if (this.stream != null) {
+			types.add(this.stream.type());
+		}
+		if (this.result.type() != null) {
+			types.add(this.result.type());
+		}
+		return types;
 	}
 
 	/**

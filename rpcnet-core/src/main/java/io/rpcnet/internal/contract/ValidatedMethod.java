@@ -1,26 +1,30 @@
 package io.rpcnet.internal.contract;
 
 import java.lang.reflect.Method;
-import java.util.Objects;
 
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.annotation.Validated;
 
+import io.rpcnet.service.HandlerProperties;
+
 /**
- * A method of a {@code @Validated} service.
+ * A method whose arguments are validated.
  *
  * @param handler the method of the service's class
  * @param groups the validation groups of the arguments; none for the default group
  * @param itemGroups the validation groups of the items of the stream parameter, or null
  * if no items are validated
+ * @param bySpring whether the service has {@code @Validated}, so that its proxy validates
+ * the arguments
  */
-public record ValidatedMethod(Method handler, Class<?>[] groups, Class<?> @Nullable [] itemGroups) {
+public record ValidatedMethod(Method handler, Class<?>[] groups, Class<?> @Nullable [] itemGroups, boolean bySpring) {
 
 	/** Whether Jakarta Validation is on the classpath. */
 	public static final boolean VALIDATION_PRESENT = ClassUtils.isPresent("jakarta.validation.Validator",
@@ -29,17 +33,26 @@ public record ValidatedMethod(Method handler, Class<?>[] groups, Class<?> @Nulla
 	/**
 	 * Return how a method is validated, or null if its service is not.
 	 */
-	public static @Nullable ValidatedMethod of(ContractMethod method, Class<?> service) {
-		Validated ofService = VALIDATION_PRESENT ? AnnotatedElementUtils.findMergedAnnotation(service, Validated.class)
-				: null;
-		if (ofService == null) {
+	public static @Nullable ValidatedMethod of(ContractMethod method, Class<?> service, BeanFactory beans) {
+		Validated ofService = AnnotatedElementUtils.findMergedAnnotation(service, Validated.class);
+		if (!VALIDATION_PRESENT || (ofService == null && !isEnabled(beans))) {
 			return null;
 		}
 		AnnotatedMethod handler = new AnnotatedMethod(AopUtils.getMostSpecificMethod(method.javaMethod(), service));
-		Class<?>[] groups = Objects.requireNonNullElse(handler.getMethodAnnotation(Validated.class), ofService).value();
+		Validated ofMethod = handler.getMethodAnnotation(Validated.class);
+		Validated nearest = (ofMethod != null) ? ofMethod : ofService;
+		Class<?>[] groups = (nearest != null) ? nearest.value() : new Class<?>[0];
 		ContractMethod.Stream stream = method.stream();
 		return new ValidatedMethod(handler.getMethod(), groups,
-				(stream != null) ? itemGroups(handler.getMethodParameters()[stream.position()], groups) : null);
+				(stream != null) ? itemGroups(handler.getMethodParameters()[stream.position()], groups) : null,
+				ofService != null);
+	}
+
+	/**
+	 * Return whether arguments are validated without {@code @Validated} on the service.
+	 */
+	public static boolean isEnabled(BeanFactory beans) {
+		return beans.getBeanProvider(HandlerProperties.class).stream().allMatch(HandlerProperties::validateArguments);
 	}
 
 	private static Class<?> @Nullable [] itemGroups(MethodParameter stream, Class<?>[] ofMethod) {

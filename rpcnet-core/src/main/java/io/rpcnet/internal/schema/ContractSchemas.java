@@ -23,13 +23,13 @@ public record ContractSchemas(ObjectMapper mapper, BeanFactory beans) {
 	 * @param service the class of the service, not of a proxy
 	 */
 	public ContractDescription describe(Contract contract, Class<?> service) {
-		boolean validated = ValidatedMethod.of(contract.methods().get(0), service) != null;
+		boolean validated = ValidatedMethod.of(contract.methods().get(0), service, this.beans) != null;
 		SchemaWriter writer = new SchemaWriter(this.mapper,
-				validated ? ValidatorConstraintReader.of(service, this.beans) : ConstraintReader.NONE);
+				validated ? ValidatorConstraintReader.of(contract.type(), service, this.beans) : ConstraintReader.NONE);
 		ObjectNode description = JsonNodeFactory.instance.objectNode().put("format", ContractDescription.FORMAT);
 		ObjectNode methods = description.putObject("methods");
 		for (ContractMethod method : contract.methods()) {
-			new MethodSchemas(writer, method, ValidatedMethod.of(method, service))
+			new MethodSchemas(writer, method, ValidatedMethod.of(method, service, this.beans))
 				.describe(methods.putObject(method.name()));
 		}
 		writer.definitions().addTo(description);

@@ -34,6 +34,8 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ObjectUtils;
 
+import io.rpcnet.internal.contract.Validators;
+
 /**
  * Reads constraints from the metadata of the application's {@link Validator}, which also
  * covers inherited and composed constraints and XML mappings.
@@ -55,9 +57,10 @@ final class ValidatorConstraintReader implements ConstraintReader {
 		this.service = service;
 	}
 
-	static ConstraintReader of(Class<?> service, BeanFactory beans) {
-		Validator validator = beans.getBeanProvider(Validator.class).getIfUnique();
-		return (validator != null) ? new ValidatorConstraintReader(validator, service) : NONE;
+	static ConstraintReader of(Class<?> contract, Class<?> service, BeanFactory beans) {
+		Validator validator = Validators.find(beans);
+		return (validator != null) ? new ValidatorConstraintReader(validator,
+				(Validators.problem(validator, service) != null) ? contract : service) : NONE;
 	}
 
 	@Override
@@ -105,8 +108,7 @@ final class ValidatorConstraintReader implements ConstraintReader {
 			return (element != null) ? read(element) : Constraints.NONE;
 		}
 		catch (ValidationException ex) {
-			// Calls report an invalid declaration; the rest of the description is still
-			// useful
+			// Startup or calls report it, and the rest of the description is still useful
 			logger.debug("Cannot read the constraints of {}", type, ex);
 			return Constraints.NONE;
 		}

@@ -71,8 +71,7 @@ final class CallArguments {
 		Flux<Payload> items = itemFirst ? payloads : withoutFirst(payloads, !valuesFirst && codec.readsEmpty());
 		ContractMethod.Stream stream = ServerCall.opened(method.stream());
 		Flux<Object> decoded = new HandlerRequestFlux(call, new ServerRequestFlux(call, codec, items));
-		arguments[stream.position()] = stream.adapter()
-			.fromPublisher(call.runtime().validation().apply(call.serviceMethod(), decoded));
+		arguments[stream.position()] = stream.adapter().fromPublisher(call.serviceMethod().validated(decoded));
 		return arguments;
 	}
 

@@ -131,7 +131,8 @@ final class InvalidArguments {
 			}
 			return (failure instanceof ConstraintViolationException violated) ? violated.getConstraintViolations()
 				.stream()
-				.filter((violation) -> isOfArgument(violation, called))
+				.filter((violation) -> failure instanceof ArgumentValidator.InvalidArgumentsException
+						|| isOfArgument(violation, called))
 				.map(Constraints::describe)
 				.toList() : List.of();
 		}

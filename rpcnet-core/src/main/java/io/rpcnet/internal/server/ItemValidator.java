@@ -10,14 +10,10 @@ import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.BeanFactory;
-
-import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.ValidatedMethod;
 
 /**
- * Validates the items of one stream parameter with Jakarta Validation, which is optional.
+ * Validates the value of one parameter, or the items of a stream parameter, with Jakarta
+ * Validation, which is optional.
  */
 final class ItemValidator {
 
@@ -27,29 +23,13 @@ final class ItemValidator {
 
 	private final Class<?>[] groups;
 
-	private ItemValidator(Validator validator, String parameter, Class<?>[] groups) {
+	ItemValidator(Validator validator, String parameter, Class<?>[] groups) {
 		this.validator = validator;
 		this.parameter = parameter;
 		this.groups = groups;
 	}
 
-	/**
-	 * Return the validator for the stream parameter of a method, or null if there is
-	 * nothing to validate.
-	 */
-	static @Nullable ItemValidator of(ServiceMethod method, BeanFactory beans) {
-		ContractMethod.Stream stream = method.contractMethod().stream();
-		ValidatedMethod validated = (stream != null)
-				? ValidatedMethod.of(method.contractMethod(), AopUtils.getTargetClass(method.service())) : null;
-		if (stream == null || validated == null || validated.itemGroups() == null) {
-			return null;
-		}
-		Validator validator = beans.getBeanProvider(Validator.class).getIfUnique();
-		String parameter = validated.handler().getParameters()[stream.position()].getName();
-		return (validator != null) ? new ItemValidator(validator, parameter, validated.itemGroups()) : null;
-	}
-
-	void validate(Object item) {
+	void validate(@Nullable Object item) {
 		Set<ConstraintViolation<?>> violations = new LinkedHashSet<>();
 		collect(item, violations);
 		if (!violations.isEmpty()) {
@@ -88,7 +68,7 @@ final class ItemValidator {
 			this.parameter = parameter;
 		}
 
-		/** Return the name of the stream parameter. */
+		/** Return the name of the parameter. */
 		String parameter() {
 			return this.parameter;
 		}

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import reactor.core.scheduler.Scheduler;
 
@@ -26,6 +27,7 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.NonBlockingMethods;
+import io.rpcnet.internal.contract.ValidatedMethod;
 import io.rpcnet.internal.export.Health;
 import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.security.AccessRule;
@@ -233,6 +235,16 @@ public final class RouteTable {
 			method.limit(limits.of(method.contractMethod()));
 			method.rejectEarly(earlyRejection);
 		});
+	}
+
+	/**
+	 * Validate arguments with the application's validator, if it has one.
+	 * @throws FailureAnalyzedException if invalid constraints would fail every call
+	 */
+	public void validateArguments(BeanFactory beans) {
+		if (ValidatedMethod.VALIDATION_PRESENT) {
+			contracts().forEach((contract) -> ArgumentValidator.install(contract, this, beans));
+		}
 	}
 
 	/**

@@ -24,6 +24,7 @@ import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.MethodCodec;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.net.EventLoops;
@@ -388,7 +389,9 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/** Invoke the Java method on this thread. */
 	@Nullable Object invoke(@Nullable Object[] arguments) {
 		ServiceMethod called = serviceMethod();
-		Object result = called.invoke(arguments);
+		HandlerScope scope = this.runtime.scope();
+		Object result = (scope != null && called.mayBlock() && !Contract.isBuiltIn(route()))
+				? ScopedHandler.invoke(this, arguments, scope) : called.invoke(arguments);
 		if (called.contractMethod().result().style() == ResultStyle.FUTURE
 				&& result instanceof CompletionStage<?> future) {
 			track(future);
@@ -398,10 +401,14 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	}
 
 	private Payload encode(ValueCodec codec, Object value) {
+		ByteBuf data = (value instanceof ScopedHandler.Encoded encoded) ? encoded.data() : encodeValue(codec, value);
+		recordResponse(data.readableBytes());
+		return OwnedPayload.of(data);
+	}
+
+	ByteBuf encodeValue(ValueCodec codec, Object value) {
 		try {
-			ByteBuf data = codec.encode(value);
-			recordResponse(data.readableBytes());
-			return OwnedPayload.of(data);
+			return codec.encode(value);
 		}
 		catch (RpcException ex) {
 			throw log(ex);

@@ -26,12 +26,12 @@ import io.rpcnet.service.RpcServerInterceptor;
  * @param label returns the label of this node, or null when it has none
  * @param callers counts the calls of those who connect
  * @param dropped reports one-way calls that do not reach their handler
- * @param validation validates the items of the streams that callers send
+ * @param scope surrounds the application's blocking handlers, or null
  */
 public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interceptors, FailureMapper failures,
 		@Nullable CallTracer tracer, @Nullable CallGate gate, @Nullable CallerContexts contexts,
 		List<RefusedCallListener> refusals, @Nullable RouteForwarder forwarder, LabelSource label, Callers callers,
-		DroppedOneWayCalls dropped, StreamValidation validation) {
+		DroppedOneWayCalls dropped, @Nullable HandlerScope scope) {
 
 	public ServerRuntime {
 		interceptors = List.copyOf(interceptors);

@@ -15,6 +15,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
@@ -69,6 +70,8 @@ final class ServiceMethod {
 	private volatile boolean rejectedEarly = true;
 
 	private volatile HandlerLimits.@Nullable Limit limit;
+
+	private volatile @Nullable ArgumentValidator validator;
 
 	ServiceMethod(ContractMethod method, int version, Object service, boolean nonBlocking, List<PayloadCodec> formats,
 			Scheduler handlers, CallMonitor monitor) {
@@ -178,6 +181,24 @@ final class ServiceMethod {
 		return this.limit;
 	}
 
+	void validate(ArgumentValidator validator) {
+		this.validator = validator;
+	}
+
+	/** Return the caller's stream as the handler gets it. */
+	Flux<Object> validated(Flux<Object> items) {
+		ArgumentValidator present = this.validator;
+		return (present != null) ? present.validate(items) : items;
+	}
+
+	private @Nullable Object[] validated(@Nullable Object[] arguments) {
+		ArgumentValidator present = this.validator;
+		if (present != null) {
+			present.validate(arguments);
+		}
+		return arguments;
+	}
+
 	void interruptOnCancel(boolean interrupt) {
 		this.interruptedOnCancel = interrupt;
 	}
@@ -224,13 +245,13 @@ final class ServiceMethod {
 
 	/** Invoke a Kotlin suspend function when the result is subscribed to. */
 	Mono<Object> invokeSuspending(Supplier<@Nullable Object[]> arguments) {
-		return Mono.defer(() -> Coroutines.call(this.handle, arguments.get()));
+		return Mono.defer(() -> Coroutines.call(this.handle, validated(arguments.get())));
 	}
 
 	/** Invoke the Java method on this thread. */
 	@Nullable Object invoke(@Nullable Object[] arguments) {
 		try {
-			return (Object) this.handle.invokeExact(arguments);
+			return (Object) this.handle.invokeExact(validated(arguments));
 		}
 		catch (Throwable ex) {
 			throw UserCodeErrors.propagate(ex);

@@ -1,0 +1,74 @@
+package io.rpcnet.service;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.server.HandlerScope;
+
+/**
+ * Reads {@code rpcnet.server.handlers.open-entity-manager}.
+ *
+ * @param beans the beans of the application
+ */
+record HandlerScopeReader(ListableBeanFactory beans) {
+
+	private static final Logger logger = LoggerFactory.getLogger(RpcServiceAutoConfiguration.class);
+
+	private static final String PROPERTY = "rpcnet.server.handlers.open-entity-manager";
+
+	private static final String ENTITY = "jakarta.persistence.Entity";
+
+	private static final String IN_VIEW = "org.springframework.orm.jpa.support.OpenEntityManagerInView";
+
+	/** Return the scope of blocking handlers, or null if they have none. */
+	@Nullable HandlerScope read(HandlerProperties properties, List<Contract> contracts) {
+		Boolean open = properties.openEntityManager();
+		if (open == null && (hasBean(IN_VIEW + "Interceptor") || hasBean(IN_VIEW + "Filter"))) {
+			warnAboutEntities(contracts);
+		}
+		if (open == null || !open) {
+			return null;
+		}
+		HandlerScope scope = hasBean("org.springframework.orm.jpa.EntityManagerFactoryInfo")
+				? OpenEntityManager.in(this.beans) : null;
+		if (scope == null) {
+			throw new InvalidConfigurationPropertyValueException(PROPERTY, true,
+					"It needs a single or primary EntityManagerFactory bean, as from spring-boot-starter-data-jpa.");
+		}
+		return scope;
+	}
+
+	private boolean hasBean(String type) {
+		try {
+			return this.beans.getBeanNamesForType(ClassUtils.forName(type, null), false, false).length > 0;
+		}
+		catch (ClassNotFoundException | LinkageError ex) {
+			return false;
+		}
+	}
+
+	private static void warnAboutEntities(List<Contract> contracts) {
+		List<String> entities = PayloadCodecs.classesIn(contracts)
+			.filter((type) -> MergedAnnotations.from(type).isPresent(ENTITY))
+			.map(Class::getName)
+			.distinct()
+			.sorted()
+			.toList();
+		if (!entities.isEmpty()) {
+			logger
+				.warn("RPC contracts use the entities {}, but open-in-view applies only to controllers. Outside a transaction, handlers "
+						+ "cannot load lazy associations, and their changes to entities are lost. Set '{}' to true for the "
+						+ "behavior of controllers, or to false to remove this warning", entities, PROPERTY);
+		}
+	}
+
+}
