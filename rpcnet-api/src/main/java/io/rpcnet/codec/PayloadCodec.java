@@ -10,10 +10,10 @@ import java.util.List;
  * and protobuf if its classes are present. A bean with the MIME type of a default format
  * replaces that format.
  * <p>
- * The methods are called at startup, once for each method of a contract, and by one
- * thread at a time. The codecs that they return are used by many threads at once. A
- * payload that is a single {@code byte[]}, {@code ByteBuffer} or Netty {@code ByteBuf} is
- * never passed to a codec: its bytes are sent unchanged in every format.
+ * The methods are called at startup, for each method of a contract, and by one thread at
+ * a time. The codecs that they return are used by many threads at once. A payload that is
+ * a single {@code byte[]}, {@code ByteBuffer} or Netty {@code ByteBuf} is never passed to
+ * a codec: its bytes are sent unchanged in every format.
  *
  * @since 0.1.0
  */

@@ -3,6 +3,7 @@ package io.rpcnet.test;
 import java.util.List;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Compares the arguments that callers of a method send with those that it takes now.
@@ -14,22 +15,36 @@ record ArgumentComparison(MethodVersions method, Findings findings) {
 
 	private static final String BY_NAME = "callers of %s that pass arguments by name, over HTTP or with 'rpcnet call', fail";
 
+	private static final String OLDER_NODES = "calls to %s fail if they come from another RSocket client, or if the caller, "
+			+ "a director or the worker has a version of RpcNet that predates appended parameters";
+
 	void compare() {
 		List<JsonNode> known = List.copyOf(this.method.before().path("arguments").values());
 		List<JsonNode> current = List.copyOf(this.method.now().path("arguments").values());
 		// A single value is sent as it is, and several are sent as an array
 		boolean alone = !this.method.before().has("stream") && (known.size() == 1) != (current.size() == 1);
-		if (!current.isEmpty() && (known.isEmpty() || alone)) {
-			this.findings.add("'%s' takes %s instead of %s".formatted(this.method.name(), count(current), count(known)),
-					"calls to %s fail");
+		boolean otherForm = !current.isEmpty() && (known.isEmpty() || alone);
+		String change = "'%s' takes %s instead of %s".formatted(this.method.name(), count(current), count(known));
+		if (otherForm && current.size() < known.size()) {
+			this.findings.add(change, Findings.LOST);
 		}
 		else if (areMoved(names(known), names(current))) {
 			this.findings.add("the arguments of '%s' are now %s instead of %s".formatted(this.method.name(),
 					names(current), names(known)), "callers of %s send values in the wrong order");
 		}
 		else {
-			compareEach(known, current);
+			if (otherForm) {
+				this.findings.warn(change, OLDER_NODES);
+			}
+			compareEach(otherForm ? known.stream().map(ArgumentComparison::inArray).toList() : known, current);
 		}
+	}
+
+	// Bytes are raw only as the single argument, and the server reads both forms
+	private static JsonNode inArray(JsonNode argument) {
+		boolean raw = argument.path("contentMediaType").asString("").equals("application/octet-stream");
+		return raw ? ((ObjectNode) argument).deepCopy().put("contentEncoding", "base64").without("contentMediaType")
+				: argument;
 	}
 
 	private void compareEach(List<JsonNode> known, List<JsonNode> current) {

@@ -22,6 +22,7 @@ import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.wire.ArgumentForm;
 
 /**
  * A record of four fields in CBOR.
@@ -69,7 +70,7 @@ public class MethodCodecBenchmark {
 	 */
 	@Benchmark
 	public @Nullable Object decode() {
-		this.codec.decodeArguments(this.encoded.readerIndex(0), this.decoded);
+		this.codec.decodeArguments(this.encoded.readerIndex(0), ArgumentForm.VALUE, this.decoded);
 		return this.decoded[0];
 	}
 

@@ -76,6 +76,8 @@ public final class RequestMetadata {
 		if (repeatable) {
 			write(tags, "r", "tag");
 		}
+		// The arguments have the form that the catalog describes
+		write(tags, "a=d", "tag");
 		metadata.add(ROUTING, tags.toByteArray());
 		byte[] header = callHeader(timeout, options);
 		if (header.length > 0) {

@@ -6,24 +6,20 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.rpcnet.RpcException;
-import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ContractMethod.Parameter;
 import io.rpcnet.internal.contract.KotlinDefaults;
+import io.rpcnet.internal.wire.ArgumentForm;
 
 /**
- * Encodes and decodes the payloads of one method in one format. A single value is the
- * whole payload. Several values are an array, and so are the values before a stream, even
- * a single one.
+ * Encodes and decodes the payloads of one method in one format.
  */
 public final class MethodCodec {
 
@@ -31,11 +27,7 @@ public final class MethodCodec {
 
 	private final String mimeType;
 
-	private final List<Parameter> values;
-
-	private final boolean array;
-
-	private final @Nullable ValueCodec arguments;
+	private final ArgumentsCodec arguments;
 
 	private final @Nullable ValueCodec item;
 
@@ -49,13 +41,9 @@ public final class MethodCodec {
 	 */
 	MethodCodec(ContractMethod method, PayloadCodec codec, MethodErrors errors) {
 		this.errors = errors;
-		List<Type> types = method.values().stream().map(Parameter::type).toList();
 		this.mimeType = codec.mimeType();
-		this.values = method.values();
-		this.array = types.size() > 1 || (method.stream() != null && !types.isEmpty());
-		PayloadCodec named = named(codec, method, method.values());
 		PayloadCodec unnamed = named(codec, method, List.of());
-		this.arguments = types.isEmpty() ? null : this.array ? named.array(types) : argument(types.get(0), named);
+		this.arguments = new ArgumentsCodec(method, named(codec, method, method.values()));
 		this.item = (method.stream() != null) ? value(method.stream().type(), unnamed) : null;
 		this.result = (method.resultType() != null) ? result(method.resultType(), unnamed) : null;
 	}
@@ -63,11 +51,6 @@ public final class MethodCodec {
 	private static PayloadCodec named(PayloadCodec codec, ContractMethod method, List<Parameter> parameters) {
 		return (codec instanceof DefaultFormat format) ? format.with(new PayloadNames(method.service(), parameters))
 				: codec;
-	}
-
-	private static ValueCodec argument(Type type, PayloadCodec codec) {
-		ValueCodec raw = RawCodec.ofArgument(type);
-		return (raw != null) ? raw : codec.value(type);
 	}
 
 	private static ValueCodec result(Type type, PayloadCodec codec) {
@@ -95,7 +78,7 @@ public final class MethodCodec {
 	 * @return whether the format does not matter
 	 */
 	public boolean isFormatless() {
-		return isFormatless(this.arguments) && isFormatless(this.item) && isFormatless(this.result);
+		return isFormatless(this.arguments.declared()) && isFormatless(this.item) && isFormatless(this.result);
 	}
 
 	private static boolean isFormatless(@Nullable ValueCodec codec) {
@@ -110,7 +93,9 @@ public final class MethodCodec {
 	 */
 	public void check(Side side, String route) {
 		boolean server = side == Side.SERVER;
-		Stream.of(obstacle(this.arguments, server), obstacle(this.item, server), obstacle(this.result, !server))
+		Stream
+			.of(obstacle(this.arguments.declared(), server), obstacle(this.item, server),
+					obstacle(this.result, !server))
 			.filter(Objects::nonNull)
 			.forEach((obstacle) -> logger.warn("Calls to '{}' will fail. {}", route, obstacle));
 	}
@@ -140,54 +125,26 @@ public final class MethodCodec {
 	 * @throws io.rpcnet.RpcException with INTERNAL if a value cannot be encoded
 	 */
 	public ByteBuf encodeArguments(@Nullable Object[] arguments) {
-		if (this.arguments == null) {
-			return Unpooled.EMPTY_BUFFER;
-		}
-		return this.arguments.encode(this.array ? pick(arguments) : arguments[this.values.get(0).position()]);
+		return this.arguments.encode(arguments);
 	}
 
-	private @Nullable Object[] pick(@Nullable Object[] arguments) {
-		@Nullable Object[] picked = new Object[this.values.size()];
-		for (int i = 0; i < picked.length; i++) {
-			picked[i] = arguments[this.values.get(i).position()];
-		}
-		return picked;
+	/** Return how {@link #encodeArguments} carries the arguments. */
+	public ArgumentForm argumentForm() {
+		return this.arguments.form();
 	}
 
 	/**
 	 * Decode the values of a call's first payload into the arguments of the Java method.
 	 * @param data the payload, which this method does not release. A {@code ByteBuf}
 	 * argument made from it has its own reference
+	 * @param sent how the caller has sent the arguments
 	 * @param arguments the arguments to fill in, by position. An omissible one that was
 	 * not sent becomes {@link KotlinDefaults#OMITTED}
 	 * @throws io.rpcnet.RpcException with INVALID_ARGUMENT if the payload cannot be
 	 * decoded
 	 */
-	public void decodeArguments(ByteBuf data, @Nullable Object[] arguments) {
-		if (this.arguments == null) {
-			return;
-		}
-		Object decoded = this.arguments.decode(data);
-		if (this.array && decoded instanceof Object[] read) {
-			for (int i = 0; i < read.length; i++) {
-				set(this.values.get(i), read[i], arguments);
-			}
-		}
-		else {
-			set(this.values.get(0), decoded, arguments);
-		}
-	}
-
-	private static void set(Parameter parameter, @Nullable Object value, @Nullable Object[] arguments) {
-		if (value == null && parameter.required()) {
-			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
-					"The parameter %s must not be null or missing.".formatted(display(parameter)));
-		}
-		arguments[parameter.position()] = value;
-	}
-
-	private static String display(Parameter parameter) {
-		return (parameter.name() != null) ? "'" + parameter.name() + "'" : PayloadNames.name(parameter);
+	public void decodeArguments(ByteBuf data, ArgumentForm sent, @Nullable Object[] arguments) {
+		this.arguments.decode(data, sent, arguments);
 	}
 
 	/**

@@ -117,7 +117,8 @@ final class ForwardedContract {
 	ClientMethod method(CallMetadata request, @Nullable String dataMimeType, Interaction interaction,
 			MethodCodec codec) {
 		return new ClientMethod(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
-				new RouteMetadata(request.route(), request.version(), dataMimeType, request.repeatable()),
+				new RouteMetadata(request.route(), request.version(), dataMimeType, request.repeatable(),
+						request.arguments()),
 				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, this.workers,
 						request.route(), request.version(), interaction == Interaction.FIRE_AND_FORGET),
 				request.repeatable() ? this.repeatable : this.settings, List.of(),

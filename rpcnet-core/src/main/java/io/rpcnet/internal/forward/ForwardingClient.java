@@ -31,6 +31,7 @@ import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.TraceParent;
 import io.rpcnet.internal.wire.WireErrors;
@@ -211,7 +212,7 @@ public final class ForwardingClient {
 				Objects.requireNonNull(this.codecs.get(interaction)));
 		if (exported && (this.routes.size() < MAX_ROUTES || knows(route))) {
 			Variant added = new Variant(version, request.metadata().fromRegion(), request.metadata().repeatable(),
-					dataMimeType, interaction, contract, prepared);
+					request.metadata().arguments(), dataMimeType, interaction, contract, prepared);
 			this.routes.merge(route, new Variant[] { added }, ForwardingClient::join);
 		}
 		return prepared;
@@ -273,18 +274,20 @@ public final class ForwardingClient {
 	 * @param version the version of the contract, or 0 for any
 	 * @param fromRegion whether the requests come from another region
 	 * @param repeatable whether the requests may be sent to several nodes
+	 * @param arguments how the requests carry their arguments
 	 * @param dataMimeType the format of the payloads
 	 * @param interaction the interaction of the request
 	 * @param contract the contract of the route
 	 * @param method sends the requests
 	 */
-	private record Variant(int version, boolean fromRegion, boolean repeatable, String dataMimeType,
-			Interaction interaction, ForwardedContract contract, ClientMethod method) {
+	private record Variant(int version, boolean fromRegion, boolean repeatable, ArgumentForm arguments,
+			String dataMimeType, Interaction interaction, ForwardedContract contract, ClientMethod method) {
 
 		boolean fits(ForwardedRequest request, Interaction requested) {
 			return this.interaction == requested && this.version == request.metadata().version()
 					&& this.fromRegion == request.metadata().fromRegion()
 					&& this.repeatable == request.metadata().repeatable()
+					&& this.arguments == request.metadata().arguments()
 					&& this.dataMimeType.equals(request.dataMimeType());
 		}
 

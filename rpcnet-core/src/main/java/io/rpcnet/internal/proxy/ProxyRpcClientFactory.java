@@ -212,8 +212,9 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		String contract = method.service();
 		CallSettings settings = own.of(method, Map.of());
 		return new ClientMethod(method, version, codec,
-				new RouteMetadata(method.route(), version, mimeType, settings.retry().allowsRetries()), selector,
-				settings, this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
+				new RouteMetadata(method.route(), version, mimeType, settings.retry().allowsRetries(),
+						codec.argumentForm()),
+				selector, settings, this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
 				this.tokens.ofRequests(contract, fixed), this.tokens.ofApplication(contract, fixed),
 				this.tokens.withholding().of(contract), budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET));

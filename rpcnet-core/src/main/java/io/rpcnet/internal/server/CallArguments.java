@@ -11,6 +11,7 @@ import reactor.core.publisher.Flux;
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
@@ -38,7 +39,7 @@ final class CallArguments {
 		ContractMethod method = call.serviceMethod().contractMethod();
 		@Nullable Object[] arguments = new Object[method.javaMethod().getParameterCount()];
 		try {
-			call.codec().decodeArguments(values, arguments);
+			call.codec().decodeArguments(values, call.argumentForm(), arguments);
 		}
 		catch (RpcException ex) {
 			throw call.log(ex);
@@ -64,7 +65,8 @@ final class CallArguments {
 	 */
 	static @Nullable Object[] read(ServerCall call, Payload first, Flux<Payload> payloads) {
 		ContractMethod method = call.serviceMethod().contractMethod();
-		boolean valuesFirst = !method.values().isEmpty();
+		ArgumentForm sent = call.argumentForm();
+		boolean valuesFirst = sent == ArgumentForm.ARRAY || (sent != ArgumentForm.NONE && !method.values().isEmpty());
 		boolean itemFirst = !valuesFirst && first.sliceData().isReadable();
 		@Nullable Object[] arguments = read(call, valuesFirst ? first.sliceData() : Unpooled.EMPTY_BUFFER);
 		ValueCodec codec = call.codec().item();

@@ -30,6 +30,7 @@ import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CallerContexts;
+import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.service.RpcServerInterceptor;
@@ -228,6 +229,10 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	MethodCodec codec() {
 		return opened(this.codec);
+	}
+
+	ArgumentForm argumentForm() {
+		return opened(this.metadata).arguments();
 	}
 
 	ServerRuntime runtime() {

@@ -39,13 +39,14 @@ import io.rpcnet.RpcException;
  * executed it
  * @param defaultTimeout whether the remaining time of a one-way call is only the default,
  * and so does not limit a handler that has started
+ * @param arguments how the request carries its arguments
  * @see RouteMetadata
  * @see "RSocket extensions: Composite Metadata, Routing, Per-Stream Data MIME Types"
  */
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
 		@Nullable Duration remaining, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
-		boolean fromRegion, boolean oneWay, boolean repeatable, boolean defaultTimeout) {
+		boolean fromRegion, boolean oneWay, boolean repeatable, boolean defaultTimeout, ArgumentForm arguments) {
 
 	/**
 	 * The MIME type of composite metadata, the only supported type.

@@ -75,6 +75,8 @@ final class CallMetadataReader {
 
 	private boolean defaultTimeout;
 
+	private ArgumentForm arguments = ArgumentForm.UNKNOWN;
+
 	CallMetadataReader(byte[] bytes, RouteNames known) {
 		this.bytes = bytes;
 		this.known = known;
@@ -88,7 +90,8 @@ final class CallMetadataReader {
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remaining,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
-				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.defaultTimeout);
+				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.defaultTimeout,
+				this.arguments);
 	}
 
 	private int entry(int start, int end) {
@@ -184,6 +187,9 @@ final class CallMetadataReader {
 			}
 			else if (tagEnd - tag == 1 && this.bytes[tag] == CallMetadata.REPEATABLE_TAG) {
 				this.repeatable = true;
+			}
+			else if (tagEnd - tag == ArgumentForm.TAG_BYTES && this.bytes[tag] == 'a' && this.bytes[tag + 1] == '=') {
+				this.arguments = ArgumentForm.ofCode(this.bytes[tag + 2]);
 			}
 			position = tagEnd;
 		}

@@ -54,7 +54,7 @@ public final class RouteMetadata {
 	 * @param dataMimeType the format of the payloads, or null for the connection's
 	 */
 	public RouteMetadata(String route, int version, @Nullable String dataMimeType) {
-		this(route, version, dataMimeType, false);
+		this(route, version, dataMimeType, false, ArgumentForm.UNKNOWN);
 	}
 
 	/**
@@ -63,12 +63,15 @@ public final class RouteMetadata {
 	 * @param version the contract's version, or 0 to name none
 	 * @param dataMimeType the format of the payloads, or null for the connection's
 	 * @param repeatable whether a director may send the requests to several nodes
+	 * @param arguments how the requests carry their arguments
 	 */
-	public RouteMetadata(String route, int version, @Nullable String dataMimeType, boolean repeatable) {
+	public RouteMetadata(String route, int version, @Nullable String dataMimeType, boolean repeatable,
+			ArgumentForm arguments) {
 		ByteBuf out = Unpooled.buffer();
 		byte[] name = route.getBytes(StandardCharsets.UTF_8);
 		byte[] tag = (CallMetadata.VERSION_TAG + version).getBytes(StandardCharsets.US_ASCII);
-		int length = 1 + name.length + ((version > 0) ? 1 + tag.length : 0) + (repeatable ? 2 : 0);
+		int length = 1 + name.length + ((version > 0) ? 1 + tag.length : 0) + (repeatable ? 2 : 0)
+				+ ((arguments != ArgumentForm.UNKNOWN) ? 1 + ArgumentForm.TAG_BYTES : 0);
 		out.writeByte(CallMetadata.WELL_KNOWN | CallMetadata.ROUTING).writeMedium(length);
 		out.writeByte(name.length).writeBytes(name);
 		if (version > 0) {
@@ -76,6 +79,9 @@ public final class RouteMetadata {
 		}
 		if (repeatable) {
 			out.writeByte(1).writeByte(CallMetadata.REPEATABLE_TAG);
+		}
+		if (arguments != ArgumentForm.UNKNOWN) {
+			arguments.writeTag(out);
 		}
 		if (dataMimeType != null) {
 			writeDataMimeType(out, dataMimeType);

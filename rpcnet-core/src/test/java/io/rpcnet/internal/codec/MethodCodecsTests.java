@@ -23,6 +23,7 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.wire.ArgumentForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -98,7 +99,8 @@ class MethodCodecsTests {
 		for (String mimeType : List.of("application/cbor", "application/json")) {
 			MethodCodec codec = codecs("rawInArray").find(mimeType);
 			Object[] arguments = new Object[2];
-			codec.decodeArguments(codec.encodeArguments(new Object[] { "a", new byte[] { 1 } }), arguments);
+			codec.decodeArguments(codec.encodeArguments(new Object[] { "a", new byte[] { 1 } }), ArgumentForm.ARRAY,
+					arguments);
 			assertThat(arguments).containsExactly("a", new byte[] { 1 });
 		}
 	}
@@ -118,7 +120,7 @@ class MethodCodecsTests {
 			String json) {
 		MethodCodec codec = codecs(method).find(format.codec().mimeType());
 		return assertThatExceptionOfType(RpcException.class)
-			.isThrownBy(() -> codec.decodeArguments(format.parse(json), new Object[2]));
+			.isThrownBy(() -> codec.decodeArguments(format.parse(json), ArgumentForm.UNKNOWN, new Object[2]));
 	}
 
 	@Test

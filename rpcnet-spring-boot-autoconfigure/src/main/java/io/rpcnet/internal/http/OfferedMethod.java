@@ -20,6 +20,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.schema.Keywords;
+import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
@@ -55,9 +56,11 @@ record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, Map<Str
 		}
 		String route = contract + "." + entry.name();
 		boolean idempotent = Boolean.TRUE.equals(entry.idempotent());
+		ArgumentForm form = ArgumentForm.of(names.size(), isRaw(entry.request()));
 		return new OfferedMethod(entry, Objects.requireNonNull(interaction(entry)), schemas,
-				new NamedArguments(parameters, json), new RouteMetadata(route, version, null, idempotent),
-				new RouteMetadata(route, version, PayloadCodecs.STRICT_JSON, idempotent), isRaw(entry.response()));
+				new NamedArguments(parameters, json), new RouteMetadata(route, version, null, idempotent, form),
+				new RouteMetadata(route, version, PayloadCodecs.STRICT_JSON, idempotent, form),
+				isRaw(entry.response()));
 	}
 
 	/** Return why a method cannot be called over HTTP, or null if it can. */

@@ -22,6 +22,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
+import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
@@ -85,8 +86,9 @@ record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<ContractServers>
 		byte[] payload = (call.arguments() != null) ? call.arguments().getBytes(StandardCharsets.UTF_8) : new byte[0];
 		Flux<byte[]> items = this.nodes.others()
 			.get()
-			.call(node, new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON), payload, call.stream(),
-					(names) -> requireAllowed(node, call.contract(), names));
+			.call(node,
+					new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON, false, ArgumentForm.DESCRIBED),
+					payload, call.stream(), (names) -> requireAllowed(node, call.contract(), names));
 		return items.materialize()
 			.take(CallResult.MAX_ITEMS + 1)
 			.takeUntilOther(Mono.delay(TIME_LIMIT))

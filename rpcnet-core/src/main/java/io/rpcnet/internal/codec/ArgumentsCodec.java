@@ -1,0 +1,176 @@
+package io.rpcnet.internal.codec;
+
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ObjectUtils;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.cbor.Defaults;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.ContractMethod.Parameter;
+import io.rpcnet.internal.contract.KotlinDefaults;
+import io.rpcnet.internal.wire.ArgumentForm;
+
+/**
+ * Encodes and decodes the arguments of one method in one format. A single value is the
+ * whole payload. Several values are an array, and so are the values before a stream, even
+ * a single one.
+ * <p>
+ * It also decodes the other {@link ArgumentForm forms}, so that a parameter can be
+ * appended to any method.
+ */
+final class ArgumentsCodec {
+
+	/** More than an empty list, or a list of one null, takes in CBOR and JSON. */
+	private static final int SHORT_LIST_BYTES = 8;
+
+	private final List<Parameter> values;
+
+	private final ArgumentForm form;
+
+	private final @Nullable ValueCodec declared;
+
+	/**
+	 * Reads the first argument alone if the method has several, or else from an array.
+	 */
+	private final Lazy<Optional<ValueCodec>> other;
+
+	private final boolean json;
+
+	private final boolean firstIsList;
+
+	ArgumentsCodec(ContractMethod method, PayloadCodec format) {
+		List<Type> types = method.values().stream().map(Parameter::type).toList();
+		Class<?> first = types.isEmpty() ? void.class : ResolvableType.forType(types.get(0)).toClass();
+		boolean array = types.size() > 1 || (method.stream() != null && !types.isEmpty());
+		this.values = method.values();
+		this.form = array ? ArgumentForm.ARRAY : ArgumentForm.of(types.size(), PayloadCodecs.isRaw(first));
+		this.declared = types.isEmpty() ? null : codec(types, array, format);
+		this.other = new Lazy<>(() -> optionalCodec(types, !array, format));
+		this.json = format.mimeType().equals(PayloadCodecs.JSON);
+		this.firstIsList = array && method.stream() == null && !PayloadCodecs.isRaw(first)
+				&& (first.isArray() || Iterable.class.isAssignableFrom(first));
+		// An application's own format must not be asked for codecs after startup
+		if (!(format instanceof DefaultFormat) && !types.isEmpty()) {
+			this.other.get();
+		}
+	}
+
+	private static ValueCodec codec(List<Type> types, boolean array, PayloadCodec format) {
+		ValueCodec raw = RawCodec.ofArgument(types.get(0));
+		return array ? format.array(types) : (raw != null) ? raw : format.value(types.get(0));
+	}
+
+	private static Optional<ValueCodec> optionalCodec(List<Type> types, boolean array, PayloadCodec format) {
+		try {
+			return Optional.of(codec(types, array, format));
+		}
+		catch (RuntimeException ex) {
+			// Then no caller can send this form in this format
+			return Optional.empty();
+		}
+	}
+
+	ArgumentForm form() {
+		return this.form;
+	}
+
+	/** Return the codec of the method's own form, or null if it has no values. */
+	@Nullable ValueCodec declared() {
+		return this.declared;
+	}
+
+	ByteBuf encode(@Nullable Object[] arguments) {
+		if (this.declared == null) {
+			return Unpooled.EMPTY_BUFFER;
+		}
+		return this.declared
+			.encode((this.form == ArgumentForm.ARRAY) ? pick(arguments) : arguments[this.values.get(0).position()]);
+	}
+
+	private @Nullable Object[] pick(@Nullable Object[] arguments) {
+		@Nullable Object[] picked = new Object[this.values.size()];
+		for (int i = 0; i < picked.length; i++) {
+			picked[i] = arguments[this.values.get(i).position()];
+		}
+		return picked;
+	}
+
+	void decode(ByteBuf data, ArgumentForm sent, @Nullable Object[] arguments) {
+		if (this.declared == null) {
+			return;
+		}
+		boolean array = this.form == ArgumentForm.ARRAY;
+		ValueCodec alternative = hasOtherForm(data, sent) ? this.other.get().orElse(null) : null;
+		int count = 0;
+		if (alternative != null) {
+			count = read(alternative.decode(data), !array, arguments);
+		}
+		else if (sent != ArgumentForm.NONE || this.declared.readsEmpty()) {
+			count = read(this.declared.decode(data), array, arguments);
+		}
+		for (int i = count; i < this.values.size(); i++) {
+			Parameter missing = this.values.get(i);
+			set(missing, missing.omissible() ? KotlinDefaults.OMITTED
+					: Defaults.of(ResolvableType.forType(missing.type()).toClass()), arguments);
+		}
+	}
+
+	private boolean hasOtherForm(ByteBuf data, ArgumentForm sent) {
+		return switch (sent) {
+			case ARRAY -> this.form != ArgumentForm.ARRAY;
+			case VALUE -> this.form == ArgumentForm.ARRAY;
+			// Otherwise, the caller has encoded the array itself
+			case BYTES -> this.form == ArgumentForm.ARRAY && PayloadCodecs.isRaw(this.values.get(0).type());
+			case UNKNOWN -> this.firstIsList && data.readableBytes() <= SHORT_LIST_BYTES && isShortList(data);
+			case NONE, DESCRIBED -> false;
+		};
+	}
+
+	// As an array of arguments, the only argument of an older caller would become null
+	private boolean isShortList(ByteBuf data) {
+		try {
+			Object value = this.other.get().map((single) -> single.decode(data.slice())).orElse(null);
+			Object[] items = (value instanceof Collection<?> list) ? list.toArray() : ObjectUtils.toObjectArray(value);
+			// Older HTTP gateways send [null] for an argument that is null
+			return value != null && (items.length == 0 || (items.length == 1 && items[0] == null && !this.json));
+		}
+		catch (RuntimeException ex) {
+			return false;
+		}
+	}
+
+	private int read(@Nullable Object decoded, boolean array, @Nullable Object[] arguments) {
+		if (array && decoded instanceof Object[] read) {
+			for (int i = 0; i < read.length; i++) {
+				set(this.values.get(i), read[i], arguments);
+			}
+			return read.length;
+		}
+		set(this.values.get(0), decoded, arguments);
+		return 1;
+	}
+
+	private static void set(Parameter parameter, @Nullable Object value, @Nullable Object[] arguments) {
+		if (value == null && parameter.required()) {
+			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
+					"The parameter %s must not be null or missing.".formatted(display(parameter)));
+		}
+		arguments[parameter.position()] = value;
+	}
+
+	private static String display(Parameter parameter) {
+		return (parameter.name() != null) ? "'" + parameter.name() + "'" : PayloadNames.name(parameter);
+	}
+
+}
