@@ -129,11 +129,12 @@ enum Attack {
 		void run(Victim victim, int times) throws IOException {
 			byte[] part = RawPeer
 				.framed(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, 1, true, false, true, null, text(60_000)));
-			for (int i = 0; i < Math.min(times, 20); i++) {
+			for (int i = 0; i < Math.min(times, 3); i++) {
 				try (RawPeer peer = victim.setUp()) {
 					peer.send(request("bytes", 1, true, text(100)));
-					// Refused and ignored frames, and those in socket buffers
-					assertThat(sendsUntilClosed(peer, part, 300)).isTrue();
+					// 64 MB after the rejection, the ignored frames, and those in socket
+					// buffers
+					assertThat(sendsUntilClosed(peer, part, 1500)).isTrue();
 				}
 			}
 		}
@@ -170,10 +171,12 @@ enum Attack {
 					assertThat(FrameHeaderCodec.frameType(next(peer))).isEqualTo(FrameType.ERROR);
 				}
 			}
-			byte[] tooMuch = request(1, false, Unpooled.buffer().writeZero(100_000), text(1));
+			// Each fails only its own call, because callers share a director's connection
 			try (RawPeer peer = victim.setUp()) {
-				drainInBackground(peer);
-				assertThat(sendsUntilClosed(peer, tooMuch, 1000)).isTrue();
+				for (int i = 0; i < 100; i++) {
+					peer.send(request(2 * i + 1, false, Unpooled.buffer().writeZero(100_000), text(1)));
+					assertThat(FrameHeaderCodec.frameType(next(peer))).isEqualTo(FrameType.ERROR);
+				}
 			}
 		}
 

@@ -1,3 +1,0 @@
-spring:
-  main:
-    keep-alive: true
