@@ -23,11 +23,11 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
-import tools.jackson.databind.JacksonModule;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.balancer.Balancing;
 import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.balancer.NodeConnections;
@@ -43,6 +43,7 @@ import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.client.FutureThreads;
 import io.rpcnet.internal.client.TokenSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
+import io.rpcnet.internal.codec.ApplicationJackson;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
@@ -73,7 +74,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
  */
 @AutoConfiguration(after = TransportAutoConfiguration.class, afterName = "io.rpcnet.cluster.ClusterAutoConfiguration")
 @LazyUnlessSet(ContractSettingsReader.CLIENT)
-@EnableConfigurationProperties({ RpcClientProperties.class, NodeProperties.class })
+@EnableConfigurationProperties({ RpcClientProperties.class, NodeProperties.class, SerializationProperties.class })
 public final class RpcClientAutoConfiguration {
 
 	// Not lazy, so that settings of unknown contracts fail at startup, even where the
@@ -178,10 +179,9 @@ public final class RpcClientAutoConfiguration {
 	RpcClientFactory rpcClientFactory(NodeConnections connections, ClientSettings settings,
 			ObjectProvider<PayloadCodec> codecs, ObjectProvider<RpcClientInterceptor> interceptors,
 			ObjectProvider<CallMonitor> monitors, ObjectProvider<CallTracer> tracers, ClientTokens tokens,
-			ConfigurableApplicationContext application, ObjectProvider<JacksonModule> modules,
-			ObjectProvider<Regions> regions) {
+			ConfigurableApplicationContext application, ObjectProvider<Regions> regions) {
 		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections,
-				PayloadCodecs.with(codecs.orderedStream().toList(), () -> modules.orderedStream().toList()), settings,
+				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(application)), settings,
 				interceptors.orderedStream().toList(), CallMonitor.of(monitors.orderedStream().toList()),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null), tokens,
 				regions.getIfAvailable());

@@ -19,18 +19,19 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
-import tools.jackson.databind.JacksonModule;
 
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.codec.ApplicationJackson;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
@@ -78,7 +79,8 @@ import io.rpcnet.transport.TransportAutoConfiguration;
  */
 @AutoConfiguration(before = TransportAutoConfiguration.class)
 @ConditionalOnRpcServer
-@EnableConfigurationProperties({ HandlerProperties.class, ServerProperties.class, NodeProperties.class })
+@EnableConfigurationProperties({ HandlerProperties.class, ServerProperties.class, NodeProperties.class,
+		SerializationProperties.class })
 @ImportRuntimeHints({ BuiltInRuntimeHints.class, NodeRuntimeHints.class })
 public final class RpcServiceAutoConfiguration {
 
@@ -95,16 +97,15 @@ public final class RpcServiceAutoConfiguration {
 	RouteTable rpcRouteTable(ConfigurableListableBeanFactory beans, ObjectProvider<PayloadCodec> codecs,
 			@Qualifier("rpcHandlerScheduler") Scheduler handlers, ObjectProvider<ClusterReadiness> readiness,
 			ApplicationContext application, ObjectProvider<TlsContexts> tlsContexts, ServerProperties server,
-			ObjectProvider<CallMonitor> monitors, ObjectProvider<JacksonModule> modules,
-			ObjectProvider<RouteForwarder> forwarders, ObjectProvider<NodeReport> report,
-			ObjectProvider<NodeControl> control, ObjectProvider<OtherNodes> others) {
+			ObjectProvider<CallMonitor> monitors, ObjectProvider<RouteForwarder> forwarders,
+			ObjectProvider<NodeReport> report, ObjectProvider<NodeControl> control, ObjectProvider<OtherNodes> others) {
 		if (server.ssl().enabled()) {
 			tlsContexts.ifAvailable(TlsContexts::openAhead);
 		}
 		List<ServiceBean> services = ServiceBeans.in(beans);
 		NonServiceBeans.check(beans, services);
 		RouteTable routes = new RouteTable(services,
-				PayloadCodecs.with(codecs.orderedStream().toList(), () -> modules.orderedStream().toList()), handlers,
+				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(beans)), handlers,
 				CallMonitor.of(monitors.orderedStream().toList()));
 		routes.addBuiltIn(new HealthService(application.getEnvironment().getProperty("spring.application.version"),
 				() -> Duration.ofMillis(System.currentTimeMillis() - application.getStartupDate()),

@@ -30,7 +30,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * be sent.
  */
 @Tag("whole")
-@Tag("whole")
 @ExtendWith(OutputCaptureExtension.class)
 class WebPayloadTests {
 
@@ -44,13 +43,10 @@ class WebPayloadTests {
 	@Test
 	void warningsSayWhatToUseInstead(CapturedOutput output) {
 		try (ConfigurableApplicationContext application = start(StockService.class)) {
-			assertThat(output)
-				.contains("Calls to 'shop.Stock.find' will fail", "a record with the page number and the page size",
-						"Clients that declare 'shop.Stock.all'", "a record with the items and their total number",
-						"Calls to 'shop.Stock.price' will fail", "List the module's class in META-INF/services")
-				.doesNotContain("Calls to 'shop.Stock.all' will fail");
 			application.getBean(RpcClientFactory.class).create(Stock.class);
-			assertThat(output).contains("Calls to 'shop.Stock.all' will fail");
+			assertThat(output)
+				.contains("Calls to 'shop.Stock.price' will fail", "rpcnet.serialization.apply-modules-and-views")
+				.doesNotContain("'shop.Stock.all'", "'shop.Stock.find'");
 		}
 	}
 

@@ -3,7 +3,6 @@ package io.rpcnet.internal.codec;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
@@ -20,27 +19,29 @@ import io.rpcnet.internal.cbor.PlainShapeFinder;
  * wait until all of Jackson is loaded. Jackson handles all other types, and unusual
  * payloads of plain ones.
  */
-public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec> jackson) implements DefaultFormat {
+public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec> jackson,
+		HiddenFields hidden) implements DefaultFormat {
 
 	/**
 	 * Create the format.
-	 * @param beans finds Jackson modules that are beans. The format does not use them,
-	 * and its messages say so when one would help
 	 */
-	public static CborPayloadCodec of(Supplier<List<JacksonModule>> beans) {
+	public static CborPayloadCodec of(ApplicationJackson application) {
 		// Any Jackson module may change how a type is written and read
 		boolean plain = ServiceLoader.load(JacksonModule.class, ClassUtils.getDefaultClassLoader())
 			.stream()
 			.findAny()
 			.isEmpty();
 		// Finding modules reads files, which event loops must not do
-		return new CborPayloadCodec(plain,
-				new Lazy<>(() -> JacksonPayloadCodec.cbor(plain ? List.of() : JacksonMappers.findModules(), beans)));
+		return new CborPayloadCodec(plain && !application.isCustomized(),
+				new Lazy<>(
+						() -> JacksonPayloadCodec.cbor(plain ? List.of() : JacksonMappers.findModules(), application)),
+				new HiddenFields(application));
 	}
 
 	@Override
 	public DefaultFormat with(PayloadNames names) {
-		return new CborPayloadCodec(this.knowsPlainTypes, new Lazy<>(() -> this.jackson.get().with(names)));
+		return new CborPayloadCodec(this.knowsPlainTypes, new Lazy<>(() -> this.jackson.get().with(names)),
+				this.hidden);
 	}
 
 	@Override
@@ -73,6 +74,7 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 	@Override
 	public void prepare() {
 		this.jackson.get().prepare();
+		this.hidden.check(this.jackson.get().mapper());
 	}
 
 }

@@ -13,6 +13,7 @@ import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.ReflectionHints;
+import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.Contract;
@@ -57,6 +58,16 @@ public final class ContractHints {
 		}
 		addPermittedSubtypes(bound, contract.type().getClassLoader());
 		bind(bound, hints);
+	}
+
+	/** Register the proxies of a contract's projections, and the models of its pages. */
+	public static void registerSpringData(Contract contract, RuntimeHints hints) {
+		PayloadCodecs.classesIn(List.of(contract))
+			.filter(Projections::isProjection)
+			.forEach(hints.proxies()::registerJdkProxy);
+		if (PayloadModule.SPRING_DATA_PRESENT) {
+			bind(List.copyOf(SpringDataTypes.models()), hints.reflection());
+		}
 	}
 
 	private static void register(DeclaredError error, ReflectionHints hints, Set<Type> bound) {

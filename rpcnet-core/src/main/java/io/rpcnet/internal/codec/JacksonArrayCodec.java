@@ -2,6 +2,7 @@ package io.rpcnet.internal.codec;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -41,8 +42,8 @@ public final class JacksonArrayCodec implements JacksonCodec {
 		this.failures = new JacksonFailures(format.mimeType(),
 				types.stream().map(JacksonFormat::display).collect(Collectors.joining(", ", "[", "]")));
 		this.writers = types.stream().map(format::writer).toList();
-		this.readers = types.stream()
-			.map((type) -> format.reader(type).without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS))
+		this.readers = IntStream.range(0, types.size())
+			.mapToObj((i) -> format.reader(types.get(i), i).without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS))
 			.toList();
 	}
 

@@ -27,32 +27,46 @@ import tools.jackson.databind.SerializationFeature;
  * @param check throws a {@link StreamReadException} for payloads that Jackson must not
  * parse
  * @param names what messages call the payloads
+ * @param application the application's configuration
  * @param informed a mapper that also uses the application's module beans, to find out
  * whether one would help; the same mapper if there are none
  */
 record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> check, PayloadNames names,
-		Supplier<ObjectMapper> informed) {
+		ApplicationJackson application, Supplier<ObjectMapper> informed) {
 
 	static final int INITIAL_CAPACITY = 256;
 
-	private static final String MODULE_BEAN = "it is supported only by a Jackson module bean, and module "
-			+ "beans apply only to HTTP. List the module's class in "
-			+ "META-INF/services/tools.jackson.databind.JacksonModule";
+	/** The attribute with which a reader of requests limits the size of pages. */
+	static final String MAX_PAGE_SIZE = "rpcnet.max-page-size";
+
+	private static final String MODULE_BEAN = "it is supported only by a Jackson module bean. Set "
+			+ "'rpcnet.serialization.apply-modules-and-views' to true, or add the module with an RpcMapperCustomizer";
 
 	ObjectWriter writer(JavaType type) {
-		ObjectWriter writer = this.mapper.writer();
+		ObjectWriter writer = this.mapper.writer().withView(this.names.result() ? view(0) : null);
 		// For a polymorphic type, Jackson drops a serializer that it has fetched early
 		return DeclaredType.writer(
 				SealedSerializers.handles(type) ? writer.without(SerializationFeature.EAGER_SERIALIZER_FETCH) : writer,
 				type);
 	}
 
-	ObjectReader reader(JavaType type) {
-		return UnknownFields.reader(this.mapper.readerFor(type), this.names.contract());
+	/** Return the reader of the value with an index in the payload. */
+	ObjectReader reader(JavaType type, int index) {
+		ObjectReader reader = UnknownFields.reader(this.mapper.readerFor(type), this.names.contract());
+		return this.names.result() ? reader
+				: reader.withView(view(index)).withAttribute(MAX_PAGE_SIZE, this.application.maxPageSize());
+	}
+
+	private @Nullable Class<?> view(int index) {
+		return this.application.appliesViews() ? this.names.views().apply(index) : null;
+	}
+
+	JacksonFormat with(ObjectMapper other) {
+		return new JacksonFormat(this.mimeType, other, this.check, this.names, this.application, this.informed);
 	}
 
 	JacksonFormat with(PayloadNames names) {
-		return new JacksonFormat(this.mimeType, this.mapper, this.check, names, this.informed);
+		return new JacksonFormat(this.mimeType, this.mapper, this.check, names, this.application, this.informed);
 	}
 
 	JsonParser parser(ByteBuf data) {

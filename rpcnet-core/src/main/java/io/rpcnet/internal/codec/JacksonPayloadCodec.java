@@ -3,7 +3,6 @@ package io.rpcnet.internal.codec;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -25,55 +24,46 @@ import io.rpcnet.internal.cbor.CborValueCodec;
  * @see "RFC 8259, The JavaScript Object Notation"
  */
 public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector, LostContent lostContent,
-		List<JacksonModule> modules, Supplier<List<JacksonModule>> beans) implements DefaultFormat {
+		List<JacksonModule> modules, ObjectMapper standard) implements DefaultFormat {
 
-	private static JacksonPayloadCodec of(String mimeType, ObjectMapper mapper, List<JacksonModule> modules,
-			Supplier<List<JacksonModule>> beans, Consumer<ByteBuf> check) {
-		JacksonFormat format = new JacksonFormat(mimeType, mapper, check, PayloadNames.NONE,
-				new Lazy<>(() -> informed(mapper, beans)));
-		return new JacksonPayloadCodec(format, new TypeInspector(mapper), new LostContent(mapper), modules, beans);
-	}
-
-	private static ObjectMapper informed(ObjectMapper mapper, Supplier<List<JacksonModule>> beans) {
-		try {
-			List<JacksonModule> found = beans.get();
-			return found.isEmpty() ? mapper : mapper.rebuild().addModules(found).build();
-		}
-		catch (RuntimeException ex) {
-			// A bean may need what is being created now. It would only improve a message
-			return mapper;
-		}
+	private static JacksonPayloadCodec of(String mimeType, ObjectMapper standard, List<JacksonModule> modules,
+			ApplicationJackson application, Consumer<ByteBuf> check) {
+		ObjectMapper mapper = application.customize(standard);
+		JacksonFormat format = new JacksonFormat(mimeType, mapper, check, PayloadNames.NONE, application,
+				new Lazy<>(() -> application.withModuleBeans(mapper)));
+		return new JacksonPayloadCodec(format, new TypeInspector(mapper), new LostContent(mapper), modules, standard);
 	}
 
 	/**
 	 * Create the CBOR format.
-	 * @param modules the modules that it uses
-	 * @param beans finds modules that are beans, which it does not use, although the
-	 * application may expect it
+	 * @param modules the modules on the classpath
 	 */
-	static JacksonPayloadCodec cbor(List<JacksonModule> modules, Supplier<List<JacksonModule>> beans) {
-		return of(PayloadCodecs.CBOR, JacksonMappers.cbor(modules), modules, beans, CborTags::requireFew);
+	static JacksonPayloadCodec cbor(List<JacksonModule> modules, ApplicationJackson application) {
+		return of(PayloadCodecs.CBOR, JacksonMappers.cbor(modules), modules, application, CborTags::requireFew);
 	}
 
 	/**
 	 * Create the JSON format with the same modules. Finding them again would read files.
 	 */
 	JacksonPayloadCodec asJson() {
-		return of(PayloadCodecs.JSON, JacksonMappers.json(this.modules), this.modules, this.beans, (data) -> {
-		});
+		return of(PayloadCodecs.JSON, JacksonMappers.json(this.modules), this.modules, this.format.application(),
+				(data) -> {
+				});
 	}
 
 	/** Return this format with the checks of {@link StrictValues}. */
 	JacksonPayloadCodec strict() {
-		JacksonFormat strict = new JacksonFormat(mimeType(), StrictValues.mapper(mapper()), this.format.check(),
-				this.format.names(), this.format.informed());
-		return new JacksonPayloadCodec(strict, this.inspector, this.lostContent, this.modules, this.beans);
+		return with(this.format.with(StrictValues.mapper(mapper())));
+	}
+
+	private JacksonPayloadCodec with(JacksonFormat other) {
+		return new JacksonPayloadCodec(other, this.inspector, this.lostContent, this.modules, this.standard);
 	}
 
 	@Override
 	public JacksonPayloadCodec with(PayloadNames names) {
-		return new JacksonPayloadCodec(this.format.with(names), this.inspector, this.lostContent, this.modules,
-				this.beans);
+		// Other nodes and the CLI do not have the application's configuration
+		return with((names.isBuiltIn() ? this.format.with(this.standard) : this.format).with(names));
 	}
 
 	@Override
@@ -129,7 +119,9 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 
 	private JavaType inspected(Type type) {
 		JavaType constructed = this.format.mapper().constructType(type);
-		this.lostContent.add(this.inspector.inspect(constructed));
+		if (!this.format.names().isBuiltIn()) {
+			this.lostContent.add(this.inspector.inspect(constructed));
+		}
 		return constructed;
 	}
 

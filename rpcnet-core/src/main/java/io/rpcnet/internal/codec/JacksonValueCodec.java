@@ -31,7 +31,7 @@ final class JacksonValueCodec implements JacksonCodec {
 		this.type = type;
 		this.failures = new JacksonFailures(format.mimeType(), JacksonFormat.display(type));
 		this.writer = format.writer(type);
-		this.reader = format.reader(type);
+		this.reader = format.reader(type, 0);
 	}
 
 	@Override

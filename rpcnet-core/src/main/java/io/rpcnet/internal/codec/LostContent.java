@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -16,17 +17,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.BeanDescription;
-import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.PropertyWriter;
@@ -36,7 +40,8 @@ import tools.jackson.databind.ser.impl.UnknownSerializer;
 /**
  * Compares what Jackson writes of a class with what it reads back, and warns about
  * content that would be lost: Jackson reports nothing, as it ignores fields that it does
- * not know. A getter that computes its value loses nothing.
+ * not know. A getter loses nothing if all fields of its class arrive, because it then
+ * computes the same value for the receiver.
  * <p>
  * This takes time, so the types are only collected at start.
  */
@@ -73,7 +78,7 @@ final class LostContent {
 	synchronized void check() {
 		for (JavaType type = this.waiting.poll(); type != null; type = this.waiting.poll()) {
 			Class<?> raw = type.getRawClass();
-			if (type.isConcrete() && !type.isEnumType() && !type.isPrimitive() && !type.isArrayType()
+			if (!type.isEnumType() && !type.isPrimitive() && !type.isArrayType()
 					&& !Throwable.class.isAssignableFrom(raw) && raw != Object.class && this.checked.add(raw)) {
 				check(type);
 			}
@@ -82,13 +87,16 @@ final class LostContent {
 
 	private void check(JavaType type) {
 		try {
-			ValueSerializer<?> writer = this.mapper._serializationContext().findRootValueSerializer(type);
+			TypeInspector.subtypes(this.mapper, type)
+				.filter((subtype) -> !this.checked.contains(subtype.getRawClass()))
+				.forEach((subtype) -> add(new TypeInspector(this.mapper).inspect(subtype)));
+			ValueSerializer<?> writer = this.mapper._serializationContext().findContentValueSerializer(type, null);
 			boolean bean = writer instanceof BeanSerializerBase;
 			if (type.isContainerType()) {
 				checkContainer(type.getRawClass(), bean);
 			}
 			else if ((bean || writer instanceof UnknownSerializer) && this.mapper._deserializationContext()
-				.findRootValueDeserializer(type) instanceof BeanDeserializerBase reader) {
+				.findContextualValueDeserializer(type, null) instanceof BeanDeserializerBase reader) {
 				checkBean(type, properties(writer), reader);
 			}
 		}
@@ -131,14 +139,24 @@ final class LostContent {
 						+ "Use an array, a collection or a record instead", raw.getName());
 			}
 		}
-		else if (description.findAnySetterAccessor() == null) {
+		else if (reader.getValueInstantiator().canCreateUsingDefault()
+				|| reader.getValueInstantiator().canCreateFromObjectWith()) {
+			Object sample = read.values().stream().anyMatch(GetterOnlyCollections::fills) ? sample(raw, reader) : null;
+			read.values()
+				.removeIf((property) -> property.isIgnorable() || GetterOnlyCollections.skips(property, sample));
 			Map<String, SettableBeanProperty> unwritten = new LinkedHashMap<>(read);
 			unwritten.keySet().removeAll(written.keySet());
 			Map<String, PropertyWriter> unread = new LinkedHashMap<>(written);
 			unread.keySet().removeAll(read.keySet());
-			unread.keySet().removeAll(Objects.requireNonNullElse(description.getIgnoredPropertyNames(), Set.of()));
-			unread.values().forEach((property) -> checkUnread(description, property, unwritten.values(), reader));
-			if (unread.isEmpty()) {
+			read.values()
+				.forEach((property) -> property.findAliases(this.mapper.deserializationConfig())
+					.forEach((alias) -> unread.remove(alias.getSimpleName())));
+			if (reader.hasAnySetter()) {
+				unread.keySet().retainAll(description.getIgnoredPropertyNames());
+			}
+			Set<Field> unset = unsetFields(description, read.keySet(), reader);
+			unread.values().forEach((property) -> checkUnread(description, property, unwritten.values(), unset));
+			if (unread.isEmpty() && !reader.hasAnySetter()) {
 				unwritten.values().forEach((property) -> checkUnwritten(description, property));
 			}
 		}
@@ -170,11 +188,11 @@ final class LostContent {
 				|| (type.isRecord() && ClassUtils.hasMethod(type, field.getName()));
 	}
 
-	private void checkUnread(BeanDescription owner, PropertyWriter property, Collection<SettableBeanProperty> unwritten,
-			BeanDeserializerBase reader) {
+	private static void checkUnread(BeanDescription owner, PropertyWriter property,
+			Collection<SettableBeanProperty> unwritten, Set<Field> unset) {
 		Class<?> type = owner.getBeanClass();
 		Field field = FieldNames.ofProperty(owner, property.getName());
-		// Without a parameter of the same type, the getter computes its value
+
 		SettableBeanProperty renamed = unwritten.stream()
 			.filter((parameter) -> parameter.isCreatorProperty()
 					&& parameter.getType().getRawClass() == property.getType().getRawClass())
@@ -184,25 +202,51 @@ final class LostContent {
 			warn(type, property.getName(), "the constructor parameter is named '%s'".formatted(renamed.getName()),
 					"Use the same name, or add @JsonProperty");
 		}
-		else if (field != null && isMadeAnew(field, reader)) {
-			warn(type, field.getName(), "each new instance initializes the field with a new value",
-					"Add it to the constructor, or add a setter");
+		else if (field != null && unset.contains(field)) {
+			warn(type, field.getName(), "Jackson writes the property but does not read it",
+					"Add it to the constructor or add a setter, and remove READ_ONLY if it has that");
+		}
+		else if (field == null && !unset.isEmpty()) {
+			logger.warn(
+					"Values of {} may arrive without '{}', because Jackson writes the property but does not read it, and does not set the fields {}. "
+							+ "Add a setter, or name the getter after its field",
+					type.getName(), property.getName(), unset.stream().map(Field::getName).toList());
 		}
 	}
 
-	/**
-	 * Return whether the constructor without parameters gives a field another value each
-	 * time, such as a random id. A value that is always the same arrives.
-	 */
-	private boolean isMadeAnew(Field field, BeanDeserializerBase reader) {
-		if (!reader.getValueInstantiator().canCreateUsingDefault()) {
+	/** Return the fields whose values the receiver does not get. */
+	private Set<Field> unsetFields(BeanDescription owner, Set<String> read, BeanDeserializerBase reader) {
+		Set<Field> unset = new LinkedHashSet<>();
+		ReflectionUtils.doWithFields(owner.getBeanClass(), unset::add,
+				(field) -> !Modifier.isStatic(field.getModifiers()) && !field.getName().contains("$")
+						&& !Libraries.contain(field.getDeclaringClass()));
+		read.forEach((name) -> unset.remove(FieldNames.ofProperty(owner, name)));
+		unset.removeIf((field) -> field.isAnnotationPresent(JsonUnwrapped.class)
+				|| isConstant(field, owner.getBeanClass(), reader));
+		return unset;
+	}
+
+	/** Return whether each instance initializes a field with the same immutable value. */
+	private boolean isConstant(Field field, Class<?> type, BeanDeserializerBase reader) {
+		if (!Modifier.isFinal(field.getModifiers()) || !BeanUtils.isSimpleValueType(field.getType())
+				|| type.getDeclaredConstructors().length > 1) {
 			return false;
 		}
-		DeserializationContext context = this.mapper._deserializationContext();
+		Object sample = sample(type, reader);
 		ReflectionUtils.makeAccessible(field);
-		Object one = reader.getValueInstantiator().createUsingDefault(context);
-		Object other = reader.getValueInstantiator().createUsingDefault(context);
-		return !Objects.deepEquals(ReflectionUtils.getField(field, one), ReflectionUtils.getField(field, other));
+		return sample != null && Objects.equals(ReflectionUtils.getField(field, sample),
+				ReflectionUtils.getField(field, sample(type, reader)));
+	}
+
+	/**
+	 * Create an instance without content, or return null if its class needs arguments.
+	 */
+	private @Nullable Object sample(Class<?> type, BeanDeserializerBase reader) {
+		ValueInstantiator creator = reader.getValueInstantiator();
+		Object created = creator.canCreateUsingDefault()
+				? creator.createUsingDefault(this.mapper._deserializationContext()) : null;
+		// Otherwise, it is a builder
+		return type.isInstance(created) ? created : null;
 	}
 
 }

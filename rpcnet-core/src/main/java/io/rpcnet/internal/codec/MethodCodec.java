@@ -1,7 +1,6 @@
 package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -14,7 +13,7 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.ContractMethod.Parameter;
+import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.KotlinDefaults;
 import io.rpcnet.internal.wire.ArgumentForm;
 
@@ -37,20 +36,22 @@ public final class MethodCodec {
 
 	/**
 	 * Prepare the codecs of a method.
+	 * @param views the views of the handler, or null in a client
 	 * @throws IllegalArgumentException if the format cannot represent one of its types
 	 */
-	MethodCodec(ContractMethod method, PayloadCodec codec, MethodErrors errors) {
+	MethodCodec(ContractMethod method, PayloadCodec codec, MethodErrors errors, @Nullable JsonViews views) {
 		this.errors = errors;
 		this.mimeType = codec.mimeType();
-		PayloadCodec unnamed = named(codec, method, List.of());
-		this.arguments = new ArgumentsCodec(method, named(codec, method, method.values()));
-		this.item = (method.stream() != null) ? value(method.stream().type(), unnamed) : null;
-		this.result = (method.resultType() != null) ? result(method.resultType(), unnamed) : null;
+		this.arguments = new ArgumentsCodec(method, named(codec, PayloadNames.ofArguments(method, views)));
+		this.item = (method.stream() != null)
+				? value(method.stream().type(), named(codec, PayloadNames.ofItem(method, method.stream(), views)))
+				: null;
+		this.result = (method.resultType() != null)
+				? result(method.resultType(), named(codec, PayloadNames.ofResult(method, views))) : null;
 	}
 
-	private static PayloadCodec named(PayloadCodec codec, ContractMethod method, List<Parameter> parameters) {
-		return (codec instanceof DefaultFormat format) ? format.with(new PayloadNames(method.service(), parameters))
-				: codec;
+	private static PayloadCodec named(PayloadCodec codec, PayloadNames names) {
+		return (codec instanceof DefaultFormat format) ? format.with(names) : codec;
 	}
 
 	private static ValueCodec result(Type type, PayloadCodec codec) {
@@ -98,17 +99,6 @@ public final class MethodCodec {
 					obstacle(this.result, !server))
 			.filter(Objects::nonNull)
 			.forEach((obstacle) -> logger.warn("Calls to '{}' will fail. {}", route, obstacle));
-	}
-
-	/**
-	 * Log a warning if this node can encode the result, but clients with the same
-	 * contract cannot decode it.
-	 */
-	void checkClients(String route) {
-		String obstacle = obstacle(this.result, true);
-		if (obstacle != null) {
-			logger.warn("Clients that declare '{}' in the same way will fail. {}", route, obstacle);
-		}
 	}
 
 	private static @Nullable String obstacle(@Nullable ValueCodec codec, boolean reading) {

@@ -19,6 +19,7 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.log.Printable;
 
 /**
@@ -39,22 +40,36 @@ public final class MethodCodecs {
 
 	private final MethodErrors errors;
 
+	private final @Nullable JsonViews views;
+
+	/** Prepare the formats of a client's method. */
+	public MethodCodecs(ContractMethod method, List<PayloadCodec> codecs) {
+		this(method, codecs, null);
+	}
+
 	/**
 	 * Prepare the formats of a method.
 	 * @param method the method
 	 * @param codecs the available formats, the preferred one first
+	 * @param views the views of the handler, or null in a client
 	 * @throws FailureAnalyzedException if none of them can represent the method's types
 	 */
-	public MethodCodecs(ContractMethod method, List<PayloadCodec> codecs) {
+	public MethodCodecs(ContractMethod method, List<PayloadCodec> codecs, @Nullable JsonViews views) {
+		this.views = views;
 		MethodErrors errors = new MethodErrors(method, new DetailsCodec(codecs));
 		this.errors = errors;
-		codecs.forEach(
-				(codec) -> this.formats.put(codec.mimeType(), new Lazy<>(() -> Preparation.of(method, codec, errors))));
+		codecs.forEach((codec) -> this.formats.put(codec.mimeType(),
+				new Lazy<>(() -> Preparation.of(method, codec, errors, views))));
 		this.first = new Lazy<>(() -> first(method));
 		this.strictJson = new Lazy<>(() -> strictJson(method, codecs));
 		boolean builtIn = method.route().startsWith(Contract.BUILT_IN);
 		if (!builtIn) {
 			this.first.get();
+			for (PayloadCodec codec : codecs) {
+				if (codec instanceof CborPayloadCodec cbor) {
+					cbor.hidden().add(method, views);
+				}
+			}
 		}
 		codecs.stream().filter((codec) -> !mayWait(codec, builtIn)).forEach((codec) -> known(codec.mimeType()));
 		if (KotlinDetector.isKotlinReflectPresent() && !builtIn) {
@@ -66,7 +81,7 @@ public final class MethodCodecs {
 	private Preparation strictJson(ContractMethod method, List<PayloadCodec> codecs) {
 		for (PayloadCodec codec : codecs) {
 			if (codec instanceof LazyFormat json) {
-				return Preparation.of(method, json.strict().get(), this.errors);
+				return Preparation.of(method, json.strict().get(), this.errors, this.views);
 			}
 		}
 		return new Preparation(known(PayloadCodecs.JSON), null);
@@ -88,12 +103,7 @@ public final class MethodCodecs {
 	 */
 	public void check(ContractMethod method) {
 		if (!method.route().startsWith(Contract.BUILT_IN)) {
-			MethodCodec codec = this.first.get();
-			codec.check(Side.SERVER, method.route());
-			// Clients could read a page as a type of their own, but few declare one
-			if (Replacements.isPage(method.resultType())) {
-				codec.checkClients(method.route());
-			}
+			this.first.get().check(Side.SERVER, method.route());
 		}
 	}
 
@@ -190,9 +200,10 @@ public final class MethodCodecs {
 	 */
 	private record Preparation(@Nullable MethodCodec codec, @Nullable String reason) {
 
-		static Preparation of(ContractMethod method, PayloadCodec payloads, MethodErrors errors) {
+		static Preparation of(ContractMethod method, PayloadCodec payloads, MethodErrors errors,
+				@Nullable JsonViews views) {
 			try {
-				return new Preparation(new MethodCodec(method, payloads, errors), null);
+				return new Preparation(new MethodCodec(method, payloads, errors, views), null);
 			}
 			catch (IllegalArgumentException ex) {
 				return new Preparation(null, ex.getMessage());

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,7 +18,6 @@ import org.springframework.util.MimeType;
 import org.springframework.util.MimeTypeUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.JacksonIOException;
-import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.exc.MismatchedInputException;
 
@@ -173,24 +171,21 @@ public final class PayloadCodecs {
 	 * application's formats have the same MIME type
 	 */
 	public static List<PayloadCodec> with(List<PayloadCodec> own) {
-		return with(own, List::of);
+		return with(own, ApplicationJackson.NONE);
 	}
 
 	/**
-	 * Add an application's own formats to the default ones. The default formats do not
-	 * use Jackson modules that are beans. Their messages say so when such a module would
-	 * help.
+	 * Add an application's own formats to the default ones.
 	 * @param own the application's formats
-	 * @param moduleBeans finds the application's Jackson modules that are beans. Called
-	 * only if a type cannot be used without them
+	 * @param application the application's configuration of Jackson
 	 * @return the formats, the default ones first
 	 * @throws FailureAnalyzedException if a MIME type is invalid, or if two of the
 	 * application's formats have the same MIME type
 	 */
-	public static List<PayloadCodec> with(List<PayloadCodec> own, Supplier<List<JacksonModule>> moduleBeans) {
+	public static List<PayloadCodec> with(List<PayloadCodec> own, ApplicationJackson application) {
 		Map<String, PayloadCodec> added = new LinkedHashMap<>();
 		own.forEach((codec) -> add(added, codec));
-		CborPayloadCodec cbor = CborPayloadCodec.of(moduleBeans);
+		CborPayloadCodec cbor = CborPayloadCodec.of(application);
 		Map<String, PayloadCodec> merged = new LinkedHashMap<>();
 		merged.put(CBOR, cbor);
 		Lazy<JacksonPayloadCodec> json = new Lazy<>(cbor::asJson);

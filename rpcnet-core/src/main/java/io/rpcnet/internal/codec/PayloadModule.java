@@ -3,6 +3,7 @@ package io.rpcnet.internal.codec;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import org.springframework.util.ClassUtils;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
@@ -17,6 +18,9 @@ import tools.jackson.databind.ser.std.StdScalarSerializer;
  * never released.
  */
 final class PayloadModule extends SimpleModule {
+
+	static final boolean SPRING_DATA_PRESENT = ClassUtils.isPresent("org.springframework.data.web.PagedModel",
+			PayloadModule.class.getClassLoader());
 
 	PayloadModule() {
 		super("RpcNet payloads");
@@ -37,6 +41,10 @@ final class PayloadModule extends SimpleModule {
 		context.addSerializerModifier(new SubclassWarnings());
 		LegacyTimeSerializers.addTo(context);
 		context.addDeserializerModifier(new LegacyTimeDeserializers());
+		context.addDeserializerModifier(new Projections());
+		if (SPRING_DATA_PRESENT) {
+			SpringDataTypes.addTo(context);
+		}
 	}
 
 	private static final class Serializer extends StdScalarSerializer<ByteBuf> {

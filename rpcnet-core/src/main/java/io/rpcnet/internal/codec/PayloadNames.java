@@ -1,21 +1,48 @@
 package io.rpcnet.internal.codec;
 
 import java.util.List;
+import java.util.function.IntFunction;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ContractMethod.Parameter;
+import io.rpcnet.internal.contract.JsonViews;
 
 /**
  * What a contract declares about a payload, apart from its types.
  *
  * @param contract the name of the contract, or null if it is not known
  * @param parameters the parameters that the payload carries, in order; empty for a result
+ * @param result whether the payload is a result or one of its items
+ * @param views returns the {@code @JsonView} of each value in the payload by its index,
+ * or null
  */
-record PayloadNames(@Nullable String contract, List<Parameter> parameters) {
+record PayloadNames(@Nullable String contract, List<Parameter> parameters, boolean result,
+		IntFunction<@Nullable Class<?>> views) {
 
-	static final PayloadNames NONE = new PayloadNames(null, List.of());
+	static final PayloadNames NONE = new PayloadNames(null, List.of(), true, (index) -> null);
+
+	static PayloadNames ofArguments(ContractMethod method, @Nullable JsonViews views) {
+		return new PayloadNames(method.service(), method.values(), false,
+				(index) -> (views != null) ? views.ofParameter(method.values().get(index).position()) : null);
+	}
+
+	static PayloadNames ofItem(ContractMethod method, ContractMethod.Stream stream, @Nullable JsonViews views) {
+		return new PayloadNames(method.service(), List.of(), false,
+				(index) -> (views != null) ? views.ofParameter(stream.position()) : null);
+	}
+
+	static PayloadNames ofResult(ContractMethod method, @Nullable JsonViews views) {
+		return new PayloadNames(method.service(), List.of(), true,
+				(index) -> (views != null) ? views.ofResult() : null);
+	}
+
+	boolean isBuiltIn() {
+		return this.contract != null && Contract.isBuiltIn(this.contract);
+	}
 
 	/**
 	 * Add a parameter to the path of a failure, by its name if it has one.

@@ -1,12 +1,10 @@
 package io.rpcnet.internal.codec;
 
-import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
-import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.Contract;
@@ -18,15 +16,10 @@ final class Replacements {
 
 	private static final String IN_ITS_PLACE = "Use %s instead";
 
-	private static final String SLICE = "org.springframework.data.domain.Slice";
-
 	// By name, as most applications do not have these classes. Subtypes count, too
-	private static final Map<String, String> KNOWN = Map.of(SLICE, "a record with the items and their total number",
-			"org.springframework.data.domain.Pageable", "a record with the page number and the page size",
-			"org.springframework.data.domain.Sort", "a list of the fields to sort by",
-			"org.springframework.util.MultiValueMap", "a Map whose values are lists",
-			"org.springframework.http.HttpHeaders", "a Map whose values are lists", "kotlin.time.Duration",
-			"java.time.Duration");
+	private static final Map<String, String> KNOWN = Map.of("org.springframework.util.MultiValueMap",
+			"a Map whose values are lists", "org.springframework.http.HttpHeaders", "a Map whose values are lists",
+			"kotlin.time.Duration", "java.time.Duration");
 
 	private static final boolean KOTLIN_MODULE_PRESENT = ClassUtils
 		.isPresent("tools.jackson.module.kotlin.KotlinModule", Replacements.class.getClassLoader());
@@ -45,13 +38,6 @@ final class Replacements {
 			.findFirst()
 			.map((entry) -> IN_ITS_PLACE.formatted(entry.getValue()))
 			.orElse(null);
-	}
-
-	/**
-	 * Return whether a type is Spring Data's {@code Slice} or a subtype of it.
-	 */
-	static boolean isPage(@Nullable Type type) {
-		return isSubtype(ResolvableType.forType(type).resolve(), SLICE);
 	}
 
 	private static boolean isSubtype(@Nullable Class<?> type, String name) {

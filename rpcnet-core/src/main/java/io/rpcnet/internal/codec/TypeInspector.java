@@ -96,6 +96,15 @@ record TypeInspector(ObjectMapper mapper) {
 				: introspector.introspectForDeserialization(type, introspector.introspectClassAnnotations(type));
 	}
 
+	/** Return the named subtypes of a polymorphic type. */
+	static Stream<JavaType> subtypes(ObjectMapper mapper, JavaType type) {
+		SerializationConfig config = mapper.serializationConfig();
+		return config.getSubtypeResolver()
+			.collectAndResolveSubtypesByClass(config, describe(config, type).getClassInfo())
+			.stream()
+			.map((named) -> new TypeInspector(mapper).specialized(type, named.getType()));
+	}
+
 	private static boolean isCustom(AnnotationIntrospector annotations, MapperConfig<?> config, Annotated annotated) {
 		return annotations.findSerializer(config, annotated) != null
 				|| annotations.findDeserializer(config, annotated) != null;

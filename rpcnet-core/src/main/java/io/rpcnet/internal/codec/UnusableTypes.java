@@ -23,8 +23,11 @@ import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.jdk.ArrayBlockingQueueDeserializer;
 import tools.jackson.databind.deser.std.ContainerDeserializerBase;
 import tools.jackson.databind.deser.std.ReferenceTypeDeserializer;
+import tools.jackson.databind.deser.std.StdConvertingDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
+
+import io.rpcnet.internal.contract.Contract;
 
 /**
  * Finds out why Jackson cannot read or write any value of a type that it accepts. Jackson
@@ -109,6 +112,11 @@ final class UnusableTypes {
 	private @Nullable String find(@Nullable ValueDeserializer<?> deserializer, JavaType type) {
 		if (deserializer instanceof OrderedCollections.Deserializer ordered) {
 			return find(ordered.getDelegatee(), type);
+		}
+		if (deserializer instanceof StdConvertingDeserializer && type.containedTypeCount() == 1
+				&& Contract.isOfFramework(type.getRawClass())) {
+			// The content of a page
+			return whyUnreadable(type.containedType(0));
 		}
 		if (deserializer instanceof AbstractDeserializer) {
 			return abstractType(type);

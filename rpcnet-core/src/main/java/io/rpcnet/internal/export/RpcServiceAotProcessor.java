@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aot.hint.ExecutableMode;
-import org.springframework.aot.hint.ReflectionHints;
+import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.aot.BeanRegistrationAotContribution;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.support.RegisteredBean;
@@ -28,7 +28,7 @@ final class RpcServiceAotProcessor implements BeanRegistrationAotProcessor {
 			return null;
 		}
 		List<Contract> contracts = Contract.exportedBy(type);
-		return (context, code) -> register(type, contracts, context.getRuntimeHints().reflection());
+		return (context, code) -> register(type, contracts, context.getRuntimeHints());
 	}
 
 	private static boolean isService(RegisteredBean bean) {
@@ -36,12 +36,13 @@ final class RpcServiceAotProcessor implements BeanRegistrationAotProcessor {
 				&& bean.getBeanFactory().findAnnotationOnBean(bean.getBeanName(), RpcService.class, false) != null;
 	}
 
-	private static void register(Class<?> type, List<Contract> contracts, ReflectionHints hints) {
+	private static void register(Class<?> type, List<Contract> contracts, RuntimeHints hints) {
 		for (Contract contract : contracts) {
-			ContractHints.register(contract, hints);
+			ContractHints.register(contract, hints.reflection());
+			ContractHints.registerSpringData(contract, hints);
 			contract.methods()
-				.forEach((method) -> hints.registerMethod(AopUtils.getMostSpecificMethod(method.javaMethod(), type),
-						ExecutableMode.INVOKE));
+				.forEach((method) -> hints.reflection()
+					.registerMethod(AopUtils.getMostSpecificMethod(method.javaMethod(), type), ExecutableMode.INVOKE));
 		}
 	}
 

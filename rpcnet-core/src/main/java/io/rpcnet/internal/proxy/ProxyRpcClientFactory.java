@@ -1,6 +1,5 @@
 package io.rpcnet.internal.proxy;
 
-import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -47,6 +46,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ContractNames;
+import io.rpcnet.internal.contract.DefaultMethods;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.forward.OverflowSelector;
@@ -282,7 +282,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				};
 			}
 			if (method.isDefault()) {
-				return callDefault(proxy, method, given);
+				return DefaultMethods.invoke(proxy, method, given);
 			}
 			ClientMethod called = this.methods.get(method.getName());
 			if (called == null && NonPublicResultCheck.isHidden(this.type, method)) {
@@ -292,16 +292,6 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				throw new UnsupportedOperationException("Not a remote method: " + method.toGenericString());
 			}
 			return ClientInvoker.invoke(called, given);
-		}
-
-		// InvocationHandler.invokeDefault does not support interfaces that are not public
-		private static @Nullable Object callDefault(Object proxy, Method method, @Nullable Object[] arguments)
-				throws Throwable {
-			Class<?> type = method.getDeclaringClass();
-			return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-				.unreflectSpecial(method, type)
-				.bindTo(proxy)
-				.invokeWithArguments(arguments);
 		}
 
 	}

@@ -5,8 +5,10 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.rpcnet.internal.codec.ApplicationJackson;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.ValidatedMethod;
 
 /**
@@ -14,7 +16,7 @@ import io.rpcnet.internal.contract.ValidatedMethod;
  * and deserializers that calls use, and from the constraints that its service enforces.
  *
  * @param mapper the mapper of JSON payloads
- * @param beans provides the application's validator
+ * @param beans provides the application's validator and its configuration of Jackson
  */
 public record ContractSchemas(ObjectMapper mapper, BeanFactory beans) {
 
@@ -24,12 +26,15 @@ public record ContractSchemas(ObjectMapper mapper, BeanFactory beans) {
 	 */
 	public ContractDescription describe(Contract contract, Class<?> service) {
 		boolean validated = ValidatedMethod.of(contract.methods().get(0), service, this.beans) != null;
-		SchemaWriter writer = new SchemaWriter(this.mapper,
+		ApplicationJackson application = contract.isBuiltIn() ? ApplicationJackson.NONE
+				: new ApplicationJackson(this.beans);
+		SchemaWriter writer = new SchemaWriter(application.customize(this.mapper),
 				validated ? ValidatorConstraintReader.of(contract.type(), service, this.beans) : ConstraintReader.NONE);
 		ObjectNode description = JsonNodeFactory.instance.objectNode().put("format", ContractDescription.FORMAT);
 		ObjectNode methods = description.putObject("methods");
 		for (ContractMethod method : contract.methods()) {
-			new MethodSchemas(writer, method, ValidatedMethod.of(method, service, this.beans))
+			new MethodSchemas(writer, method, ValidatedMethod.of(method, service, this.beans),
+					application.appliesViews() ? new JsonViews(method, service).ofResult() : null)
 				.describe(methods.putObject(method.name()));
 		}
 		writer.definitions().addTo(description);

@@ -20,8 +20,10 @@ import io.rpcnet.internal.contract.ValidatedMethod;
  * @param writer describes their types
  * @param method the method
  * @param validated how its arguments are validated, or null if they are not
+ * @param view the {@code @JsonView} of its result, or null
  */
-record MethodSchemas(SchemaWriter writer, ContractMethod method, @Nullable ValidatedMethod validated) {
+record MethodSchemas(SchemaWriter writer, ContractMethod method, @Nullable ValidatedMethod validated,
+		@Nullable Class<?> view) {
 
 	void describe(ObjectNode description) {
 		description.put("interaction", this.method.interaction().toString());
@@ -36,7 +38,8 @@ record MethodSchemas(SchemaWriter writer, ContractMethod method, @Nullable Valid
 			description.set("stream", item(this.method.stream()));
 		}
 		if (this.method.resultType() != null) {
-			description.set("response", response(this.method.result(), this.method.resultType()));
+			MethodSchemas viewed = new MethodSchemas(this.writer.withView(this.view), this.method, null, null);
+			description.set("response", viewed.response(this.method.result(), this.method.resultType()));
 		}
 		this.method.errors()
 			.forEach((error) -> describe(error, description.withObjectProperty("errors").putObject(error.type())));

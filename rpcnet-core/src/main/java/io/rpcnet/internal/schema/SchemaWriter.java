@@ -2,6 +2,7 @@ package io.rpcnet.internal.schema;
 
 import java.lang.reflect.Method;
 import java.time.Month;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -31,6 +32,8 @@ import tools.jackson.databind.ser.bean.UnrolledBeanAsArraySerializer;
 import tools.jackson.databind.ser.jackson.RawSerializer;
 import tools.jackson.databind.ser.std.StdConvertingSerializer;
 
+import io.rpcnet.internal.codec.ModelConverter;
+
 /**
  * Writes the schemas of one contract, on one thread. Objects, enums and polymorphic types
  * become {@link Definitions}. A type that cannot be described has an empty schema, which
@@ -49,14 +52,25 @@ final class SchemaWriter {
 
 	private final SerializationContext context;
 
-	private final Definitions definitions = new Definitions();
+	private final Definitions definitions;
 
 	SchemaWriter(ObjectMapper mapper, ConstraintReader constraints) {
+		this(mapper, constraints, new Definitions(), null);
+	}
+
+	private SchemaWriter(ObjectMapper mapper, ConstraintReader constraints, Definitions definitions,
+			@Nullable Class<?> view) {
 		JsonFormatVisitorWrapper.Base visitor = new JsonFormatVisitorWrapper.Base();
-		mapper.acceptJsonFormatVisitor(Object.class, visitor);
+		mapper.writerWithView(view).acceptJsonFormatVisitor(Object.class, visitor);
+		this.definitions = definitions;
 		this.mapper = mapper;
 		this.constraints = constraints;
 		this.context = visitor.getContext();
+	}
+
+	/** Return a writer with the same definitions for values in a {@code @JsonView}. */
+	SchemaWriter withView(@Nullable Class<?> view) {
+		return (view != null) ? new SchemaWriter(this.mapper, this.constraints, this.definitions, view) : this;
 	}
 
 	ObjectMapper mapper() {
@@ -143,6 +157,11 @@ final class SchemaWriter {
 		}
 		JsonFormatVisitable found = (handler != null) ? handler : this.context.findContentValueSerializer(type, null);
 
+		if (found instanceof StdConvertingSerializer converting
+				&& converting.getConverter() instanceof ModelConverter model) {
+			describeValues(model.to(), null, UseSite.UNSPECIFIED, schema);
+			return;
+		}
 		if (found instanceof RawSerializer) {
 			// It reports a string, but writes any JSON
 			return;
@@ -190,7 +209,8 @@ final class SchemaWriter {
 	 * @param describe fills in the definition later, if it is new
 	 */
 	void refer(ObjectNode schema, JavaType type, Object variant, Consumer<ObjectNode> describe) {
-		String reference = this.definitions.refer(type, variant,
+		String reference = this.definitions.refer(type,
+				Arrays.asList(variant, type.isEnumType() ? null : this.context.getActiveView()),
 				(definition) -> orAnything(type, definition, () -> describe.accept(definition)));
 		if (reference != null) {
 			schema.put("$ref", reference);

@@ -32,6 +32,7 @@ import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.security.AccessRule;
 
@@ -80,7 +81,7 @@ final class ServiceMethod {
 		this.service = service;
 		this.mayBlock = !nonBlocking && !method.result().style().isReactive();
 		this.handle = handle(method.javaMethod(), service);
-		this.codecs = new MethodCodecs(method, formats);
+		this.codecs = new MethodCodecs(method, formats, new JsonViews(method, AopUtils.getTargetClass(service)));
 		this.codecs.check(method);
 		// Only methods that use the pool get a place in its queue
 		this.executor = this.mayBlock ? HandlerExecutor.of(handlers, method.service())

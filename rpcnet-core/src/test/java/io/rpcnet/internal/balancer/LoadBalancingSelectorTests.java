@@ -51,6 +51,8 @@ class LoadBalancingSelectorTests {
 	/** Of an application that sets no time to wait. */
 	private LoadBalancingSelector usual;
 
+	private LoadBalancingSelector impatient;
+
 	@BeforeAll
 	static void start() {
 		loops = new EventLoops("test-client", 1);
@@ -70,6 +72,8 @@ class LoadBalancingSelectorTests {
 		connections.add(this.picker);
 		this.usual = new LoadBalancingSelector(AWAITED, connections, null, List.of());
 		connections.add(this.usual);
+		this.impatient = new LoadBalancingSelector(AWAITED, connections, Duration.ofSeconds(1), List.of());
+		connections.add(this.impatient);
 	}
 
 	@Test
@@ -170,10 +174,21 @@ class LoadBalancingSelectorTests {
 	}
 
 	@Test
-	void whenATimeToWaitIsSetThenItHolds() {
+	void longerTimeToWaitIsAlsoExtendedForTheFirstConnection() {
 		StepVerifier.withVirtualTime(() -> this.picker.pickOrWait(Map.of(), Set.of()))
 			.expectSubscription()
-			.expectNoEvent(WAIT_FOR_WORKER.minusMillis(1))
+			.expectNoEvent(WAIT_FOR_WORKER.plusSeconds(5))
+			.then(() -> this.node.tryEmitValue(new OpenSocket()))
+			.expectNextMatches(NodeConnection::isUsable)
+			.expectComplete()
+			.verify(SOON);
+	}
+
+	@Test
+	void whenAShorterTimeToWaitIsSetThenItHolds() {
+		StepVerifier.withVirtualTime(() -> this.impatient.pickOrWait(Map.of(), Set.of()))
+			.expectSubscription()
+			.expectNoEvent(Duration.ofMillis(999))
 			.thenAwait(Duration.ofMillis(1))
 			.expectErrorSatisfies(
 					(ex) -> assertThat(ex).hasMessageContaining("The connection to one is still being opened."))

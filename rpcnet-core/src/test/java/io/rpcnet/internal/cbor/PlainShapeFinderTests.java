@@ -20,6 +20,7 @@ import org.springframework.core.ParameterizedTypeReference;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.ApplicationJackson;
 import io.rpcnet.internal.codec.CborPayloadCodec;
 import io.rpcnet.internal.codec.Format;
 import io.rpcnet.internal.codec.JacksonArrayCodec;
@@ -32,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class PlainShapeFinderTests {
 
-	private final CborPayloadCodec cbor = CborPayloadCodec.of(List::of);
+	private final CborPayloadCodec cbor = CborPayloadCodec.of(ApplicationJackson.NONE);
 
 	@ParameterizedTest
 	@ValueSource(classes = { boolean.class, int.class, Long.class, double.class, String.class, byte[].class,

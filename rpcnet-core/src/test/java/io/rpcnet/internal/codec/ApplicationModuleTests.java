@@ -61,7 +61,7 @@ class ApplicationModuleTests {
 	}
 
 	private static JacksonPayloadCodec cbor(JacksonModule module) {
-		return JacksonPayloadCodec.cbor(List.of(module), List::of);
+		return JacksonPayloadCodec.cbor(List.of(module), ApplicationJackson.NONE);
 	}
 
 	public static class User {

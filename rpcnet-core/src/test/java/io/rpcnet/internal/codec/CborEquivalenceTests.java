@@ -56,7 +56,7 @@ class CborEquivalenceTests {
 	private static final ObjectMapper mapper = Format.cbor().mapper();
 
 	private static final JacksonFormat format = new JacksonFormat(PayloadCodecs.CBOR, mapper, CborTags::requireFew,
-			PayloadNames.NONE, () -> mapper);
+			PayloadNames.NONE, ApplicationJackson.NONE, () -> mapper);
 
 	private static final String LONG = "long text ".repeat(1000);
 

@@ -40,7 +40,7 @@ public enum Format {
 	}
 
 	public static JacksonPayloadCodec cbor() {
-		return JacksonPayloadCodec.cbor(JacksonMappers.findModules(), List::of);
+		return JacksonPayloadCodec.cbor(JacksonMappers.findModules(), ApplicationJackson.NONE);
 	}
 
 	static JacksonPayloadCodec json() {

@@ -60,6 +60,12 @@ class LostContentTests {
 		assertThat(output).doesNotContain("arrive");
 	}
 
+	@Test
+	void everyPropertyThatIsOnlyWrittenIsNamed(CapturedOutput output) {
+		check(OnlyWritten.class, Assigned.class);
+		assertThat(output).contains("'id'", "'name'", "'pets'", "'cache'", "'number'").doesNotContain("'text'");
+	}
+
 	private static void check(Class<?>... types) {
 		JacksonPayloadCodec cbor = Format.cbor();
 		Stream.of(types).forEach(cbor::value);
@@ -97,6 +103,34 @@ class LostContentTests {
 
 	}
 
+	record Assigned(@JsonProperty(access = JsonProperty.Access.READ_ONLY) long number, String text) {
+	}
+
+	public static class OnlyWritten {
+
+		@JsonProperty(access = JsonProperty.Access.READ_ONLY)
+		private long id;
+
+		private String fullName;
+
+		private transient String cache;
+
+		private final List<String> animals = new ArrayList<>();
+
+		public String getName() {
+			return this.fullName;
+		}
+
+		public String getCache() {
+			return this.cache;
+		}
+
+		public List<String> getPets() {
+			return new ArrayList<>(this.animals);
+		}
+
+	}
+
 	record Days(BitSet open) {
 
 	}
@@ -130,18 +164,12 @@ class LostContentTests {
 
 		private Long id;
 
-		private transient String cache;
-
 		private final List<String> tags = new ArrayList<>();
 
 		private String secret;
 
 		public Long getId() {
 			return this.id;
-		}
-
-		public String getCache() {
-			return this.cache;
 		}
 
 		public List<String> getTags() {

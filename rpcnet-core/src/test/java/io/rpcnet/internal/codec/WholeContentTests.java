@@ -36,7 +36,7 @@ class WholeContentTests {
 
 	private static final List<String> ZONES = List.of("Europe/Berlin", "UTC", "America/Los_Angeles", "Asia/Kolkata");
 
-	private static final CborPayloadCodec FAST = CborPayloadCodec.of(List::of);
+	private static final CborPayloadCodec FAST = CborPayloadCodec.of(ApplicationJackson.NONE);
 
 	private final Random random = new Random(40);
 

@@ -68,6 +68,7 @@ final class RpcClientAotProcessor implements BeanRegistrationAotProcessor {
 				.registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(this.type, Serializable.class));
 			ReflectionHints hints = context.getRuntimeHints().reflection();
 			ContractHints.register(Contract.of(this.type), hints);
+			ContractHints.registerSpringData(Contract.of(this.type), context.getRuntimeHints());
 			for (Method method : this.type.getMethods()) {
 				if (method.isDefault()) {
 					hints.registerMethod(method, ExecutableMode.INVOKE);

@@ -1,0 +1,132 @@
+package io.rpcnet.internal.codec;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.env.Environment;
+import org.springframework.util.PatternMatchUtils;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.MapperBuilder;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+import io.rpcnet.codec.RpcMapperCustomizer;
+import io.rpcnet.codec.SerializationProperties;
+
+/**
+ * What an application contributes to the CBOR and JSON formats.
+ */
+public final class ApplicationJackson {
+
+	/** Contributes nothing. */
+	public static final ApplicationJackson NONE = new ApplicationJackson(new StaticListableBeanFactory());
+
+	/** These modules of Spring Data and OpenFeign would give pages another shape. */
+	private static final String[] PAGE_MODULES = { "org.springframework.data.*$PageModule",
+			"org.springframework.cloud.openfeign.*" };
+
+	private static final int DEFAULT_MAX_PAGE_SIZE = 2000;
+
+	private final BeanFactory beans;
+
+	private final SerializationProperties properties;
+
+	private final List<RpcMapperCustomizer> customizers = new ArrayList<>();
+
+	private final int maxPageSize;
+
+	public ApplicationJackson(BeanFactory beans) {
+		this.beans = beans;
+		this.properties = beans.getBeanProvider(SerializationProperties.class)
+			.getIfAvailable(() -> new SerializationProperties(null, null));
+		this.maxPageSize = maxPageSize(this.properties.maxPageSize(),
+				beans.getBeanProvider(Environment.class).getIfUnique());
+		if (appliesViews()) {
+			List<JacksonModule> modules = moduleBeans();
+			ObjectMapper http = httpMapper();
+			boolean inclusion = http != null && http.isEnabled(MapperFeature.DEFAULT_VIEW_INCLUSION);
+			this.customizers.add((builder) -> builder.addModules(modules)
+				.configure(MapperFeature.DEFAULT_VIEW_INCLUSION, inclusion));
+		}
+		beans.getBeanProvider(RpcMapperCustomizer.class).orderedStream().forEach(this.customizers::add);
+	}
+
+	private static int maxPageSize(@Nullable Integer own, @Nullable Environment environment) {
+		if (own != null && own < 1) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.serialization.max-page-size", own,
+					"It must be at least 1.");
+		}
+		return (own != null) ? own
+				: (environment != null) ? environment.getProperty("spring.data.web.pageable.max-page-size",
+						Integer.class, DEFAULT_MAX_PAGE_SIZE) : DEFAULT_MAX_PAGE_SIZE;
+	}
+
+	int maxPageSize() {
+		return this.maxPageSize;
+	}
+
+	public boolean appliesViews() {
+		return Boolean.TRUE.equals(this.properties.applyModulesAndViews());
+	}
+
+	/** Return whether the application has chosen other payloads for RPC than for HTTP. */
+	boolean isOptedOut() {
+		return Boolean.FALSE.equals(this.properties.applyModulesAndViews());
+	}
+
+	boolean isCustomized() {
+		return !this.customizers.isEmpty();
+	}
+
+	/** Return the mapper for the application's contracts, given that of built-in ones. */
+	public ObjectMapper customize(ObjectMapper standard) {
+		if (!isCustomized()) {
+			return standard;
+		}
+		// An unknown module keeps simple records from bypassing Jackson
+		MapperBuilder<?, ?> builder = standard.rebuild().addModule(new SimpleModule("RpcNet customizers"));
+		this.customizers.forEach((customizer) -> customizer.customize(builder));
+		ObjectMapper mapper = builder.build();
+		if (mapper.deserializationConfig().getDefaultTyper(null) != null) {
+			throw new FailureAnalyzedException(
+					"An RpcMapperCustomizer activates default typing, which lets a payload select the classes to instantiate.",
+					"Use sealed types, or @JsonTypeInfo(use = Id.NAME) with @JsonSubTypes.");
+		}
+		return mapper;
+	}
+
+	/** Return the mapper of the application's controllers, or null. */
+	@Nullable ObjectMapper httpMapper() {
+		return this.beans.getBeanProvider(JsonMapper.class).getIfUnique();
+	}
+
+	/**
+	 * Return a mapper that also has the module beans, or the same one if that adds
+	 * nothing.
+	 */
+	ObjectMapper withModuleBeans(ObjectMapper mapper) {
+		try {
+			List<JacksonModule> found = appliesViews() ? List.of() : moduleBeans();
+			return found.isEmpty() ? mapper : mapper.rebuild().addModules(found).build();
+		}
+		catch (RuntimeException ex) {
+			// A bean may need what is being created now. It would only improve a message
+			return mapper;
+		}
+	}
+
+	private List<JacksonModule> moduleBeans() {
+		return this.beans.getBeanProvider(JacksonModule.class)
+			.orderedStream()
+			.filter((module) -> !PatternMatchUtils.simpleMatch(PAGE_MODULES, module.getClass().getName()))
+			.toList();
+	}
+
+}

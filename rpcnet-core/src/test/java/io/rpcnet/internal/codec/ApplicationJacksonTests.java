@@ -1,0 +1,124 @@
+package io.rpcnet.internal.codec;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonView;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
+import tools.jackson.databind.module.SimpleModule;
+
+import io.rpcnet.RpcContract;
+import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.codec.RpcMapperCustomizer;
+import io.rpcnet.codec.SerializationProperties;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.JsonViews;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for {@link ApplicationJackson} and {@link HiddenFields}.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class ApplicationJacksonTests {
+
+	private final StaticListableBeanFactory beans = new StaticListableBeanFactory();
+
+	@ParameterizedTest
+	@ValueSource(strings = { PayloadCodecs.CBOR, PayloadCodecs.JSON, PayloadCodecs.STRICT_JSON })
+	void customizerAppliesExceptToBuiltInContracts(String format) {
+		this.beans.addBean("names",
+				(RpcMapperCustomizer) (builder) -> builder.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE));
+		assertThat(write(Customers.class, format)).contains("password_hash");
+		assertThat(write(BuiltIn.class, format)).contains("passwordHash");
+	}
+
+	@Test
+	void defaultTypingIsRejected() {
+		this.beans.addBean("typing", (RpcMapperCustomizer) (builder) -> builder
+			.activateDefaultTyping(BasicPolymorphicTypeValidator.builder().build()));
+		assertThatThrownBy(() -> write(Customers.class, PayloadCodecs.CBOR)).hasMessageContaining("default typing");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ ", true, true", "true, false, false", "false, true, false" })
+	void moduleBeanAppliesOrIsReported(Boolean apply, boolean sent, boolean reported, CapturedOutput output) {
+		this.beans.addBean("module", new SimpleModule().setMixInAnnotation(Customer.class, WithoutHash.class));
+		this.beans.addBean("properties", new SerializationProperties(apply, null));
+		assertThat(write(Customers.class, PayloadCodecs.CBOR).contains("5f4d")).isEqualTo(sent);
+		assertThat(output.getAll().contains("the fields [passwordHash]")).isEqualTo(reported);
+	}
+
+	@Test
+	void renamedFieldIsNotHidden(CapturedOutput output) {
+		this.beans.addBean("mapper",
+				JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build());
+		write(Customers.class, PayloadCodecs.CBOR);
+		assertThat(output).doesNotContain("the fields");
+	}
+
+	@Test
+	void viewOfAParameterLimitsWhatIsRead() {
+		this.beans.addBean("properties", new SerializationProperties(true, null));
+		MethodCodec codec = codec(Accounts.class, PayloadCodecs.CBOR);
+		Object[] arguments = { new Account("a", true), new Account("b", true) };
+		codec.decodeArguments(codec.encodeArguments(arguments), codec.argumentForm(), arguments);
+		assertThat(arguments).containsExactly(new Account("a", true), new Account("b", false));
+	}
+
+	private String write(Class<?> contract, String format) {
+		return codec(contract, format).result()
+			.encode(List.of(new Customer("Ada", "5f4d")))
+			.toString(StandardCharsets.ISO_8859_1);
+	}
+
+	private MethodCodec codec(Class<?> contract, String format) {
+		ContractMethod method = Contract.of(contract).methods().get(0);
+		List<PayloadCodec> formats = PayloadCodecs.with(List.of(), new ApplicationJackson(this.beans));
+		MethodCodecs codecs = new MethodCodecs(method, formats, new JsonViews(method, contract));
+		((DefaultFormat) formats.get(0)).prepare();
+		return codecs.find(format);
+	}
+
+	record Customer(String name, String passwordHash) {
+	}
+
+	record Account(@JsonView(Accounts.class) String name, @JsonView(BuiltIn.class) boolean admin) {
+	}
+
+	@JsonIgnoreProperties("passwordHash")
+	interface WithoutHash {
+
+	}
+
+	interface Customers {
+
+		List<Customer> all();
+
+	}
+
+	interface Accounts {
+
+		void change(Account before, @JsonView(Accounts.class) Account after);
+
+	}
+
+	@RpcContract(name = "rpcnet.Customers")
+	interface BuiltIn extends Customers {
+
+	}
+
+}

@@ -1,0 +1,86 @@
+package io.rpcnet.internal.codec;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+import io.netty.buffer.Unpooled;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.wire.ArgumentForm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ArgumentsCodec}.
+ */
+class ArgumentsCodecTests {
+
+	private static final List<PayloadCodec> formats = PayloadCodecs.with(List.of());
+
+	@ParameterizedTest
+	@CsvSource({ "application/cbor, 0", "application/cbor, 1", "application/json, 0" })
+	void listOfAnOlderCallerDoesNotBecomeNull(String format, int size) {
+		List<String> words = Collections.nCopies(size, null);
+		assertThat(read(format, words, ArgumentForm.UNKNOWN)).containsExactly(words, 0);
+	}
+
+	@Test
+	void argumentsOfAnOlderCallerKeepTheirMeaning() {
+		assertThat(read(PayloadCodecs.CBOR, Arrays.asList(null, 5), ArgumentForm.UNKNOWN)).containsExactly(null, 5);
+		assertThat(read(PayloadCodecs.JSON, Collections.singletonList(null), ArgumentForm.UNKNOWN))
+			.containsExactly(null, 0);
+		assertThat(read(PayloadCodecs.JSON, List.of(), ArgumentForm.DESCRIBED)).containsExactly(null, 0);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void randomPayloadIsReadOrRejected(ArgumentForm form) {
+		Random random = new Random(form.ordinal());
+		for (MethodCodec codec : List.of(codec(Old.class, PayloadCodecs.CBOR), codec(New.class, PayloadCodecs.CBOR))) {
+			for (int i = 0; i < 500; i++) {
+				byte[] data = new byte[random.nextInt(10)];
+				random.nextBytes(data);
+				try {
+					codec.decodeArguments(Unpooled.wrappedBuffer(data), form, new Object[2]);
+				}
+				catch (RpcException ex) {
+					assertThat(ex.status()).as(Arrays.toString(data)).isEqualTo(RpcStatus.INVALID_ARGUMENT);
+				}
+			}
+		}
+	}
+
+	private static Object[] read(String format, List<?> payload, ArgumentForm form) {
+		Object[] arguments = new Object[2];
+		codec(New.class, format).decodeArguments(codec(Old.class, format).encodeArguments(new Object[] { payload }),
+				form, arguments);
+		return arguments;
+	}
+
+	private static MethodCodec codec(Class<?> contract, String format) {
+		return new MethodCodecs(Contract.of(contract).methods().get(0), formats).preferred(format);
+	}
+
+	interface Old {
+
+		void find(List<Object> words);
+
+	}
+
+	interface New {
+
+		void find(@Nullable List<String> words, int limit);
+
+	}
+
+}
