@@ -13,9 +13,8 @@ spring:
 rpcnet:
   node:
     role: client
-  server:
+  client:
     ssl:
       bundle: node
   cluster:
     seeds: localhost:7946 # the greeter's gossip port
-    port: 0 # any free port, because the greeter uses 7946

@@ -14,9 +14,9 @@ spring:
 rpcnet:
   node:
     role: client # joins the cluster, but opens no RPC port
-  server:
+  client:
     ssl:
-      bundle: node # also secures outgoing calls and gossip
+      bundle: node # also secures gossip
   cluster:
     seeds: shop.example.org:7946
 # end::client[]

@@ -6,10 +6,10 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
-import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcClient;
 
 @SpringBootApplication
-@ImportRpcClients(types = Greeter.class)
+
 public class CallerApplication {
 
 	public static void main(String[] args) {
@@ -17,7 +17,7 @@ public class CallerApplication {
 	}
 
 	@Bean
-	ApplicationRunner caller(Greeter greeter) {
+	ApplicationRunner caller(@RpcClient Greeter greeter) {
 		return (arguments) -> System.out.println(greeter.greet("Ada"));
 	}
 

@@ -320,6 +320,9 @@ class GuideTests {
 				maps.add(ConfigurationPropertyName.of("spring.security.oauth2"));
 				// Spring Cloud's, which starts threads in every application
 				maps.add(ConfigurationPropertyName.of("spring.cloud"));
+				// Spring Data is on the classpath of tests/data, which uses both
+				names.add(ConfigurationPropertyName.of("spring.jpa.open-in-view"));
+				names.add(ConfigurationPropertyName.of("spring.data.web.pageable.max-page-size"));
 				// Not properties, but metadata keys of Spring Cloud's service instances
 				names.add(ConfigurationPropertyName.of("rpcnet.address"));
 				names.add(ConfigurationPropertyName.of("rpcnet.port"));

@@ -14,8 +14,9 @@ class StockFailures implements RpcExceptionMapper {
 	@Override
 	public @Nullable RpcException map(Throwable failure) {
 		if (failure instanceof OutOfStockException sold) {
-			return new RpcException(RpcStatus.NOT_FOUND, "There are not as many left.", "shop/out-of-stock", false,
-					null, sold.delivery(), sold);
+			return new RpcException(RpcStatus.NOT_FOUND, "There are not as many left.", sold)
+				.withType("shop/out-of-stock")
+				.withRetryAfter(sold.delivery());
 		}
 		return null; // falls through to the next mapper, or to INTERNAL
 	}

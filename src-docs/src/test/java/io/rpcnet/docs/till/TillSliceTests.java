@@ -2,14 +2,12 @@ package io.rpcnet.docs.till;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.autoconfigure.json.JsonTest;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
-import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.docs.stock.Stock;
 import io.rpcnet.docs.stock.StockV2;
 
@@ -20,7 +18,7 @@ import static org.mockito.BDDMockito.given;
  */
 // tag::slice[]
 @JsonTest // or another slice
-@ImportAutoConfiguration(RpcClientAutoConfiguration.class) // for @RpcClient
+
 @Import(Till.class)
 class TillSliceTests {
 
