@@ -52,6 +52,7 @@
 		<module>tests/kotlin</module>
 		<module>tests/cloud</module>
 		<module>tests/tracing</module>
+		<module>tests/data</module>
 	</modules>
 	<properties>
 		<!-- What only the owner knows, here and in rpcnet-spring-boot-bom: "Releasing" in CONTRIBUTING.md. -->
@@ -155,6 +156,8 @@
 	openapi-generator-cli (tests, profile interop)  validates the OpenAPI document, and generates clients from it
 	springdoc-openapi-starter-webmvc-ui (tests, profile interop)  the guide's Swagger UI
 	jackson-databind, jackson-datatype-jsr310 of Jackson 2 (tests, profile interop)  what the generated Java client needs
+	spring-boot-starter-data-jpa (tests)  an application with entities, whose services must behave like its controllers
+	spring-boot-devtools (tests)  the class loader of a restart
 	spring-boot-jetty (tests)  calls over HTTP on a second servlet container
 	spring-security-config (tests)  @PreAuthorize on services
 	spring-messaging (tests)   listeners of messages, which are no methods for callers

@@ -31,8 +31,8 @@ class ConstraintComparisonTests {
 	}
 
 	@Test
-	void serviceWithoutValidatedEnforcesNothing() {
-		assertThat(Descriptions.of(Constrained.class, Object.class).toString()).doesNotContain("x-valid");
+	void serviceWithoutValidatedEnforcesConstraintsToo() {
+		assertThat(Descriptions.of(Constrained.class, Object.class).toString()).contains("x-valid");
 	}
 
 	@Test

@@ -112,8 +112,24 @@ class ContractComparisonTests {
 				"Shop v1: 'Order.day' is new and required, so calls to 'change' without it fail.",
 				"Shop v1: the argument 'id' of 'change' may no longer be null, so calls to 'change' with null fail.",
 				"Shop v1: the argument 'note' of 'change' is new and required, so calls to 'change' without it fail.",
-				"Shop v1: 'cancel' takes one argument instead of no arguments, so calls to 'cancel' fail.",
-				"Shop v1: 'print' takes 2 arguments instead of one argument, so calls to 'print' fail.");
+				"Shop v1: the argument 'id' of 'cancel' is new and required, so calls to 'cancel' without it fail.");
+	}
+
+	@Test
+	void secondParameterIsOnlyAWarningAboutOlderNodes() {
+		interface Before {
+
+			void print(byte[] data);
+
+		}
+		interface After {
+
+			void print(byte[] data, int copies);
+
+		}
+		ContractComparison.Result result = Descriptions.compare(Before.class, After.class);
+		assertThat(result.breaking()).isEmpty();
+		assertThat(result.warnings()).singleElement().asString().contains("another RSocket client", "a director");
 	}
 
 	@Test

@@ -49,19 +49,22 @@ class RpcClientTests {
 
 	private final List<RpcContext> calls = new CopyOnWriteArrayList<>();
 
-	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+	private final ApplicationContextRunner withoutImport = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, TransportAutoConfiguration.class,
 				RpcClientAutoConfiguration.class))
 		.withBean(RpcClientInterceptor.class, () -> (call, chain) -> {
 			this.calls.add(call.context());
 			return Flux.empty();
-		})
-		.withUserConfiguration(Importing.class);
+		});
+
+	private final ApplicationContextRunner contextRunner = this.withoutImport.withUserConfiguration(Importing.class);
 
 	@ParameterizedTest
 	@ValueSource(classes = { ByConstructor.class, ByField.class, BySetter.class, ByMethod.class, ByBeanMethod.class,
 			ByProvider.class, Lazily.class, ByOwnAnnotation.class })
 	void givesTheRemoteClient(Class<?> type) {
+		this.withoutImport.withUserConfiguration(type)
+			.run((context) -> assertThat(greeter(context)).hasToString(context.getBean(Greeter.class).toString()));
 		this.contextRunner.withUserConfiguration(type)
 			.run((context) -> assertThat(greeter(context)).hasToString(REMOTE));
 		this.contextRunner.withUserConfiguration(type, LocalGreeter.class)
@@ -128,10 +131,16 @@ class RpcClientTests {
 	}
 
 	@Test
-	void whenContractIsNotImportedThenStartFails() {
+	void contractNeedsNoImport() {
 		this.contextRunner.withUserConfiguration(NotImported.class)
-			.run((context) -> assertFailure(context.getStartupFailure(), Other.class.getName(),
-					"@ImportRpcClients(types = Other.class)"));
+			.run((context) -> assertThat(context).hasSingleBean(Other.class));
+	}
+
+	@Test
+	void objectThatIsNoBeanGetsAClient() {
+		this.withoutImport
+			.run((context) -> assertThat(context.getAutowireCapableBeanFactory().createBean(ByField.class).greeter())
+				.hasToString(REMOTE));
 	}
 
 	@Test

@@ -157,7 +157,7 @@ class ClusterAutoConfigurationTests {
 				assertThat(self)
 					.extracting(Node::label, Node::role, Node::zone, Node::region, Node::weight, Node::tags,
 							Node::applicationVersion)
-					.containsExactly("w1", NodeRole.WORKER, "z", "r", 7, Map.of("gpu", "true"), "1.2.3");
+					.containsExactly("w1", NodeRole.WORKER, "z", "r", 7, Map.of("gpu", "true", "zone", "z"), "1.2.3");
 			});
 	}
 

@@ -135,11 +135,8 @@ class BusinessErrorTests {
 	}
 
 	@Test
-	void undeclaredErrorIsInternalAndTheLogSaysWhy(CapturedOutput output) {
-		RpcException failure = failure(() -> stock.fail("undeclared"));
-		assertThat(failure.status()).isEqualTo(RpcStatus.INTERNAL);
-		assertThat(failure.details(Object.class)).isNull();
-		assertThat(output).contains("declare its own class in the throws clause");
+	void undeclaredErrorArrivesAsAnRpcException() {
+		assertThat(failure(() -> stock.fail("undeclared")).isBusinessError()).isTrue();
 	}
 
 	@Test

@@ -99,7 +99,8 @@ class RpcEndpointTests {
 			.isEqualTo("127.0.0.1:" + shop.getEnvironment().getProperty("local.rpcnet.server.port"));
 		assertThat(shown.get("gossipAddress").asString())
 			.isEqualTo("127.0.0.1:" + shop.getEnvironment().getProperty("local.rpcnet.cluster.port"));
-		assertThat(shown.get("tags")).hasToString("{\"gpu\":\"true\"}");
+		assertThat(shown.at("/tags/gpu").asString()).isEqualTo("true");
+		assertThat(shown.at("/tags/zone")).isEqualTo(shown.get("zone"));
 		assertThat(overview.get("state").asString()).isEqualTo("UP");
 		assertThat(Instant.parse(overview.get("started").asString())).isBeforeOrEqualTo(Instant.now());
 		assertThat(Duration.parse(overview.get("uptime").asString())).isBetween(Duration.ZERO, Duration.ofHours(1));

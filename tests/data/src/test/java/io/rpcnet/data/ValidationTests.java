@@ -1,0 +1,169 @@
+package io.rpcnet.data;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import jakarta.validation.Valid;
+import jakarta.validation.Validation;
+import jakarta.validation.constraints.AssertTrue;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Positive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.validation.annotation.Validated;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.client.RpcClientFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for the validation of arguments, with and without {@code @Validated}.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class ValidationTests {
+
+	private static final AtomicInteger checks = new AtomicInteger();
+
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withGossip()
+		.properties("rpcnet.client.timeout=60s",
+				"spring.autoconfigure.exclude=" + DataSourceAutoConfiguration.class.getName());
+
+	@ParameterizedTest
+	@ValueSource(classes = { Plain.class, BySpring.class, Misplaced.class })
+	void constraintsOfTheContractApplyOnce(Class<?> service, CapturedOutput output) {
+		Till till = start(service);
+		checks.set(0);
+		Validation.buildDefaultValidatorFactory().getValidator().validate(new Payment(1, null));
+		int once = checks.getAndSet(0);
+		assertThat(till.pay(new Payment(1, null))).isEqualTo(1);
+		assertThat(checks).hasValue(once).hasPositiveValue();
+		assertInvalid(() -> till.pay(new Payment(-1, null)), "payment.cents");
+		assertInvalid(() -> till.sum(0, Flux.just(new Payment(1, null))).block(), "limit");
+		assertInvalid(() -> till.sum(1, Flux.just(new Payment(-1, null))).block(), "payments.cents");
+		assertInvalid(() -> till.change(new Payment(1, null)), "payment.id");
+		assertThat(till.shelf(0)).isZero();
+		assertThat(output.getAll().contains("HV000151")).isEqualTo(service == Misplaced.class);
+	}
+
+	@Test
+	void propertyTurnsValidationOff() {
+		assertThat(start(Plain.class, "--rpcnet.server.handlers.validate-arguments=false").pay(new Payment(-1, null)))
+			.isEqualTo(-1);
+	}
+
+	@Test
+	void whenMisplacedConstraintWouldFailEveryCallThenStartupFails() {
+		assertThatThrownBy(() -> start(MisplacedBySpring.class)).rootCause()
+			.hasMessageContainingAll("HV000151", "shelf");
+	}
+
+	private Till start(Class<?> service, String... arguments) {
+		return this.nodes.start(Application.class, (builder) -> builder.sources(service), arguments)
+			.getBean(RpcClientFactory.class)
+			.create(Till.class);
+	}
+
+	private static void assertInvalid(Runnable call, String field) {
+		assertThatExceptionOfType(RpcException.class).isThrownBy(call::run)
+			.withMessageContaining("'" + field + "'")
+			.returns(RpcStatus.INVALID_ARGUMENT, RpcException::status);
+	}
+
+	@EnableAutoConfiguration
+	static class Application {
+
+	}
+
+	interface OnChange {
+
+	}
+
+	record Payment(@Positive int cents, @NotNull(groups = OnChange.class) String id) {
+
+		@AssertTrue
+		@JsonIgnore
+		boolean isCounted() {
+			return checks.incrementAndGet() > 0;
+		}
+
+	}
+
+	interface Paying<T> {
+
+		int pay(@Valid T payment);
+
+	}
+
+	@RpcContract(name = "shop.Till")
+	interface Till extends Paying<Payment> {
+
+		Mono<Long> sum(@Min(1) int limit, @Valid Flux<Payment> payments);
+
+		void change(@Validated(OnChange.class) Payment payment);
+
+		int shelf(int number);
+
+	}
+
+	@RpcService
+	static class Plain implements Till {
+
+		@Override
+		public int pay(Payment payment) {
+			return payment.cents();
+		}
+
+		@Override
+		public Mono<Long> sum(int limit, Flux<Payment> payments) {
+			return payments.count();
+		}
+
+		@Override
+		public void change(Payment payment) {
+		}
+
+		@Override
+		public int shelf(int number) {
+			return number;
+		}
+
+	}
+
+	@Validated
+	static class BySpring extends Plain {
+
+	}
+
+	static class Misplaced extends Plain {
+
+		@Override
+		public int shelf(@Min(1) int number) {
+			return number;
+		}
+
+	}
+
+	@Validated
+	static class MisplacedBySpring extends Misplaced {
+
+	}
+
+}

@@ -1,0 +1,56 @@
+package io.rpcnet.data.library;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonView;
+import jakarta.persistence.ElementCollection;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+/**
+ * An entity with a lazy collection, and a field that a mixin hides.
+ */
+@Entity
+public class Book {
+
+	@Id
+	private long id;
+
+	private String title;
+
+	private String supplier = "secret";
+
+	@ElementCollection
+	private List<String> topics = new ArrayList<>(List.of("tea"));
+
+	Book() {
+	}
+
+	Book(long id, String title) {
+		this.id = id;
+		this.title = title;
+	}
+
+	public long getId() {
+		return this.id;
+	}
+
+	@JsonView(Library.Summary.class)
+	public String getTitle() {
+		return this.title;
+	}
+
+	public void setTitle(String title) {
+		this.title = title;
+	}
+
+	public String getSupplier() {
+		return this.supplier;
+	}
+
+	public List<String> getTopics() {
+		return this.topics;
+	}
+
+}

@@ -1,0 +1,51 @@
+package io.rpcnet.data.library;
+
+import java.util.Optional;
+
+import com.fasterxml.jackson.annotation.JsonView;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Positive;
+import org.springframework.data.domain.Page;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.Slice;
+
+import io.rpcnet.RpcContract;
+
+/**
+ * The contract that {@link LibraryController} also serves over REST.
+ */
+@RpcContract(name = "library.Library")
+interface Library {
+
+	Book book(@Min(1) long id);
+
+	Optional<Book> maybe(long id);
+
+	Page<Book> page(Pageable request);
+
+	@JsonView(Summary.class)
+	Page<Book> summaries(Pageable request);
+
+	Slice<Title> titles(Pageable request);
+
+	void rename(long id, String title);
+
+	int refund(@Valid Refund refund);
+
+	void fail(String how);
+
+	interface Summary {
+
+	}
+
+	interface Title {
+
+		String getTitle();
+
+	}
+
+	record Refund(@Positive int cents) {
+	}
+
+}

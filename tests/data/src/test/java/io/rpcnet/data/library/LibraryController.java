@@ -1,0 +1,102 @@
+package io.rpcnet.data.library;
+
+import java.util.List;
+import java.util.Optional;
+
+import jakarta.validation.Valid;
+import org.springframework.data.domain.Page;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.Slice;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.server.ResponseStatusException;
+
+import io.rpcnet.RpcService;
+
+/**
+ * A controller that has become a service without any other change.
+ */
+@RestController
+@RpcService
+class LibraryController implements Library {
+
+	private final Books books;
+
+	LibraryController(Books books) {
+		this.books = books;
+		books.saveAll(List.of(new Book(1, "Assam"), new Book(2, "Ceylon"), new Book(3, "Bancha")));
+	}
+
+	@Override
+	@PostMapping("/book")
+	public Book book(@RequestParam long id) {
+		return maybe(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND, "No such book"));
+	}
+
+	@Override
+	public Optional<Book> maybe(long id) {
+		return this.books.findById(id);
+	}
+
+	@Override
+	@PostMapping("/page")
+	public Page<Book> page(Pageable request) {
+		return this.books.findAll(request);
+	}
+
+	@Override
+	public Page<Book> summaries(Pageable request) {
+		return page(request);
+	}
+
+	@Override
+	@PostMapping("/titles")
+	public Slice<Title> titles(Pageable request) {
+		return this.books.findTitlesBy(request);
+	}
+
+	@Override
+	@PostMapping("/rename")
+	public void rename(@RequestParam long id, @RequestParam String title) {
+		book(id).setTitle(title);
+		// This transaction writes the book only if it is still managed
+		this.books.flush();
+	}
+
+	@Override
+	@PostMapping("/refund")
+	public int refund(@Valid @RequestBody Refund refund) {
+		return refund.cents();
+	}
+
+	@Override
+	@PostMapping("/fail")
+	public void fail(@RequestParam String how) {
+		throw switch (how) {
+			case "annotated" -> new OverdueException();
+			case "subclass" -> new OverdueException() {
+			};
+			case "wrapped" -> new IllegalStateException("secret", new OverdueException());
+			case "problem" -> new ErrorResponseException(HttpStatus.GONE, new IllegalStateException("secret"));
+			case "client" -> new HttpClientErrorException(HttpStatus.NOT_FOUND);
+			default -> new ResponseStatusException(HttpStatus.valueOf(Integer.parseInt(how)), "Declared",
+					new IllegalStateException("secret"));
+		};
+	}
+
+	@ResponseStatus(code = HttpStatus.FORBIDDEN, reason = "Overdue")
+	static class OverdueException extends RuntimeException {
+
+		OverdueException() {
+			super("secret");
+		}
+
+	}
+
+}
