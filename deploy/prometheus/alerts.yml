@@ -32,11 +32,11 @@ groups:
           runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
 
       # Fires per director, because the network path to the workers may be blocked for only one director. absent() makes the
-      # alert fire when no director reports the metric.
+      # alert fire when no director reports the metric. Directors are optional, so one must have been a target within the last day.
       - alert: LowWorkerCount
         expr: |
           cluster_healthy_workers{job="rpcnet_directors"} < 3
-          or absent(cluster_healthy_workers{job="rpcnet_directors"})
+          or (absent(cluster_healthy_workers{job="rpcnet_directors"}) and on () count_over_time(up{job="rpcnet_directors"}[1d]))
         for: 1m
         labels:
           severity: critical

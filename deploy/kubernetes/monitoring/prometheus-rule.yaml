@@ -55,7 +55,7 @@ spec:
         - alert: LowWorkerCount
           expr: |
             cluster_healthy_workers{job="rpcnet_directors"} < 3
-            or absent(cluster_healthy_workers{job="rpcnet_directors"})
+            or (absent(cluster_healthy_workers{job="rpcnet_directors"}) and on () count_over_time(up{job="rpcnet_directors"}[1d]))
           for: 1m
           labels:
             severity: critical

@@ -90,6 +90,29 @@ tests:
               summary: "No worker serves shop.Payouts"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-contract-has-no-workers
 
+  - name: a cluster has no directors
+    interval: 30s
+    input_series:
+      - series: 'up{job="rpcnet_workers", instance="w1"}'
+        values: '1x40'
+    alert_rule_test:
+      - alertname: LowWorkerCount
+        eval_time: 8m
+
+  - name: all directors have disappeared from service discovery
+    interval: 30s
+    input_series:
+      - series: 'up{job="rpcnet_directors", instance="d1"}'
+        values: '1x4 stale'
+    alert_rule_test:
+      - alertname: LowWorkerCount
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: { job: rpcnet_directors, severity: critical }
+            exp_annotations:
+              summary: "No director can be scraped"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#too-few-workers
+
   - name: nobody says how many workers there are
     interval: 30s
     input_series:
