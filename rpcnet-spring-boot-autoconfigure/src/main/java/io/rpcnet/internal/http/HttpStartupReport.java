@@ -11,8 +11,11 @@ import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.http.HttpProperties;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.security.AccessRules;
+import io.rpcnet.internal.server.RouteTable;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.settings.RelaxedName;
 
@@ -44,6 +47,25 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 			warnAboutAuthentication();
 		}
 		warnAboutDefaultRule();
+		warnAboutTimeouts();
+	}
+
+	private void warnAboutTimeouts() {
+		List<String> routes = this.beans.getBean(RouteTable.class)
+			.contracts()
+			.stream()
+			.flatMap((contract) -> contract.methods().stream())
+			.filter((method) -> this.settings.offers(method.service())
+					&& method.interaction() == Interaction.REQUEST_RESPONSE)
+			.filter((method) -> method.timeout() != null && method.timeout().compareTo(this.settings.timeout()) > 0)
+			.map(ContractMethod::route)
+			.toList();
+		if (!routes.isEmpty()) {
+			logger.warn(
+					"HTTP calls to {} time out after {} ms, because @RpcMethod(timeout) applies only to typed "
+							+ "clients. Raise 'rpcnet.client.timeout', or let callers send the Rpcnet-Timeout header",
+					routes, this.settings.timeout().toMillis());
+		}
 	}
 
 	private void warnAboutDefaultRule() {

@@ -31,6 +31,7 @@ import reactor.core.publisher.Flux;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.http.HttpSettings;
@@ -84,7 +85,13 @@ class RpcHttpAutoConfigurationTests {
 				.contains("does not exist, or 'rpcnet.http.contracts' does not list it"));
 		assertThat(output).contains("Offering [shop.Stock] over HTTP at /api/calls")
 			.containsOnlyOnce("Not offering [reserve, restock] of 'shop.Stock'")
-			.doesNotContain("matches no contract", "rejected with 401", "has no effect", SHARED_PORT);
+			.doesNotContain("matches no contract", "rejected with 401", "has no effect", "time out after", SHARED_PORT);
+	}
+
+	@Test
+	void whenMethodDeclaresALongerTimeoutThanHttpCallsGetThenWarns(CapturedOutput output) {
+		this.nodes.start(Shop.class, "--rpcnet.http.contracts=*", "--rpcnet.client.timeout=9s");
+		assertThat(output).contains("HTTP calls to [shop.Stock.count] time out after 9000 ms");
 	}
 
 	@Test
@@ -185,6 +192,7 @@ class RpcHttpAutoConfigurationTests {
 	@RpcContract(name = "shop.Stock")
 	public static class StockService {
 
+		@RpcMethod(timeout = "10s")
 		public int count(String item) {
 			return item.length();
 		}
