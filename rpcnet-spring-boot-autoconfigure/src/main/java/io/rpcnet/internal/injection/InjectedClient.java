@@ -48,10 +48,10 @@ public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans
 					"Inject a single client, with the contract's interface as its type.");
 		}
 		Map<String, String> tags = tags();
-		// Injection points outside the declared classes of beans, as in a test, have no
-		// bean
-		return (registered && (tags.isEmpty() || !this.beans.isFactoryBean(name))) ? this.beans.getBean(name)
-				: create(contract, tags);
+		// There is no bean for an injection point outside the declared classes of beans
+		boolean bean = registered && (tags.isEmpty() || !this.beans.isFactoryBean(name));
+		return this.taggedClients.checkCaching(bean ? this.beans.getBean(name) : create(contract, tags), contract,
+				tags);
 	}
 
 	static boolean mayBeContract(Class<?> type) {

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
@@ -19,6 +20,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
@@ -116,6 +119,17 @@ class RpcClientTests {
 			tagged.count();
 			assertThat(this.calls).singleElement().extracting(RpcContext::tags).isEqualTo(Map.of("zone", "a"));
 			assertThat(context.getBean(Caching.class).tagged.getObject()).isSameAs(tagged);
+		});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenClientsWithDifferentTagsShareACacheThenWarns(CapturedOutput output) {
+		this.contextRunner.withUserConfiguration(Caching.class, ByField.class, ByOwnAnnotation.class).run((context) -> {
+			context.getBean(Caching.class).tagged.getObject();
+			assertThat(output).doesNotContain("share cached results");
+			context.getBean(Caching.class).untagged.getObject();
+			assertThat(output).containsOnlyOnce("share cached results").contains("{zone=a}");
 		});
 	}
 
@@ -401,6 +415,9 @@ class RpcClientTests {
 
 		@RpcClient(tags = "zone=a")
 		private ObjectProvider<Stock> tagged;
+
+		@RpcClient
+		private ObjectProvider<Stock> untagged;
 
 	}
 
