@@ -119,7 +119,7 @@ public final class RpcHttpAutoConfiguration {
 		@Bean
 		HttpAuthenticator rpcHttpAuthenticator(ServerRuntime runtime, Environment environment) {
 			return new HttpAuthenticator(runtime.gate(), (runtime.contexts() != null)
-					? new FilterChainCallers(JwtProperties.of(environment).authorityPrefix()) : null);
+					? new FilterChainCallers(JwtProperties.of(environment).authorityPrefix(), runtime.gate()) : null);
 		}
 
 		@Bean

@@ -84,6 +84,10 @@ public final class TokenCallers implements AutoCloseable {
 		this.maxPendingBytes = memory / 4;
 	}
 
+	boolean readsDefaultClaims() {
+		return this.reader instanceof TokenReader own && own.readsDefaultClaims();
+	}
+
 	/**
 	 * Return the caller of a token that was verified before, or null when the token must
 	 * be verified.

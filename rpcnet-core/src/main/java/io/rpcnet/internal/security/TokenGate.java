@@ -89,6 +89,10 @@ public final class TokenGate implements CallGate {
 		return this.tokens != null;
 	}
 
+	boolean readsDefaultClaims() {
+		return this.tokens != null && this.tokens.readsDefaultClaims();
+	}
+
 	@Override
 	public Mono<Caller> authenticate(BearerToken token) {
 		if (this.tokens == null) {

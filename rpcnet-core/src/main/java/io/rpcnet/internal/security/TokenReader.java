@@ -31,6 +31,8 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 
 	private final String rolePrefix;
 
+	private final boolean defaultClaims;
+
 	private final Pattern delimiter;
 
 	private final Function<Jwt, ? extends Mono<? extends Authentication>> converter;
@@ -48,6 +50,12 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 		this.delimiter = Pattern.compile(
 				(properties.authoritiesClaimDelimiter() != null) ? properties.authoritiesClaimDelimiter() : "\\s+");
 		this.converter = (converter != null) ? converter : ofSettings(properties, http);
+		this.defaultClaims = converter == null && properties.authoritiesClaimName() == null
+				&& properties.authoritiesClaimExpressions().isEmpty();
+	}
+
+	boolean readsDefaultClaims() {
+		return this.defaultClaims;
 	}
 
 	private Function<Jwt, Mono<Authentication>> ofSettings(JwtProperties properties, HttpTokens http) {
