@@ -81,6 +81,7 @@ public final class RouteTable {
 				Interaction.REQUEST_RESPONSE);
 		for (ServiceBean service : services) {
 			List<Contract> exported = service.contracts();
+			service.warnIfUnannotated(exported);
 			Set<ContractMethod> nonBlocking = NonBlockingMethods.find(service.type().get(), service.factory(),
 					exported);
 			for (Contract contract : exported) {
