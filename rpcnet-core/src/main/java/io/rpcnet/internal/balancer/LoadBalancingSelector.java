@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
@@ -32,6 +35,8 @@ import io.rpcnet.internal.contract.Contract;
  * replaced when membership changes. Choosing takes no lock.
  */
 public final class LoadBalancingSelector implements NodeSelector {
+
+	private static final Logger logger = LoggerFactory.getLogger(LoadBalancingSelector.class);
 
 	private final NodeContract contract;
 
@@ -57,6 +62,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Null if any node may serve the contract. */
 	private final ContractServers.@Nullable Rule rule;
+
+	private final AtomicBoolean affinityReported = new AtomicBoolean();
 
 	private volatile Candidates candidates;
 
@@ -283,6 +290,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	@Override
 	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+		if (affinity != null && isOfDirectors() && !this.affinityReported.getAndSet(true)) {
+			logger.warn("Calls to '{}' have an affinity key, which directors ignore when they select a worker. "
+					+ "Select workers by tags, or call them as a member of the cluster", this.contract.name());
+		}
 		return this.candidates.pick(ofNodes(tags), refusing, affinity);
 	}
 

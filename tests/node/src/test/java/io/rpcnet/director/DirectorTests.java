@@ -25,10 +25,13 @@ import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -37,6 +40,7 @@ import reactor.core.publisher.Sinks;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
@@ -123,6 +127,22 @@ class DirectorTests {
 			.count()).isEqualTo(1);
 		assertThat(meters.get("rpc.requests").tag("side", "forward").counters())
 			.allMatch((counter) -> "*".equals(counter.getId().getTag("method")));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenCallsThroughADirectorHaveAnAffinityKeyThenWarnsOnce(CapturedOutput output) {
+		startWorker("one");
+		String director = startDirector().getBean(RpcServer.class).advertisedAddress();
+		Echo remote = this.nodes.start(ClientApplication.class, "--rpcnet.client.directors=" + director)
+			.getBean(Echo.class);
+		remote.say("hi");
+		assertThat(output).doesNotContain("affinity key");
+		RpcContext.Scope scope = RpcContext.builder().affinity("ada").build().makeCurrent();
+		try (scope) {
+			remote.say(remote.say("hi"));
+		}
+		assertThat(output).containsOnlyOnce("Calls to 'forwarded.Echo' have an affinity key");
 	}
 
 	@Test
