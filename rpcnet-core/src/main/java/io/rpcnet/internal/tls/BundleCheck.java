@@ -38,6 +38,18 @@ record BundleCheck(String bundle, TlsMaterial material, BundleFiles files) {
 		return isOfStores() ? findInStores(clientAuth) : null;
 	}
 
+	void warnIfAnyServerIsTrusted(String side) {
+		String verify = "rpcnet.client.ssl.verify-host-names";
+		if (isOfStores() && this.material.bundle().getStores().getTrustStore() == null
+				&& System.getProperty("javax.net.ssl.trustStore") == null
+				&& !this.files.settings().getProperty(verify, Boolean.class, false)) {
+			logger.warn(
+					"{} trusts any server with a certificate from a public certificate authority (CA), because "
+							+ "SSL bundle '{}' has no trust store. Add one, or set '{}' to true",
+					side, this.bundle, verify);
+		}
+	}
+
 	private boolean isOfStores() {
 		return SslManagerBundle.from(SslStoreBundle.NONE, null)
 			.getClass()

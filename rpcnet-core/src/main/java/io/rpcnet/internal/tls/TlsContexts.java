@@ -127,7 +127,12 @@ public final class TlsContexts implements AutoCloseable {
 	 * be used, or no certificate can have one of the names
 	 */
 	public TlsContext getForClient(String side, String prefix, @Nullable String bundle, List<String> identities) {
-		return find(side, prefix, bundle, new Admission(null, identities(prefix, identities))).context();
+		Use use = find(side, prefix, bundle, new Admission(null, identities(prefix, identities)));
+		TlsMaterial material = this.opened.get(use.bundle());
+		if (material != null && identities.isEmpty()) {
+			new BundleCheck(use.bundle(), material, this.files).warnIfAnyServerIsTrusted(side);
+		}
+		return use.context();
 	}
 
 	/**

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.pkitesting.CertificateBuilder;
@@ -123,6 +124,20 @@ class UnusableBundleTests {
 		}
 		assertThat(failure(ClientAuth.NONE, settings)).isNull();
 		assertThat(failure(null, settings)).isNull();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "rpcnet.client.ssl.verify-host-names=false,,true", "rpcnet.client.ssl.verify-host-names=true,,false",
+			"rpcnet.client.ssl.verify-host-names=false,shop,false",
+			"spring.ssl.bundle.pem.node.truststore.certificate=${ca},,false" })
+	void warnsIfClientTrustsAnyPublicCertificate(String property, @Nullable String identity, boolean warns,
+			CapturedOutput output) {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, TransportAutoConfiguration.class))
+			.withPropertyValues("spring.ssl.bundle.pem.node.protocol=TLS", "ca=" + this.certificate, property)
+			.run((context) -> context.getBean(TlsContexts.class)
+				.getForClient("The client", "rpcnet.client.ssl", "node", Stream.ofNullable(identity).toList()));
+		assertThat(output.getAll().contains("The client trusts any server")).isEqualTo(warns);
 	}
 
 	@Test
