@@ -102,6 +102,9 @@ final class CheckCommand {
 		List<Json> clusters = views.get(1);
 		questions(views, calls, asked, answered).forEach(this::print);
 		ClusterQuestions.sharedContracts(clusters).forEach((note) -> this.session.terminal().say("! " + note));
+		if (nodes.stream().anyMatch(MissingViews::isClientWithoutListener)) {
+			this.session.terminal().say("! Clients without an RPC listener cannot be checked. Add --skip-clients.");
+		}
 		List<String> refusing = ClusterQuestions.refusing(nodes);
 		if (!refusing.isEmpty()) {
 			this.session.terminal()

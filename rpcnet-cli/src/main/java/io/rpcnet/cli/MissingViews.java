@@ -44,6 +44,11 @@ final class MissingViews {
 		return sentences;
 	}
 
+	static boolean isClientWithoutListener(Json entry) {
+		return entry.at("node").at("role").text().equals("client") && entry.at("view").isNull()
+				&& entry.at("status").text().isEmpty();
+	}
+
 	private static String reason(String status) {
 		if (CallFailedException.isRefusal(status)) {
 			return "access denied";

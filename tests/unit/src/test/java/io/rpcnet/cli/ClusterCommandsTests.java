@@ -225,6 +225,7 @@ class ClusterCommandsTests {
 			default -> null;
 		})) {
 			assertThat(asked.run("check").out()).contains("Not checked (no RPC listener): web");
+			assertThat(asked.run("check").err()).contains("Add --skip-clients");
 			assertThat(asked.run("check", "--skip-clients").status()).isZero();
 		}
 	}
