@@ -31,7 +31,7 @@ import io.rpcnet.client.RpcClient;
 @EnableAutoConfiguration
 @Configuration(proxyBeanMethods = false)
 @ComponentScan
-@ImportRpcClients
+@ImportRpcClients(types = Orders.class) // @RpcClient registers Stock
 @EnableResilientMethods
 public class ShopApplication {
 
