@@ -1,5 +1,6 @@
 package io.rpcnet.internal.codec;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
@@ -9,6 +10,7 @@ import java.util.Date;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -18,10 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.CoercionAction;
@@ -33,6 +38,7 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.ArrayType;
+import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.StdDateFormat;
 
 /**
@@ -47,9 +53,18 @@ final class StrictValues extends ValueDeserializerModifier {
 			BigInteger.class, AtomicInteger.class, AtomicLong.class, byte[].class, short[].class, int[].class,
 			long[].class);
 
+	private static final Set<Class<?>> OTHER_SCALARS = Set.of(Float.class, Double.class, BigDecimal.class,
+			Boolean.class, float[].class, double[].class, boolean[].class);
+
 	private static final Instant LAST_INSTANT = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
-	private static final Pattern NUMBER = Pattern.compile("\\s*[0-9.]+\\s*");
+	private static final Pattern NUMBER = Pattern.compile("[0-9.]+");
+
+	/** From a year, such as 2026, to a day, such as 20260131. */
+	private static final Pattern BASIC_DATE = Pattern.compile("\\d{4,8}");
+
+	private static final Pattern INVALID_TIME = Pattern
+		.compile("(?!([01]?\\d|2[0-3])(:[0-5]?\\d){2}$)[-+]?\\d+(:[-+]?\\d+){2}");
 
 	private StrictValues() {
 	}
@@ -59,6 +74,7 @@ final class StrictValues extends ValueDeserializerModifier {
 		return lenient.rebuild()
 			.disable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE,
 					EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+			.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
 			// Otherwise, 30 February would become 2 March
 			.defaultDateFormat(new StdDateFormat().withLenient(false))
 			// Modifiers are not applied to these types
@@ -84,12 +100,54 @@ final class StrictValues extends ValueDeserializerModifier {
 		return modify(type.getRawClass(), deserializer);
 	}
 
+	@Override
+	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type,
+			KeyDeserializer standard) {
+		return !isChecked(type.getRawClass()) ? standard : new KeyDeserializer() {
+
+			@Override
+			public @Nullable Object deserializeKey(String key, DeserializationContext context) {
+				Object value = standard.deserializeKey(key, context);
+				return isMisread(key.trim(), value) ? context.handleWeirdKey(type.getRawClass(), key, "") : value;
+			}
+
+		};
+	}
+
 	private static ValueDeserializer<?> modify(Class<?> type, ValueDeserializer<?> deserializer) {
-		if (INTEGERS.contains(type) || type == Float.class || type == Double.class) {
-			return new Numbers(deserializer, type);
+		return isChecked(type) ? new Checked(deserializer, type) : deserializer;
+	}
+
+	private static boolean isChecked(Class<?> type) {
+		return INTEGERS.contains(type) || OTHER_SCALARS.contains(type)
+				|| Stream.of(Temporal.class, Date.class, Calendar.class, TimeZone.class)
+					.anyMatch((time) -> time.isAssignableFrom(type));
+	}
+
+	/** Return whether Jackson has read a string as a value that it does not denote. */
+	private static boolean isMisread(String text, @Nullable Object value) {
+		if (value instanceof TimeZone zone) {
+			return zone.getID().equals("GMT") && !Set.of("GMT", "Z", "+00:00").contains(text);
 		}
-		return Stream.of(Temporal.class, Date.class, Calendar.class).anyMatch((time) -> time.isAssignableFrom(type))
-				? new Dates(deserializer) : deserializer;
+		if (value instanceof Byte number) {
+			return number < 0 && !text.startsWith("-");
+		}
+		if (value instanceof Float || value instanceof Double) {
+			return Double.isInfinite(((Number) value).doubleValue()) && !text.contains("I");
+		}
+		// java.sql.Time carries 25:00:00 over to the next day
+		return (value instanceof Date && INVALID_TIME.matcher(text).matches())
+				|| (isTooLate(value) && NUMBER.matcher(text).matches())
+				|| (BASIC_DATE.matcher(text).matches() && isSinceEpoch(Long.parseLong(text), value));
+	}
+
+	// False if a pattern of @JsonFormat has read the digits as a date
+	private static boolean isSinceEpoch(long count, @Nullable Object time) {
+		if (time instanceof Temporal instant && instant.isSupported(ChronoField.INSTANT_SECONDS)) {
+			return instant.getLong(ChronoField.INSTANT_SECONDS) == count;
+		}
+		return (time instanceof Calendar calendar) ? calendar.getTimeInMillis() == count
+				: time instanceof Date date && date.getTime() == count;
 	}
 
 	private static boolean isTooLate(@Nullable Object time) {
@@ -103,78 +161,65 @@ final class StrictValues extends ValueDeserializerModifier {
 				&& other.isSupported(ChronoField.YEAR) && other.get(ChronoField.YEAR) > 9999;
 	}
 
-	/**
-	 * Rejects a fraction for an integer, and a number that Jackson would turn into a
-	 * negative byte or an infinity.
-	 */
-	private static final class Numbers extends DelegatingDeserializer {
+	/** Checks a number, a boolean or a time, or the elements of a primitive array. */
+	private static final class Checked extends DelegatingDeserializer {
 
 		private final Class<?> type;
 
-		private Numbers(ValueDeserializer<?> standard, Class<?> type) {
+		private Checked(ValueDeserializer<?> standard, Class<?> type) {
 			super(standard);
 			this.type = type;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> standard) {
-			return new Numbers(standard, this.type);
+			return new Checked(standard, this.type);
 		}
 
 		@Override
 		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
-			check(parser);
-			return super.deserialize(!this.type.isArray() ? parser : new JsonParserDelegate(parser) {
+			if (this.type.isArray()) {
+				// "null" is valid Base64
+				require(this.type == byte[].class || fits(parser), parser);
+				return super.deserialize(new JsonParserDelegate(parser) {
 
-				@Override
-				public JsonToken nextToken() {
-					JsonToken token = super.nextToken();
-					check(this);
-					return token;
-				}
+					@Override
+					public JsonToken nextToken() {
+						JsonToken token = super.nextToken();
+						require(fits(this), this);
+						return token;
+					}
 
-			}, context);
+				}, context);
+			}
+			require(fits(parser), parser);
+			Object value = super.deserialize(parser, context);
+			// A number that is too late has the wrong unit, such as milliseconds
+			require(parser.hasToken(JsonToken.VALUE_STRING) ? !isMisread(parser.getString().trim(), value)
+					: !(isTooLate(value) && parser.currentToken().isNumeric()), parser);
+			return value;
 		}
 
-		private void check(JsonParser parser) {
-			if (parser.currentToken() != null && parser.currentToken().isNumeric() && !fits(parser)) {
-				throw InvalidFormatException.from(parser, "Not a number of this type", null, this.type);
+		private void require(boolean exact, JsonParser parser) {
+			if (!exact) {
+				throw InvalidFormatException.from(parser, "Not a value of this type", null, this.type);
 			}
 		}
 
-		private boolean fits(JsonParser number) {
-			if (this.type == Float.class || this.type == Double.class) {
-				return Double.isFinite((this.type == Float.class) ? number.getFloatValue() : number.getDoubleValue());
+		private boolean fits(JsonParser input) {
+			if (input.currentToken() == null || !input.currentToken().isNumeric()) {
+				return !input.hasToken(JsonToken.VALUE_STRING) || !input.getString().trim().equals("null");
 			}
-			boolean whole = number.hasToken(JsonToken.VALUE_NUMBER_INT)
-					|| number.getDecimalValue().stripTrailingZeros().scale() <= 0;
-			return whole && ((this.type != Byte.class && this.type != byte[].class)
-					|| number.getIntValue() <= Byte.MAX_VALUE);
-		}
-
-	}
-
-	/** Rejects a number in the wrong unit, such as milliseconds for seconds. */
-	private static final class Dates extends DelegatingDeserializer {
-
-		private Dates(ValueDeserializer<?> standard) {
-			super(standard);
-		}
-
-		@Override
-		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> standard) {
-			return new Dates(standard);
-		}
-
-		@Override
-		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
-			Object time = super.deserialize(parser, context);
-			if (isTooLate(time)
-					&& (parser.currentToken().isNumeric() || NUMBER.matcher(parser.getString()).matches())) {
-				throw InvalidFormatException.from(parser, "A number for a date after the year 9999", null,
-						handledType());
+			Class<?> scalar = this.type.isArray() ? ClassUtil.wrapperType(this.type.componentType()) : this.type;
+			if (scalar == Float.class || scalar == Double.class) {
+				return Double.isFinite((scalar == Float.class) ? input.getFloatValue() : input.getDoubleValue());
 			}
-			return time;
+			if (scalar == Boolean.class) {
+				return input.getIntValue() == 0 || input.getIntValue() == 1;
+			}
+			boolean fraction = INTEGERS.contains(scalar) && input.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+					&& input.getDecimalValue().stripTrailingZeros().scale() > 0;
+			return !fraction && (scalar != Byte.class || input.getIntValue() <= Byte.MAX_VALUE);
 		}
 
 	}

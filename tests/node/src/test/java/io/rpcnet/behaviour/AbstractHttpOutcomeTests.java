@@ -1,6 +1,7 @@
 package io.rpcnet.behaviour;
 
 import java.math.BigInteger;
+import java.sql.Time;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -9,7 +10,9 @@ import java.util.Date;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TimeZone;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -140,6 +144,22 @@ abstract class AbstractHttpOutcomeTests {
 			{"box":{"ratio":1e40}} | box.ratio
 			{"box":{"legacy":"2026-02-30T00:00:00Z"}} | box.legacy
 			{"box":{"zoned":1767225600000}} | box.zoned
+			{"at":"2026"} | at
+			{"count":"null"} | count
+			{"box":{"zoned":"20260131"}} | box.zoned
+			{"box":{"legacy":"2026"}} | box.legacy
+			{"box":{"counts":["null"]}} | box.counts
+			{"box":{"small":"200"}} | box.small
+			{"box":{"ratio":"1e40"}} | box.ratio
+			{"box":{"zone":"Europe/Nowhere"}} | box.zone
+			{"box":{"time":"25:00:00"}} | box.time
+			{"box":{"time":"09:-1:00"}} | box.time
+			{"box":{"byByte":{"200":1}}} | box.byByte
+			{"box":{"open":2}} | box.open
+			{"box":{"open":"null"}} | box.open
+			{"box":{"flags":[2]}} | box.flags
+			{"box":{"small":1,"small":2}} | box
+			{"box":{"bySize":{"SMALL":1,"SMALL":2}}} | box.bySize
 			""")
 	void inputThatWouldBecomeAnotherValueIsBadRequest(String body, String argument) {
 		Response response = post("order", body);
@@ -155,13 +175,20 @@ abstract class AbstractHttpOutcomeTests {
 			.isEqualTo("\"null 0 +10000-01-01T00:00:00Z\"");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "'zone':'GMT'", "'zone':'Europe/Berlin'", "'time':'23:59:59'", "'byByte':{'-128':1}",
+			"'open':1", "'flags':[0,true]", "'small':'-1'", "'ratio':'-Infinity'", "'bytes':'null'",
+			"'zoned':'1767225600'", "'zoned':1767225600.5", "'compact':'20260131'" })
+	void inputWithOneMeaningIsAccepted(String field) {
+		assertThat(post("order", "{\"box\":{%s}}".formatted(field.replace('\'', '"'))).status()).isEqualTo(200);
+	}
+
 	@Test
 	@Tag("whole")
 	void lenientNodeConvertsInput() {
-		assertThat(
-				startGateway("--rpcnet.http.lenient=true").post(TILL + "/v1/order", "{\"size\":\"HUGE\",\"count\":1.5}")
-					.body())
-			.isEqualTo("\"null 1 null\"");
+		assertThat(startGateway("--rpcnet.http.lenient=true").post(TILL + "/v1/order", """
+				{"size":"HUGE","count":1.5,"at":"2026","box":{"open":2,"open":"null","zone":"?"}}""").body())
+			.isEqualTo("\"null 1 1970-01-01T00:33:46Z\"");
 	}
 
 	@Test
@@ -223,7 +250,8 @@ abstract class AbstractHttpOutcomeTests {
 	}
 
 	record Box(Set<Size> sizes, Map<Size, Integer> bySize, int[] counts, BigInteger large, byte small, LocalDate day,
-			ZonedDateTime zoned, OptionalInt optional, byte[] bytes, float ratio, Date legacy) {
+			ZonedDateTime zoned, OptionalInt optional, byte[] bytes, float ratio, Date legacy, TimeZone zone, Time time,
+			Map<Byte, Integer> byByte, boolean open, boolean[] flags, @JsonFormat(pattern = "yyyyMMdd") Date compact) {
 	}
 
 	@RpcService
