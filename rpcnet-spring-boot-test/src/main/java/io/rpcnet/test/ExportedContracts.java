@@ -16,12 +16,14 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.schema.ContractSchemas;
+import io.rpcnet.internal.schema.Keywords;
 
 /**
  * The contracts that an application exports.
@@ -54,6 +56,10 @@ record ExportedContracts(ConfigurableListableBeanFactory beans, Class<?> applica
 		started().forEach((service) -> service.contracts()
 			.forEach((contract) -> described.put(key(contract),
 					schemas.describe(contract, AopUtils.getTargetClass(service.bean())).json())));
+		for (JsonNode json : described.values()) {
+			json.findParents(Keywords.TYPE_ID).forEach((schema) -> ((ObjectNode) schema).remove(Keywords.TYPE_ID));
+			json.findParents(Keywords.WRAPS_NULL).forEach((site) -> ((ObjectNode) site).remove(Keywords.WRAPS_NULL));
+		}
 		return described;
 	}
 

@@ -2,9 +2,11 @@ package io.rpcnet.internal.schema;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -23,6 +25,9 @@ final class Definitions {
 
 	private final Map<Object, String> names = new HashMap<>();
 
+	/** The type of each definition, grouped by title. */
+	private final Map<String, Map<ObjectNode, String>> namesakes = new HashMap<>();
+
 	private final ObjectNode schemas = JsonNodeFactory.instance.objectNode();
 
 	private final Queue<Runnable> pending = new ArrayDeque<>();
@@ -40,6 +45,8 @@ final class Definitions {
 					this.schemas);
 			this.names.put(key, name);
 			ObjectNode schema = this.schemas.putObject(name).put("title", title(type));
+			this.namesakes.computeIfAbsent(title(type), (absent) -> new IdentityHashMap<>())
+				.put(schema, type.toCanonical());
 			this.pending.add(() -> describe.accept(schema));
 		}
 		String name = this.names.get(key);
@@ -66,6 +73,12 @@ final class Definitions {
 	void addTo(ObjectNode description) {
 		for (Runnable next = this.pending.poll(); next != null; next = this.pending.poll()) {
 			next.run();
+		}
+		for (Map<ObjectNode, String> types : this.namesakes.values()) {
+			if (Set.copyOf(types.values()).size() > 1) {
+				// A hash, because descriptions do not reveal packages
+				types.forEach((schema, type) -> schema.put(Keywords.TYPE_ID, Integer.toHexString(type.hashCode())));
+			}
 		}
 		if (!this.schemas.isEmpty()) {
 			description.set("$defs", this.schemas);

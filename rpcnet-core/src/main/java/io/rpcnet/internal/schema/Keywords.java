@@ -36,6 +36,12 @@ public final class Keywords {
 	/** A number is written as a string, and is also accepted as one. Not stored. */
 	public static final String QUOTED = "x-quoted";
 
+	/** Tells classes of one contract apart that have the same title. Not stored. */
+	public static final String TYPE_ID = "x-type-id";
+
+	/** The {@code @JsonValue} of the class may be null. Not stored. */
+	public static final String WRAPS_NULL = "x-wraps-null";
+
 	/** The smallest unit of a time, if it is larger than a nanosecond. */
 	public static final String PRECISION = "x-precision";
 

@@ -1,6 +1,10 @@
 package io.rpcnet.internal.schema;
 
+import org.springframework.core.Nullness;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,6 +27,22 @@ public final class Nullability {
 		else if (schema.has("$ref") || schema.has("enum")) {
 			ObjectNode value = schema.deepCopy();
 			schema.removeAll().putArray("anyOf").add(value).addObject().put("type", "null");
+		}
+	}
+
+	/**
+	 * Return whether an instance of a class may be written as null.
+	 */
+	static boolean wrapsNull(JavaType type, SerializationContext context) {
+		try {
+			AnnotatedMember value = type.isEnumType() ? null
+					: context.introspectBeanDescription(type).findJsonValueAccessor();
+			return value != null && !value.getRawType().isPrimitive() && (value.getType().isReferenceType()
+					|| UseSite.of(value.getMember()).nullness() != Nullness.NON_NULL);
+		}
+		catch (RuntimeException ex) {
+			// The schema of a class that Jackson cannot introspect already allows null
+			return false;
 		}
 	}
 

@@ -117,6 +117,9 @@ final class SchemaWriter {
 		if (!type.isPrimitive() && site.nullness() != Nullness.NON_NULL) {
 			Nullability.allow(schema);
 		}
+		if (Nullability.wrapsNull(type, this.context)) {
+			schema.put(Keywords.WRAPS_NULL, true);
+		}
 		if (site.nullness() == Nullness.NULLABLE) {
 			schema.put(Keywords.OPTIONAL, true);
 		}
