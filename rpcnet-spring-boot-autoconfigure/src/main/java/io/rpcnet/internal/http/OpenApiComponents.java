@@ -9,6 +9,8 @@ import org.springframework.util.Assert;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.rpcnet.internal.schema.Keywords;
+
 /**
  * The named schemas of one version of a contract. The catalog repeats a type for each
  * payload, and a name does not identify it: classes of different packages may share one,
@@ -25,7 +27,7 @@ final class OpenApiComponents {
 	/** Through how many references the comparison of two types reaches. */
 	private static final int COMPARED_DEPTH = 32;
 
-	private final String prefix;
+	private final String tag;
 
 	private final OpenApiNames names;
 
@@ -36,8 +38,8 @@ final class OpenApiComponents {
 
 	private final Map<Long, String> namesByFingerprint = new HashMap<>();
 
-	OpenApiComponents(String prefix, OpenApiNames names) {
-		this.prefix = prefix;
+	OpenApiComponents(String tag, OpenApiNames names) {
+		this.tag = tag;
 		this.names = names;
 	}
 
@@ -68,9 +70,17 @@ final class OpenApiComponents {
 	private String define(OpenApiType type) {
 		Assert.state(this.schemas.size() < MAX_SCHEMAS,
 				() -> "The contract has more than %d types.".formatted(MAX_SCHEMAS));
-		String name = this.names.unique(this.prefix + type.name());
+		String name = this.names.unique(name(type), origin(type));
 		this.schemas.set(name, type.schema());
 		return name;
+	}
+
+	private String name(OpenApiType type) {
+		return OpenApiNames.pascalCase(this.tag) + type.name();
+	}
+
+	private String origin(OpenApiType type) {
+		return this.tag + type.source().path("title") + type.source().path(Keywords.TYPE_ID);
 	}
 
 	// Each round mixes in the fingerprints of the referenced types. This takes linear
@@ -89,7 +99,8 @@ final class OpenApiComponents {
 	}
 
 	private long shape(OpenApiType type) {
-		return this.shapes.computeIfAbsent(type.name() + " " + OpenApiVariants.shape(type.schema()),
+		String origin = this.names.isContested(name(type)) ? origin(type) : "";
+		return this.shapes.computeIfAbsent(type.name() + origin + " " + OpenApiVariants.shape(type.schema()),
 				(absent) -> this.shapes.size() + 1L);
 	}
 

@@ -38,7 +38,7 @@ final class OpenApiContract {
 		this.anonymous = anonymous;
 		this.operations = operations;
 		this.prefix = OpenApiNames.pascalCase(tag());
-		this.components = new OpenApiComponents(this.prefix, schemas);
+		this.components = new OpenApiComponents(tag(), schemas);
 	}
 
 	String tag() {
@@ -71,7 +71,8 @@ final class OpenApiContract {
 	private void describe(OfferedMethod method, ObjectNode operation) {
 		String name = OpenApiNames.pascalCase(method.entry().name());
 		operation.putArray("tags").add(tag());
-		operation.put("operationId", this.operations.unique(this.prefix + "_" + StringUtils.uncapitalize(name)));
+		operation.put("operationId", this.operations.unique(this.prefix + "_" + StringUtils.uncapitalize(name),
+				path(method.entry().name())));
 		if (method.isIdempotent()) {
 			operation.put("description", "The method is idempotent, so a call may be retried.");
 		}
@@ -93,7 +94,7 @@ final class OpenApiContract {
 	/** Return the request body in the form of the catalog's schemas. */
 	private static ObjectNode arguments(OfferedMethod method) {
 		ObjectNode arguments = JsonNodeFactory.instance.objectNode().put("additionalProperties", false);
-		arguments.putObject("properties").setAll(method.parameters());
+		arguments.put(Keywords.TYPE_ID, method.entry().name()).putObject("properties").setAll(method.parameters());
 		method.parameters().forEach((name, schema) -> {
 			if (!schema.has(Keywords.OPTIONAL) && !OfferedMethod.allowsNull(schema)) {
 				arguments.withArrayProperty("required").add(name);

@@ -61,15 +61,18 @@ final class OpenApiDocument {
 
 	private final ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(SHARED);
 
-	private final OpenApiNames names = new OpenApiNames();
+	private final OpenApiNames names;
 
-	private final OpenApiNames operations = new OpenApiNames();
+	private final OpenApiNames operations;
 
-	private OpenApiDocument(String title, String path) {
+	private OpenApiDocument(String title, String path, OpenApiNames names, OpenApiNames operations) {
+		this.names = names;
+		this.operations = operations;
+		names.unique("Problem", "");
 		// "." would end with a slash, and each path begins with one
 		this.json.withObject("/servers/0").put("url", ".." + path.substring(path.lastIndexOf('/')));
 		this.json.withObjectProperty("info").put("title", title);
-		this.json.withObject("/components/schemas").set(this.names.unique("Problem"), OpenApiProblems.general());
+		this.json.withObject("/components/schemas").set("Problem", OpenApiProblems.general());
 	}
 
 	/**
@@ -78,21 +81,30 @@ final class OpenApiDocument {
 	 * @param anonymous tells whether a contract may be called without authentication
 	 */
 	static ObjectNode of(String title, String path, List<OfferedContract> contracts, Predicate<String> anonymous) {
-		OpenApiDocument document = new OpenApiDocument(title, path);
-		contracts.forEach((contract) -> document.add(contract, anonymous.test(contract.name())));
+		OpenApiDocument document = new OpenApiDocument(title, path, new OpenApiNames(), new OpenApiNames());
+		document.addAll(contracts, anonymous);
+		if (!document.names.collisions().isEmpty() || !document.operations.collisions().isEmpty()) {
+			// Otherwise, the plain name would move to whichever comes first
+			document = new OpenApiDocument(title, path, document.names.reset(), document.operations.reset());
+			document.addAll(contracts, anonymous);
+		}
 		warnAboutCollisions("schemas", document.names);
 		warnAboutCollisions("operations", document.operations);
 		return document.json;
 	}
 
-	// Nothing tells which of two is the newer one, so the number may move to the other
+	// Nothing tells which of two is the newer one, so neither can keep the name
 	private static void warnAboutCollisions(String kind, OpenApiNames names) {
 		if (!names.collisions().isEmpty()) {
 			logger.warn(
-					"Different {} of the OpenAPI document have the same name, so they are numbered, and may be "
-							+ "renamed in generated clients. Rename one class or method for each of {}",
+					"Different {} of the OpenAPI document have the same name, so they get a suffix, also "
+							+ "in generated clients. Rename one class or method for each of {}",
 					kind, Printable.text(names.collisions()));
 		}
+	}
+
+	private void addAll(List<OfferedContract> contracts, Predicate<String> anonymous) {
+		contracts.forEach((contract) -> add(contract, anonymous.test(contract.name())));
 	}
 
 	private void add(OfferedContract offered, boolean anonymous) {

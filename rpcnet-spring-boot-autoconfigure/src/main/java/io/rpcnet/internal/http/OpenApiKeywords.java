@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 import io.rpcnet.internal.schema.Keywords;
 import io.rpcnet.internal.schema.Nullability;
@@ -92,6 +93,14 @@ final class OpenApiKeywords {
 			ArrayNode choices = schema.removeAll().putArray("anyOf").add(number);
 			List.of("NaN", "Infinity", "-Infinity").forEach((name) -> choices.addObject().put("const", name));
 		}
+	}
+
+	/** Return whether constraints reject the zero or false of a missing primitive. */
+	static boolean rejectsDefault(JsonNode source) {
+		return source.path("type").isString() && !source.has(Keywords.OPTIONAL)
+				&& (source.path("minimum").asDouble(0) > 0 || source.path("exclusiveMinimum").asDouble(-1) >= 0
+						|| source.path("maximum").asDouble(0) < 0 || source.path("exclusiveMaximum").asDouble(1) <= 0
+						|| source.path(Keywords.CONSTRAINTS).values().contains(StringNode.valueOf("AssertTrue")));
 	}
 
 	/** Return the keyword for the content of a list or a map, or else null. */

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.http;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,11 @@ final class OpenApiNames {
 	/** The last number that was appended to each name. */
 	private final Map<String, Integer> taken = new HashMap<>();
 
+	/** The origins of the types or methods that prefer each name. */
+	private final Map<String, Set<String>> origins = new HashMap<>();
+
+	private final Set<String> contested = new HashSet<>();
+
 	private final Set<String> collisions = new TreeSet<>();
 
 	/** Convert a string such as {@code Page<Order>} to {@code PageOrder}. */
@@ -34,14 +40,36 @@ final class OpenApiNames {
 			.collect(Collectors.joining());
 	}
 
-	/** Reserve a name, with a number appended if it is taken. */
-	String unique(String preferred) {
-		String name = preferred;
+	/**
+	 * Reserve a name. If it is contested, a hash of the origin is appended, which does
+	 * not depend on the others. Within one origin, names are numbered.
+	 * @param origin identifies the type or method
+	 */
+	String unique(String preferred, String origin) {
+		this.origins.computeIfAbsent(key(preferred), (absent) -> new HashSet<>()).add(origin);
+		String stem = isContested(preferred) ? "%s_%08x".formatted(preferred, origin.hashCode()) : preferred;
+		String name = stem;
 		while (this.taken.putIfAbsent(key(name), 1) != null) {
+			name = stem + this.taken.merge(key(stem), 1, Integer::sum);
+		}
+		if (!name.equals(preferred)) {
 			this.collisions.add(preferred);
-			name = preferred + this.taken.merge(key(preferred), 1, Integer::sum);
 		}
 		return name;
+	}
+
+	/** Return whether several origins preferred a name before the {@link #reset}. */
+	boolean isContested(String name) {
+		return this.contested.contains(key(name));
+	}
+
+	/** Free all names, but remember which are contested. */
+	OpenApiNames reset() {
+		this.origins.values().removeIf((rivals) -> rivals.size() == 1);
+		this.contested.addAll(this.origins.keySet());
+		this.taken.clear();
+		this.collisions.clear();
+		return this;
 	}
 
 	/** Return the preferred names that were taken. */

@@ -6,6 +6,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.internal.export.Catalog;
+import io.rpcnet.internal.schema.Keywords;
 import io.rpcnet.internal.web.HttpFailures;
 
 /**
@@ -40,12 +41,13 @@ final class OpenApiProblems {
 	/** Return the problem of a business error, in the form of the catalog's schemas. */
 	static ObjectNode of(Catalog.ErrorEntry error, HttpStatus status) {
 		String name = OpenApiNames.pascalCase(error.type().substring(error.type().lastIndexOf('/') + 1));
-		ObjectNode problem = general().put("title", name + "Problem");
+		ObjectNode problem = general().put("title", name + "Problem").put(Keywords.TYPE_ID, error.type());
 		ObjectNode properties = problem.withObjectProperty("properties");
 		properties.withObjectProperty("type").put("const", HttpFailures.relativeUri(error.type()).toString());
 		properties.withObjectProperty("status").putArray("examples").add(status.value());
 		if (error.details() instanceof ObjectNode details && !details.path("properties").isEmpty()) {
-			properties.putObject("details").setAll(details).put("title", name + "Details");
+			ObjectNode copy = properties.putObject("details").setAll(details);
+			copy.put("title", name + "Details").put(Keywords.TYPE_ID, error.type());
 			problem.set("$defs", details.get("$defs")).withArrayProperty("required").add("details");
 		}
 		return problem;

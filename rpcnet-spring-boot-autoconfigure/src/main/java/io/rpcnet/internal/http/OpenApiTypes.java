@@ -2,8 +2,10 @@ package io.rpcnet.internal.http;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -39,10 +41,13 @@ final class OpenApiTypes {
 	/** Holds the schema of the payload itself, which has no name. */
 	private final OpenApiType payload;
 
+	private ObjectNode root;
+
 	private OpenApiTypes(JsonNode document, boolean request) {
 		this.definitions = document.path("$defs");
 		this.request = request;
 		this.payload = new OpenApiType("", "", document);
+		this.root = this.payload.schema();
 	}
 
 	/**
@@ -56,17 +61,20 @@ final class OpenApiTypes {
 	}
 
 	/**
-	 * Translate a result, an item or a problem. None of them is ever null.
+	 * Translate a result, an item or a problem. Only a wrapper can be written as null.
 	 * @param name the name of its type, unless the schema has one
 	 */
 	static OpenApiTypes ofResponse(JsonNode document, String name) {
 		OpenApiTypes types = new OpenApiTypes(document, false);
-		types.describeValue(Nullability.firstChoice(document), name, 0, types.payload, types.root());
+		types.describeValue(Nullability.firstChoice(document), name, 0, types.payload, types.root);
+		if (document.has(Keywords.WRAPS_NULL)) {
+			types.root = nullable(types.root);
+		}
 		return types.describeTypes();
 	}
 
 	ObjectNode root() {
-		return this.payload.schema();
+		return this.root;
 	}
 
 	List<OpenApiType> types() {
@@ -102,18 +110,18 @@ final class OpenApiTypes {
 
 	private void describeProperties(OpenApiType type) {
 		ObjectNode properties = type.schema().put("type", "object").putObject("properties");
+		Set<String> required = new LinkedHashSet<>();
+		type.source().path("required").forEach((name) -> required.add(name.asString("")));
 		type.source().path("properties").forEachEntry((name, property) -> {
+			if (this.request && OpenApiKeywords.rejectsDefault(property)) {
+				required.add(name);
+			}
 			if (!this.request || !property.has("readOnly")) {
 				properties.set(name, describe(property, type.stem() + OpenApiNames.pascalCase(name), 0, type));
 			}
 		});
-		type.source()
-			.path("required")
-			.valueStream()
-			.map((name) -> name.asString(""))
-			.filter(properties::has)
-			.distinct()
-			.forEach((name) -> type.schema().withArrayProperty("required").add(name));
+		required.retainAll(properties.propertyNames());
+		required.forEach((name) -> type.schema().withArrayProperty("required").add(name));
 		JsonNode others = type.source().path("additionalProperties");
 		if (!others.isMissingNode()) {
 			type.schema().put("additionalProperties", others.asBoolean(true));
@@ -137,9 +145,11 @@ final class OpenApiTypes {
 	private ObjectNode describe(JsonNode source, String name, int depth, OpenApiType owner) {
 		ObjectNode value = JsonNodeFactory.instance.objectNode();
 		describeValue(Nullability.firstChoice(source), name, depth, owner, value);
-		if (value.isEmpty() || !(source.has("anyOf") || source.path("type").isArray())) {
-			return value;
-		}
+		boolean wrapsNull = !this.request && source.has(Keywords.WRAPS_NULL);
+		return (wrapsNull || source.has("anyOf") || source.path("type").isArray()) ? nullable(value) : value;
+	}
+
+	private static ObjectNode nullable(ObjectNode value) {
 		if (value.has("$ref") || value.has("enum")) {
 			ObjectNode nullable = value.objectNode();
 			nullable.putArray("anyOf").add(value).addObject().put("type", "null");

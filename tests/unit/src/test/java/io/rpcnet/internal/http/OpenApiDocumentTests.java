@@ -1,20 +1,29 @@
 package io.rpcnet.internal.http;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.export.Catalog;
+import io.rpcnet.internal.export.CatalogService;
+import io.rpcnet.internal.schema.ContractSchemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,8 +95,48 @@ class OpenApiDocumentTests {
 	void operationIdsDifferInMoreThanCaseAndPunctuation() {
 		JsonNode document = document(contract("Shop", 1, returning("findAll", "{}"), returning("find_all", "{}"),
 				returning("findall", "{}")));
-		assertThat(document.findValuesAsString("operationId")).containsExactly("Shop_findAll", "Shop_findAll2",
-				"Shop_findall3");
+		JsonNode earlier = document(contract("Shop", 1, returning("find_all", "{}"), returning("findall", "{}")));
+		assertThat(document.findValuesAsString("operationId")).containsAll(earlier.findValuesAsString("operationId"))
+			.map((id) -> id.replace("_", "").toLowerCase(Locale.ROOT))
+			.doesNotHaveDuplicates();
+		assertThat(schemas(document).propertyNames()).containsAll(schemas(earlier).propertyNames());
+	}
+
+	@Test
+	void classesOfOneNameKeepTheirSuffixesWhenMethodsAndTypesAreAdded() {
+		JsonNode earlier = document(Orders.class);
+		JsonNode later = document(MoreOrders.class);
+		assertThat(schemas(earlier).propertyNames()).contains("ShopOrder2").doesNotContain("ShopOrder");
+		assertThat(schemas(later).properties()).containsAll(schemas(earlier).properties());
+		assertThat(later.get("paths").properties()).containsAll(earlier.get("paths").properties());
+	}
+
+	@Test
+	void wrapperMayBeNullInResponsesIfItsValueMay() {
+		JsonNode document = document(Notes.class);
+		assertThat(document.at("/paths/~1Shop~1v1~1note" + RESULT + "/type")).hasToString("[\"string\",\"null\"]");
+		assertThat(schemas(document).at("/ShopSheet/properties")).isEqualTo(json("""
+				{"note":{"type":["string","null"]},"id":{"type":"string"}}"""));
+		assertThat(schemas(document).at("/ShopSheetInput/properties/note/type").asString()).isEqualTo("string");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			{"type":"integer","minimum":1} | true
+			{"type":"number","exclusiveMinimum":0} | true
+			{"type":"integer","maximum":-1} | true
+			{"type":"integer","exclusiveMaximum":0} | true
+			{"type":"boolean","x-constraints":["AssertTrue"]} | true
+			{"type":"integer"} | false
+			{"type":"integer","minimum":0,"maximum":0} | false
+			{"type":"integer","minimum":1,"x-optional":true} | false
+			{"type":["integer","null"],"minimum":1} | false
+			""")
+	void primitiveIsRequiredIfItsDefaultIsInvalid(String property, boolean required) {
+		JsonNode line = json("{\"title\":\"Line\",\"properties\":{\"count\":%s}}".formatted(property));
+		JsonNode schemas = schemas(document(contract("Shop", 1,
+				new Catalog.MethodEntry("add", "request-response", null, line, null, List.of("line"), null, null))));
+		assertThat(schemas.get("ShopLineInput").has("required")).isEqualTo(required);
 	}
 
 	@Test
@@ -204,6 +253,15 @@ class OpenApiDocumentTests {
 		return OpenApiDocument.of("test", "/rpc", List.of(contracts), "Open"::equals);
 	}
 
+	private static JsonNode document(Class<?> type) {
+		Contract contract = Contract.of(type);
+		ContractSchemas schemas = new ContractSchemas(PayloadCodecs.jsonMapper(), new StaticListableBeanFactory());
+		return document(contract("Shop", 1,
+				CatalogService.entry(contract, schemas.describe(contract, type))
+					.methods()
+					.toArray(Catalog.MethodEntry[]::new)));
+	}
+
 	private static OfferedContract contract(String name, int version, Catalog.MethodEntry... methods) {
 		return OfferedContract.of(new Catalog.ContractEntry(name, version, List.of(methods)), JsonMapper.shared());
 	}
@@ -214,6 +272,57 @@ class OpenApiDocumentTests {
 
 	private static JsonNode json(String text) {
 		return JsonMapper.shared().readTree(text);
+	}
+
+	interface Orders {
+
+		Order bought();
+
+		Notes.Order noted();
+
+		Order2 second();
+
+		record Order(int number) {
+		}
+
+		record Order2(long number) {
+		}
+
+	}
+
+	interface MoreOrders extends Orders {
+
+		Order added();
+
+		Notes.Order archived();
+
+		record Order(boolean paid) {
+		}
+
+	}
+
+	@NullMarked
+	interface Notes {
+
+		Note note();
+
+		Sheet save(Sheet sheet);
+
+		record Order(String text) {
+		}
+
+		@NullMarked
+		record Note(@JsonValue @Nullable String text) {
+		}
+
+		@NullMarked
+		record Id(@JsonValue String text) {
+		}
+
+		@NullMarked
+		record Sheet(Note note, Id id) {
+		}
+
 	}
 
 }
