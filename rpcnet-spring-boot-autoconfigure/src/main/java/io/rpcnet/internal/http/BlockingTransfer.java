@@ -1,9 +1,10 @@
 package io.rpcnet.internal.http;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
-import java.util.List;
 import java.util.Objects;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.DirectFieldAccessor;
-import org.springframework.util.function.ThrowingConsumer;
+import org.springframework.util.ClassUtils;
 
 /**
  * The blocking reads or the blocking writes of one servlet request, which another thread
@@ -25,7 +26,7 @@ final class BlockingTransfer {
 
 	private final HttpServletRequest request;
 
-	private final ThrowingConsumer<SocketChannel> shutdown;
+	private final boolean output;
 
 	private @Nullable Thread blocked;
 
@@ -33,11 +34,11 @@ final class BlockingTransfer {
 
 	/**
 	 * Create a transfer.
-	 * @param shutdown ends its direction of a socket
+	 * @param output whether it writes
 	 */
-	BlockingTransfer(HttpServletRequest request, ThrowingConsumer<SocketChannel> shutdown) {
+	BlockingTransfer(HttpServletRequest request, boolean output) {
 		this.request = request;
-		this.shutdown = shutdown;
+		this.output = output;
 	}
 
 	/** Read or write, and return the result of the operation. */
@@ -90,20 +91,41 @@ final class BlockingTransfer {
 	private boolean tryShutDownTomcatSocket() {
 		Object found = ServletGatewayAdapter.original(this.request);
 		try {
-			if (!found.getClass().getName().equals(TOMCAT_REQUEST)
-					|| !this.request.getProtocol().startsWith("HTTP/1")) {
+			if (!found.getClass().getName().equals(TOMCAT_REQUEST)) {
 				return false;
 			}
-			for (String field : List.of("request", "coyoteRequest", "hook", "socketWrapper", "socket", "sc")) {
-				found = Objects.requireNonNull(new DirectFieldAccessor(found).getPropertyValue(field));
+			Object processor = field(found, "request.coyoteRequest.hook");
+			if (!this.request.getProtocol().startsWith("HTTP/1")) {
+				if (this.output) {
+					resetTomcatStream(processor);
+				}
+				return false;
 			}
-			this.shutdown.accept((SocketChannel) found);
+			SocketChannel socket = (SocketChannel) field(processor, "socketWrapper.socket.sc");
+			if (this.output) {
+				socket.shutdownOutput();
+			}
+			else {
+				socket.shutdownInput();
+			}
 			return true;
 		}
-		catch (RuntimeException ex) {
+		catch (IOException | ReflectiveOperationException | RuntimeException ex) {
 			logger.debug("Cannot shut down the socket of an HTTP request", ex);
 			return false;
 		}
+	}
+
+	// With HTTP/2, Tomcat would try to send the rest after an interrupt, and log an error
+	private static void resetTomcatStream(Object processor) throws ReflectiveOperationException {
+		Class<?> actions = ClassUtils.forName("org.apache.coyote.ActionCode", processor.getClass().getClassLoader());
+		Method action = processor.getClass().getMethod("action", actions, Object.class);
+		new DirectFieldAccessor(processor).setPropertyValue("stream.streamOutputBuffer.closed", true);
+		action.invoke(processor, actions.getField("CLOSE_NOW").get(null), new EOFException());
+	}
+
+	private static Object field(Object owner, String path) {
+		return Objects.requireNonNull(new DirectFieldAccessor(owner).getPropertyValue(path));
 	}
 
 	/** A read or a write. */

@@ -2,7 +2,6 @@ package io.rpcnet.internal.http;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,7 +34,7 @@ final class ServletBodyReader {
 		long length = request.getContentLengthLong();
 		this.request = request;
 		this.thread = thread;
-		this.reads = new BlockingTransfer(request, SocketChannel::shutdownInput);
+		this.reads = new BlockingTransfer(request, false);
 		this.chunkSize = (length > 0) ? (int) Math.min(length, CHUNK) : CHUNK;
 	}
 

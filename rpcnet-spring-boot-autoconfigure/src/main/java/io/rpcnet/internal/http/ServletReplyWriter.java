@@ -1,7 +1,6 @@
 package io.rpcnet.internal.http;
 
 import java.io.IOException;
-import java.nio.channels.SocketChannel;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,7 +30,7 @@ final class ServletReplyWriter {
 	private volatile boolean failed;
 
 	ServletReplyWriter(HttpServletRequest request, boolean http1) {
-		this.writes = new BlockingTransfer(request, SocketChannel::shutdownOutput);
+		this.writes = new BlockingTransfer(request, true);
 		this.http1 = http1;
 	}
 

@@ -10,8 +10,13 @@ import org.apache.coyote.http2.Http2Protocol;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -68,6 +73,24 @@ class ServletHttp2Tests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "report", "items" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenClientGrantsNoWindowThenItsStreamIsResetWithoutAnError(String method, CapturedOutput output)
+			throws Exception {
+		ConfigurableApplicationContext node = start("--rpcnet.http.write-timeout=100ms");
+		int port = node.getEnvironment().getRequiredProperty("local.server.port", int.class);
+		try (Http2Call call = new Http2Call(port, "h2.Feed/v1/" + method, 1000)) {
+			call.sendBody("{}");
+			call.awaitReset();
+			call.start("h2.Feed/v1/name");
+			call.sendBody("{}");
+			assertThat(call.readData()).isEqualTo("\"feed\"");
+		}
+		node.close();
+		assertThat(output).doesNotContain("ERROR", "Already waiting");
+	}
+
 	@AfterEach
 	void closeCalls() throws IOException {
 		for (Http2Call call : this.calls) {
@@ -95,6 +118,7 @@ class ServletHttp2Tests {
 			Http2Protocol protocol = new Http2Protocol();
 			protocol.setWriteTimeout(300);
 			protocol.setStreamReadTimeout(Duration.ofHours(1).toMillis());
+			protocol.setStreamWriteTimeout(Duration.ofHours(1).toMillis());
 			return (connector) -> connector.addUpgradeProtocol(protocol);
 		}
 
@@ -108,6 +132,10 @@ class ServletHttp2Tests {
 
 		public String name() {
 			return "feed";
+		}
+
+		public String report() {
+			return "x".repeat(100_000);
 		}
 
 		public Flux<String> items() {
