@@ -101,10 +101,13 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 	/** Handle an async dispatch. */
 	void resume(HttpServletRequest request, HttpServletResponse response) throws Exception {
 		this.dispatch = new Dispatch(request, response, new LentThread());
-		if (!this.ended && this.unsent.get() != null && response.isCommitted()) {
-			// Without an abort, the client would take the empty response for a success
+		HttpReply reply = this.unsent.get();
+		if (!this.ended && reply != null && response.isCommitted()) {
 			this.adapter.recordEarlyCommit();
-			abort();
+			// Without an abort, the client would take a failure for a success
+			if (reply.status().value() != response.getStatus()) {
+				abort();
+			}
 		}
 		if (this.unsent.get() == null) {
 			// The exchange has ended, or the container has reported an error

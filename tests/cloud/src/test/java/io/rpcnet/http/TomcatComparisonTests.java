@@ -127,12 +127,14 @@ class TomcatComparisonTests extends AbstractControllerComparisonTests {
 	@Test
 	@Order(Integer.MAX_VALUE)
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenAFilterCommitsTheResponseEarlyThenLaterCallsWaitOnTheirThread(CapturedOutput output) {
-		Awaitility.await()
-			.atMost(WebNode.SOON)
-			.ignoreExceptions()
-			.until(() -> post("flushing", "like.Counter/v1/later").body().contains("tea"));
-		assertThat(output).contains("A servlet filter has sent a response before its call had ended");
+	void whenAFilterCommitsTheResponseEarlyThenResultArrivesAndLaterCallsWaitOnTheirThread(CapturedOutput output) {
+		// A call that ends within its first dispatch is not affected
+		Awaitility.await().atMost(WebNode.SOON).until(() -> {
+			assertThat(post("flushing", "like.Counter/v1/later").body()).isEqualTo("[\"tea\"]");
+			return output.getAll().contains("A servlet filter has sent a response before its call had ended");
+		});
+		assertThat(post("flushing", "like.Counter/v1/later").headers().firstValue("Content-Type"))
+			.hasValue("application/json");
 	}
 
 }
