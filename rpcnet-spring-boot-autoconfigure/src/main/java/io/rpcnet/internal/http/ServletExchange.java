@@ -194,7 +194,8 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 	private void dispatchAgain() {
 		DeferredResult<Object> result = this.next;
 		try {
-			if (result != null) {
+			// If another thread was faster, the result is that of a running stream
+			if (result != null && (this.ended || this.unsent.get() != null)) {
 				result.setResult(null);
 			}
 		}

@@ -4,7 +4,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -12,6 +15,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -19,9 +23,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.ui.ModelMap;
+import org.springframework.web.context.request.WebRequest;
+import org.springframework.web.context.request.WebRequestInterceptor;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
@@ -89,6 +97,16 @@ class ServletCallTests {
 	}
 
 	@Test
+	@Tag("whole")
+	void streamWhoseFirstItemRacesWithTheEndOfTheDispatchIsNotCut() {
+		Flux<HttpResponse<String>> responses = Flux.range(0, 20_000).flatMap((i) -> Mono.fromFuture(send("items")), 16);
+		assertThat(responses.map(HttpResponse::body)
+			.filter((body) -> !body.contains("event: complete"))
+			.collectList()
+			.block()).isEmpty();
+	}
+
+	@Test
 	void wildcardContentTypeIs415() {
 		assertThat(send("thread", "*/*").join().statusCode()).isEqualTo(415);
 	}
@@ -96,6 +114,12 @@ class ServletCallTests {
 	@Test
 	void handlerInterceptorsOfTheApplicationApplyOnce() {
 		assertThat(send("thread").join().headers().allValues("Intercepted")).containsExactly("yes");
+	}
+
+	@Test
+	void openInViewDoesNotApplyButOtherWebRequestInterceptorsDo() {
+		send("thread").join();
+		assertThat(RecordingInterceptor.applied).containsExactly(RecordingInterceptor.class);
 	}
 
 	private static CompletableFuture<HttpResponse<String>> hold() {
@@ -125,6 +149,8 @@ class ServletCallTests {
 
 		void hold();
 
+		Flux<Long> items();
+
 	}
 
 	@RpcService
@@ -138,9 +164,38 @@ class ServletCallTests {
 		}
 
 		@Override
+		public Flux<Long> items() {
+			return Flux.concat(Mono.delay(Duration.ZERO), Mono.delay(Duration.ofMillis(5)));
+		}
+
+		@Override
 		public void hold() {
 			this.release.acquireUninterruptibly();
 		}
+
+	}
+
+	static class RecordingInterceptor implements WebRequestInterceptor {
+
+		private static final Set<Class<?>> applied = ConcurrentHashMap.newKeySet();
+
+		@Override
+		public void preHandle(WebRequest request) {
+			applied.add(getClass());
+		}
+
+		@Override
+		public void postHandle(WebRequest request, ModelMap model) {
+		}
+
+		@Override
+		public void afterCompletion(WebRequest request, Exception ex) {
+		}
+
+	}
+
+	/** Stands in for the class of Spring ORM, which the gateway recognizes by name. */
+	static class OpenEntityManagerInViewInterceptor extends RecordingInterceptor {
 
 	}
 
@@ -161,6 +216,8 @@ class ServletCallTests {
 		@Override
 		public void addInterceptors(InterceptorRegistry registry) {
 			registry.addInterceptor(this).addPathPatterns("/rpc/**");
+			registry.addWebRequestInterceptor(new RecordingInterceptor());
+			registry.addWebRequestInterceptor(new OpenEntityManagerInViewInterceptor());
 		}
 
 		@Override
