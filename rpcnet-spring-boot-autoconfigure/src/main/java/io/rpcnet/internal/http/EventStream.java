@@ -133,12 +133,15 @@ final class EventStream extends BaseSubscriber<byte[]> {
 
 	@Override
 	protected void hookOnComplete() {
+		// The write timeout must also apply to the last event
+		this.unread.tryAdd(0);
 		emit(COMPLETE);
 	}
 
 	// A failure becomes an event, so that it does not overtake queued items
 	@Override
 	protected void hookOnError(Throwable failure) {
+		this.unread.tryAdd(0);
 		emit(new Event(new byte[0], this.decoder.apply(failure), false));
 	}
 

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.http;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import io.rpcnet.RpcService;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Tests for HTTP/2 on Tomcat. */
 @Tag("whole")
@@ -91,6 +93,20 @@ class ServletHttp2Tests {
 		assertThat(output).doesNotContain("ERROR", "Already waiting");
 	}
 
+	// If a flush is aborted, Tomcat closes the whole connection
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenOnlyTheLastEventStallsThenClientIsDisconnected(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext node = start("--rpcnet.http.write-timeout=100ms");
+		int port = node.getEnvironment().getRequiredProperty("local.server.port", int.class);
+		try (Http2Call call = new Http2Call(port, "h2.Feed/v1/oneItem", 1000)) {
+			call.sendBody("{}");
+			assertThat(catchThrowable(call::awaitReset) instanceof SocketTimeoutException).as("still open").isFalse();
+		}
+		node.close();
+		assertThat(output).doesNotContain("ERROR");
+	}
+
 	@AfterEach
 	void closeCalls() throws IOException {
 		for (Http2Call call : this.calls) {
@@ -136,6 +152,11 @@ class ServletHttp2Tests {
 
 		public String report() {
 			return "x".repeat(100_000);
+		}
+
+		/** The item fits into a window of 1,000 bytes, but the last event does not. */
+		public Flux<String> oneItem() {
+			return Flux.just("x".repeat(985));
 		}
 
 		public Flux<String> items() {
