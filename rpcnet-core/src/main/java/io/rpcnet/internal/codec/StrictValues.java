@@ -101,13 +101,12 @@ final class StrictValues extends ValueDeserializerModifier {
 	}
 
 	@Override
-	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type,
-			KeyDeserializer standard) {
-		return !isChecked(type.getRawClass()) ? standard : new KeyDeserializer() {
+	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer keys) {
+		return !isChecked(type.getRawClass()) ? keys : new KeyDeserializer() {
 
 			@Override
 			public @Nullable Object deserializeKey(String key, DeserializationContext context) {
-				Object value = standard.deserializeKey(key, context);
+				Object value = keys.deserializeKey(key, context);
 				return isMisread(key.trim(), value) ? context.handleWeirdKey(type.getRawClass(), key, "") : value;
 			}
 
