@@ -3,16 +3,19 @@ package io.rpcnet.internal.http;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.util.function.ThrowingSupplier;
+import org.springframework.util.function.ThrowingFunction;
 
 import io.rpcnet.internal.http.WebVictim.Server;
 
@@ -22,33 +25,39 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Tests that clients which stop reading exhaust neither a worker nor a director with a
- * small heap.
+ * small heap, and that clients which leave cause no error.
  */
 @Tag("whole")
 class StalledReaderTests {
 
 	private static final List<String> MEMBER = List.of("--rpcnet.cluster.enabled=true",
 			"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.cluster.ssl.enabled=false",
-			"--rpcnet.http.write-timeout=3s", "--rpcnet.server.max-requests-per-connection=5000",
-			"--server.tomcat.threads.max=60");
+			"--rpcnet.http.write-timeout=3s", "--rpcnet.client.timeout=10m",
+			"--rpcnet.server.max-requests-per-connection=5000", "--server.tomcat.threads.max=60",
+			"--server.tomcat.accept-count=2000");
+
+	private static final int HELD_CALLS = 2000;
+
+	/** Tomcat may log this trace at INFO when an async request loses its client. */
+	private static final String FORCED_RECYCLING = "RecycleRequiredException(\\R\tat .*)+";
+
+	/** The nodes are shared, because their start takes most of the time. */
+	private static final Map<String, WebVictim> nodes = new HashMap<>();
+
+	@TempDir
+	private static Path directory;
 
 	private final List<RawRequest> requests = new ArrayList<>();
 
-	private final List<WebVictim> victims = new ArrayList<>();
-
-	@TempDir
-	private Path directory;
-
-	@AfterEach
-	void stop() throws IOException {
-		closeRequests();
-		this.victims.forEach(WebVictim::close);
+	@AfterAll
+	static void stop() {
+		nodes.values().forEach(WebVictim::close);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "TOMCAT, false", "TOMCAT, true", "NETTY, false", "NETTY, true" })
 	void nodeKeepsServingAndDisconnectsThem(Server server, boolean director) throws IOException {
-		WebVictim node = director ? startDirector(server) : start(server);
+		WebVictim node = director ? director(server, WebVictim.SMALL_HEAP) : worker(server);
 		for (String method : List.of("report", "pages")) {
 			List<RawRequest> accepted = new ArrayList<>();
 			for (int i = 0; i < 12; i++) {
@@ -62,35 +71,69 @@ class StalledReaderTests {
 			assertThat(node.read("calls")).isZero();
 			assertThat(accepted).isNotEmpty();
 			await().atMost(SOON).until(() -> accepted.stream().allMatch(RawRequest::isDisconnected));
-			await().atMost(SOON).until(() -> call(node, "report").response().body().length() == 8_000_002);
+			assertRecovers(node);
 		}
-		assertThat(node.log()).doesNotContain(" ERROR ", "\tat ");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "TOMCAT, false", "TOMCAT, true", "NETTY, false", "NETTY, true" })
+	void clientsThatDisconnectCauseNoErrorLog(Server server, boolean director) throws IOException {
+		WebVictim node = director ? director(server, WebVictim.SMALL_HEAP) : worker(server);
+		for (int i = 0; i < 5; i++) {
+			node.store(RawRequest.length(100)).send("{").close();
+			for (String method : List.of("report", "pages", "ticks")) {
+				call(node, method).status();
+				closeRequests();
+			}
+		}
+		await().atMost(SOON).until(() -> node.read("open") == 0);
+		call(node, "hold");
+		await().atMost(SOON).until(() -> node.read("open") == 1);
+		closeRequests();
+		assertRecovers(node);
 	}
 
 	@Test
 	void forwardedCallsThatWaitHoldNoThread() throws IOException {
-		WebVictim director = startDirector(Server.TOMCAT);
-		for (int i = 0; i < 300; i++) {
+		// Tomcat needs buffers for each open request
+		WebVictim director = director(Server.TOMCAT, "512m");
+		for (int i = 0; i < HELD_CALLS; i++) {
 			call(director, "hold");
 		}
-		await().atMost(SOON).until(() -> director.read("calls") == 300);
+		await().atMost(SOON).until(() -> director.read("open") == HELD_CALLS);
+		assertThat(director.threads()).isPositive().isLessThan(HELD_CALLS / 4);
+		assertRecovers(director);
+		for (RawRequest request : this.requests.subList(0, HELD_CALLS)) {
+			assertThat(request.response().body()).isEqualTo("\"released\"");
+		}
 	}
 
-	private WebVictim startDirector(Server server) {
-		WebVictim director = start(server, start(Server.TOMCAT).seed(), "--rpcnet.node.role=director",
+	private void assertRecovers(WebVictim node) {
+		await().atMost(SOON).until(() -> node.read("release") == 0 && node.read("open") == 0);
+		// On a busy machine, this reader may also miss the write timeout
+		await().atMost(SOON)
+			.ignoreExceptionsInstanceOf(IOException.class)
+			.until(() -> call(node, "report").response().body().length() == 8_000_002);
+		assertThat(node.log().replaceAll(FORCED_RECYCLING, "")).doesNotContain(" ERROR ", "\tat ");
+	}
+
+	private static WebVictim worker(Server server) {
+		return node(server, WebVictim.SMALL_HEAP);
+	}
+
+	private static WebVictim director(Server server, String heap) {
+		WebVictim director = node(server, heap, worker(Server.TOMCAT).seed(), "--rpcnet.node.role=director",
 				"--rpcnet.director.forward=f.*");
 		await().atMost(SOON).ignoreExceptions().until(() -> director.read("calls") == 0);
 		return director;
 	}
 
-	private WebVictim start(Server server, String... more) {
-		WebVictim victim = ThrowingSupplier
-			.of(() -> new WebVictim(server, this.directory,
-					Stream.concat(MEMBER.stream(), Stream.of(more)).toArray(String[]::new)))
-			.get();
-		this.victims.add(victim);
-		victim.port();
-		return victim;
+	private static WebVictim node(Server server, String heap, String... more) {
+		WebVictim node = nodes.computeIfAbsent(server + heap + List.of(more),
+				ThrowingFunction.of((key) -> new WebVictim(server, heap, directory,
+						Stream.concat(MEMBER.stream(), Stream.of(more)).toArray(String[]::new))));
+		node.port();
+		return node;
 	}
 
 	private RawRequest call(WebVictim node, String method) throws IOException {
@@ -100,7 +143,8 @@ class StalledReaderTests {
 		return request;
 	}
 
-	private void closeRequests() throws IOException {
+	@AfterEach
+	void closeRequests() throws IOException {
 		for (RawRequest request : this.requests) {
 			request.close();
 		}

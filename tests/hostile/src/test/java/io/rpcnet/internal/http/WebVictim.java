@@ -1,5 +1,6 @@
 package io.rpcnet.internal.http;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,14 +23,22 @@ final class WebVictim implements AutoCloseable {
 
 	static final int MAX_PAYLOAD = 4 * 1024 * 1024;
 
+	static final String SMALL_HEAP = "96m";
+
 	private final Process process;
 
 	private final Path log;
 
+	private volatile int port;
+
 	WebVictim(Server server, Path directory, String... more) throws IOException {
+		this(server, SMALL_HEAP, directory, more);
+	}
+
+	WebVictim(Server server, String heap, Path directory, String... more) throws IOException {
 		this.log = Files.createTempFile(directory, server.name(), ".log");
 		List<String> command = new ArrayList<>(List.of(
-				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx96m", "-XX:+UseSerialGC",
+				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx" + heap, "-XX:+UseSerialGC",
 				"-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-Dio.netty.leakDetection.level=paranoid",
 				"-Dio.netty.leakDetection.targetRecords=0", "-cp", System.getProperty("java.class.path"),
 				WebVictimApplication.class.getName(), "--server.address=127.0.0.1", "--server.port=0",
@@ -46,6 +55,14 @@ final class WebVictim implements AutoCloseable {
 
 	/** Wait until the node has started, and return the port of its web server. */
 	int port() {
+		Assert.state(this.process.isAlive(), this::log);
+		if (this.port == 0) {
+			this.port = awaitPort();
+		}
+		return this.port;
+	}
+
+	private int awaitPort() {
 		return Awaitility.await()
 			.pollDelay(Duration.ZERO)
 			.pollInterval(Duration.ofMillis(10))
@@ -83,6 +100,15 @@ final class WebVictim implements AutoCloseable {
 	long read(String method) throws IOException {
 		try (RawRequest request = new RawRequest(port(), "f.Upload/v1/" + method, "Content-Length: 0")) {
 			return Long.parseLong(request.response().body());
+		}
+	}
+
+	/** Return the number of platform threads of the node. */
+	long threads() throws IOException {
+		String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+		try (BufferedReader dump = new ProcessBuilder(jcmd, String.valueOf(this.process.pid()), "Thread.print").start()
+			.inputReader()) {
+			return dump.lines().filter((line) -> line.contains("java.lang.Thread.State")).count();
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.http;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
@@ -43,25 +45,48 @@ public class WebVictimApplication {
 
 		private final AtomicInteger calls = new AtomicInteger();
 
+		private final AtomicInteger open = new AtomicInteger();
+
+		private final Sinks.Many<String> releases = Sinks.many().multicast().directBestEffort();
+
 		public int store(@Nullable Item item) {
 			this.calls.incrementAndGet();
 			return (item != null) ? item.name().length() : -1;
 		}
 
-		/** Return how often {@link #store} has run. */
 		public String report() {
 			return "x".repeat(8_000_000);
 		}
 
 		public Flux<String> pages() {
-			return Flux.just("x".repeat(500_000)).repeat();
+			return counted(Flux.just("x".repeat(500_000)).repeat());
 		}
 
-		public Mono<Void> hold() {
-			this.calls.incrementAndGet();
-			return Mono.never();
+		public Flux<Long> ticks() {
+			return counted(Flux.interval(Duration.ofMillis(10)).onBackpressureDrop());
 		}
 
+		public Mono<String> hold() {
+			return counted(this.releases.asFlux()).next();
+		}
+
+		/** Let the calls of {@link #hold} return. */
+		public int release() {
+			int held = this.releases.currentSubscriberCount();
+			this.releases.tryEmitNext("released");
+			return held;
+		}
+
+		/** Return how many streams and calls of {@link #hold} are in flight. */
+		public int open() {
+			return this.open.get();
+		}
+
+		private <T> Flux<T> counted(Flux<T> items) {
+			return items.doFirst(this.open::incrementAndGet).doFinally((signal) -> this.open.decrementAndGet());
+		}
+
+		/** Return how often {@link #store} has run. */
 		public int calls() {
 			return this.calls.get();
 		}
