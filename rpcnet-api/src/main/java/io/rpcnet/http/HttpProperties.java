@@ -28,8 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param headers Request headers that become metadata of the call. Each key is the name
  * of a header, and its value is the MIME type of the metadata entry, such as
  * 'text/x.shop.tenant'. Callers can send any value, so an interceptor must verify it.
- * @param lenient Whether to accept arguments that become other values: an unknown enum
- * constant, a fraction for an integer, and a number for a date after the year 9999.
+ * @param lenient Whether to accept arguments that become other values, such as an unknown
+ * enum constant, a fraction for an integer, or a number for a date after the year 9999.
  * @param writeTimeout Time after which a client that reads nothing of a pending response
  * is disconnected. Must be greater than zero.
  * @since 0.1.0

@@ -6,6 +6,8 @@ import java.lang.reflect.Method;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
 
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +124,24 @@ final class BlockingTransfer {
 		Method action = processor.getClass().getMethod("action", actions, Object.class);
 		new DirectFieldAccessor(processor).setPropertyValue("stream.streamOutputBuffer.closed", true);
 		action.invoke(processor, actions.getField("CLOSE_NOW").get(null), new EOFException());
+	}
+
+	/**
+	 * Delay tasks until Tomcat has left the current HTTP/1 dispatch. It logs an error if
+	 * a write fails on another thread before that.
+	 */
+	static Executor afterDispatch(HttpServletRequest request, Executor executor) {
+		DirectFieldAccessor fields = new DirectFieldAccessor(ServletGatewayAdapter.original(request));
+		String path = "request.coyoteRequest.hook.socketWrapper.lock";
+		if (fields.isReadableProperty(path) && fields.getPropertyValue(path) instanceof ReentrantLock lock
+				&& lock.isHeldByCurrentThread()) {
+			return (task) -> executor.execute(() -> {
+				lock.lock();
+				lock.unlock();
+				task.run();
+			});
+		}
+		return executor;
 	}
 
 	private static Object field(Object owner, String path) {

@@ -187,7 +187,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		else if (this.events != null) {
 			// This wrapper guards against use after the end of the request
 			writeRest(this.events, Objects.requireNonNull(request.getNativeResponse(HttpServletResponse.class)),
-					this.adapter.writers());
+					BlockingTransfer.afterDispatch(current.request(), this.adapter.writers()));
 		}
 	}
 

@@ -38,9 +38,6 @@ class StalledReaderTests {
 
 	private static final int HELD_CALLS = 2000;
 
-	/** Tomcat may log this trace at INFO when an async request loses its client. */
-	private static final String FORCED_RECYCLING = "RecycleRequiredException(\\R\tat .*)+";
-
 	/** The nodes are shared, because their start takes most of the time. */
 	private static final Map<String, WebVictim> nodes = new HashMap<>();
 
@@ -114,7 +111,7 @@ class StalledReaderTests {
 		await().atMost(SOON)
 			.ignoreExceptionsInstanceOf(IOException.class)
 			.until(() -> call(node, "report").response().body().length() == 8_000_002);
-		assertThat(node.log().replaceAll(FORCED_RECYCLING, "")).doesNotContain(" ERROR ", "\tat ");
+		assertThat(node.log()).doesNotContain(" ERROR ", "\tat ");
 	}
 
 	private static WebVictim worker(Server server) {
