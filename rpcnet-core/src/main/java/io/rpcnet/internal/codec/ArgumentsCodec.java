@@ -1,5 +1,6 @@
 package io.rpcnet.internal.codec;
 
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.Optional;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.ResolvableType;
 import org.springframework.util.ObjectUtils;
 
 import io.rpcnet.RpcException;
@@ -51,7 +51,7 @@ final class ArgumentsCodec {
 
 	ArgumentsCodec(ContractMethod method, PayloadCodec format) {
 		List<Type> types = method.values().stream().map(Parameter::type).toList();
-		Class<?> first = types.isEmpty() ? void.class : ResolvableType.forType(types.get(0)).toClass();
+		Class<?> first = types.isEmpty() ? void.class : raw(types.get(0));
 		boolean array = types.size() > 1 || (method.stream() != null && !types.isEmpty());
 		this.values = method.values();
 		this.form = array ? ArgumentForm.ARRAY : ArgumentForm.of(types.size(), PayloadCodecs.isRaw(first));
@@ -64,6 +64,12 @@ final class ArgumentsCodec {
 		if (!(format instanceof DefaultFormat) && !types.isEmpty()) {
 			this.other.get();
 		}
+	}
+
+	// ResolvableType's cache has a lock, and this may run on an event loop
+	private static Class<?> raw(Type type) {
+		Type raw = (type instanceof ParameterizedType generic) ? generic.getRawType() : type;
+		return (raw instanceof Class<?> known) ? known : Object[].class;
 	}
 
 	private static ValueCodec codec(List<Type> types, boolean array, PayloadCodec format) {
@@ -121,8 +127,7 @@ final class ArgumentsCodec {
 		}
 		for (int i = count; i < this.values.size(); i++) {
 			Parameter missing = this.values.get(i);
-			set(missing, missing.omissible() ? KotlinDefaults.OMITTED
-					: Defaults.of(ResolvableType.forType(missing.type()).toClass()), arguments);
+			set(missing, missing.omissible() ? KotlinDefaults.OMITTED : Defaults.of(raw(missing.type())), arguments);
 		}
 	}
 

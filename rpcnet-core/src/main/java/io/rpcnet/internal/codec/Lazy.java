@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the value
  */
-final class Lazy<T> implements Supplier<T> {
+public final class Lazy<T> implements Supplier<T> {
 
 	private final Supplier<T> maker;
 
 	private volatile @Nullable T made;
 
-	Lazy(Supplier<T> maker) {
+	public Lazy(Supplier<T> maker) {
 		this.maker = maker;
 	}
 

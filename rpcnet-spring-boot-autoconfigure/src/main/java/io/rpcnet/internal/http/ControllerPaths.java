@@ -5,9 +5,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.springframework.http.server.RequestPath;
-import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
+
+import io.rpcnet.internal.codec.Lazy;
 
 /**
  * Decides which requests under the base path belong to the application's controllers. As
@@ -35,9 +36,9 @@ final class ControllerPaths {
 		this.base = PathPatternParser.defaultInstance.parse(this.prefix + "**");
 		this.contracts = contracts;
 		this.heads = heads;
-		this.patterns = SingletonSupplier.of(() -> controllers.get()
+		this.patterns = new Lazy<>(() -> controllers.get()
 			.filter((pattern) -> (pattern.getPatternString() + "/").startsWith(this.prefix))
-			.toList())::obtain;
+			.toList());
 	}
 
 	/** Return the pattern of all paths under the base path. */
