@@ -48,7 +48,9 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
 		if (!AotDetector.useGeneratedArtifacts() && context instanceof BeanDefinitionRegistry registry) {
-			registerIfMissing(NAME, new RootBeanDefinition(InjectionPointScanner.class), registry);
+			RootBeanDefinition scanner = new RootBeanDefinition(InjectionPointScanner.class);
+			scanner.setAutowireCandidate(false);
+			registerIfMissing(NAME, scanner, registry);
 		}
 	}
 
