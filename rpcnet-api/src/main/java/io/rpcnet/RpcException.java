@@ -1,6 +1,8 @@
 package io.rpcnet;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public class RpcException extends RuntimeException {
+
+	/** About 100 years, which leaves room for arithmetic in nanoseconds. */
+	private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
 	private final RpcStatus status;
 
@@ -80,7 +85,8 @@ public class RpcException extends RuntimeException {
 	 * @param retryable whether the call may be retried on another node
 	 * @param requestId the request ID that the client and the server log, or null if the
 	 * call has none
-	 * @param retryAfter the delay before a retry, or null if unknown
+	 * @param retryAfter the delay before a retry, or null if unknown; at most 100 years
+	 * count, and a negative delay is unknown
 	 * @param cause the cause, or null
 	 */
 	public RpcException(RpcStatus status, String message, String type, boolean retryable, @Nullable String requestId,
@@ -90,7 +96,8 @@ public class RpcException extends RuntimeException {
 		this.type = type;
 		this.retryable = retryable;
 		this.requestId = requestId;
-		this.retryAfter = retryAfter;
+		this.retryAfter = (retryAfter != null && !retryAfter.isNegative())
+				? Collections.min(List.of(retryAfter, LONGEST_DELAY)) : null;
 		this.details = null;
 		this.businessError = false;
 	}
