@@ -90,6 +90,10 @@ final class CallThread implements RpcContext.Scope {
 	 * @return the scope, which restores the previous context and the whole MDC
 	 */
 	RpcContext.Scope handle(RpcContext call) {
+		if (this.permanent && this.current == null) {
+			// Operators of earlier handlers also run outside of any scope
+			Thread.interrupted();
+		}
 		if (this.exclusive && this.current == null && call.labels() != null) {
 			this.current = call;
 			call.putKeys();
