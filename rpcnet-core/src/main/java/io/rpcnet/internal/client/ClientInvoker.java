@@ -36,7 +36,11 @@ public final class ClientInvoker {
 	 */
 	@SuppressWarnings("try")
 	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments) throws Throwable {
-		try (ContextSnapshot.Scope hidden = StageContext.hideFromOtherFuture()) {
+		try (ContextSnapshot.Scope hidden = StageContext.hideFromOtherCallers()) {
+			ResultStyle style = method.contractMethod().result().style();
+			if (style == ResultStyle.PLAIN || style == ResultStyle.FUTURE) {
+				method.sharedResults().check(method.contractMethod().route());
+			}
 			return call(method, arguments);
 		}
 	}

@@ -35,11 +35,12 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * get the token
  * @param budget limits the retries of the contract
  * @param latency the mean latency of its calls, which all copies share
+ * @param sharedResults warns of calls that may get the context of another caller
  */
 public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, RouteMetadata metadata,
 		NodeSelector selector, CallSettings settings, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
 		@Nullable CallTracer tracer, @Nullable TokenSource tokens, @Nullable CachedToken ownToken,
-		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency) {
+		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, SharedResults sharedResults) {
 
 	public ClientMethod {
 		interceptors = List.copyOf(interceptors);
@@ -48,13 +49,13 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	public ClientMethod with(CallSettings settings) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, this.selector, settings,
 				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.vouchers, this.budget,
-				this.latency);
+				this.latency, this.sharedResults);
 	}
 
 	public ClientMethod with(NodeSelector selector) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, selector, this.settings,
 				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.vouchers, this.budget,
-				this.latency);
+				this.latency, this.sharedResults);
 	}
 
 }

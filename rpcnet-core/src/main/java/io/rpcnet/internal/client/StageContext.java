@@ -2,7 +2,6 @@ package io.rpcnet.internal.client;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -42,21 +41,13 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
 	private static final ThreadLocal<StageContext> running = new ThreadLocal<>();
 
 	/**
-	 * Hide the context of the running stage if that has completed another future, and a
-	 * stage of that one is running now. It may belong to another caller, who must not get
-	 * this caller's token.
+	 * Hide the context of the running stage if that has completed another future or a
+	 * sink, and a dependent of that one is running now. It may belong to another caller,
+	 * who must not get this caller's token.
 	 * @return the scope, to be closed on the same thread; null if none is needed
 	 */
-	static ContextSnapshot.@Nullable Scope hideFromOtherFuture() {
-		return (running.get() != null && isInStageOfOtherFuture()) ? NONE.threadLocals.setThreadLocals() : null;
-	}
-
-	private static boolean isInStageOfOtherFuture() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.skip(2)
-				.takeWhile((frame) -> !frame.getClassName().equals(StageContext.class.getName()))
-				.anyMatch((frame) -> frame.getClassName().equals(CompletableFuture.class.getName())
-						&& frame.getMethodName().equals("postComplete")));
+	static ContextSnapshot.@Nullable Scope hideFromOtherCallers() {
+		return (running.get() != null && SharedResults.isOnStack()) ? NONE.threadLocals.setThreadLocals() : null;
 	}
 
 	static StageContext capture(@Nullable CallTracer tracer) {

@@ -20,6 +20,7 @@ import io.rpcnet.internal.client.CallSettings;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.RetryBudget;
 import io.rpcnet.internal.client.RetryPolicy;
+import io.rpcnet.internal.client.SharedResults;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
@@ -123,7 +124,7 @@ final class ForwardedContract {
 						request.route(), request.version(), interaction == Interaction.FIRE_AND_FORGET),
 				request.repeatable() ? this.repeatable : this.settings, List.of(),
 				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, null, this.vouchers,
-				this.budget, new MethodLatency(interaction != Interaction.FIRE_AND_FORGET));
+				this.budget, new MethodLatency(interaction != Interaction.FIRE_AND_FORGET), new SharedResults());
 	}
 
 }

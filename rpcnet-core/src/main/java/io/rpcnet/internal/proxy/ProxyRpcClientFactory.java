@@ -40,6 +40,7 @@ import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.client.RetryBudget;
+import io.rpcnet.internal.client.SharedResults;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.PayloadCodecs;
@@ -217,7 +218,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				selector, settings, this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
 				this.tokens.ofRequests(contract, fixed), this.tokens.ofApplication(contract, fixed),
 				this.tokens.withholding().of(contract), budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET));
+				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new SharedResults());
 	}
 
 	private Client tagged(Client plain, Map<String, String> tags) {

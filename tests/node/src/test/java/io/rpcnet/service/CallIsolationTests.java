@@ -217,7 +217,7 @@ class CallIsolationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "promise", "mono" })
+	@ValueSource(strings = { "promise", "mono", "sink" })
 	void resultThatAStagePassesOnToAnotherCallerDoesNotTakeItsContextAlong(String through) {
 		Sinks.One<String> payment = service.nextPayment();
 		service.promise = null;
@@ -230,6 +230,35 @@ class CallIsolationTests {
 		}
 		payment.tryEmitValue("paid");
 		assertThat(calls.get(1).join()).isNotEqualTo("ada");
+	}
+
+	@Test
+	void callThatAnotherCallersSinkTriggersCausesOneWarning(CapturedOutput output) {
+		String warning = "'isolation.Shop.total' is called while a sink";
+		Shop nested = client(worker);
+		service.onPost = nested::total;
+		assertThat(shop.post()).isEqualTo(5);
+		assertThat(output).doesNotContain(warning);
+		Sinks.Many<String> posts = Sinks.many().multicast().directBestEffort();
+		posts.asFlux().subscribe((post) -> nested.total());
+		service.onPost = () -> posts.tryEmitNext("paid").isSuccess() ? 1 : 0;
+		assertThat(shop.post() + shop.post()).isEqualTo(2);
+		assertThat(output).containsOnlyOnce(warning);
+	}
+
+	@Test
+	void interruptByAnOperatorOfAStreamDoesNotReachTheNextCall() {
+		assertThat(shop.interrupting().collectList().block(SOON)).containsExactly(1, 2);
+		assertThat(shop.interrupted().block(SOON)).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { Long.MAX_VALUE, Long.MAX_VALUE / 1000, Long.MIN_VALUE })
+	void noDelayBeforeARetryLosesTheError(long seconds) {
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> shop.postpone(seconds).block(SOON))
+			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.RESOURCE_EXHAUSTED))
+			.extracting(RpcException::retryAfter)
+			.isEqualTo((seconds > 0) ? Duration.ofDays(36_500) : null);
 	}
 
 	@Test
@@ -292,6 +321,15 @@ class CallIsolationTests {
 
 		Flux<Integer> echo(Flux<Integer> numbers);
 
+		int post();
+
+		Flux<Integer> interrupting();
+
+		Mono<Boolean> interrupted();
+
+		@RpcMethod(idempotent = true)
+		Mono<String> postpone(long seconds);
+
 	}
 
 	@RpcService
@@ -311,7 +349,11 @@ class CallIsolationTests {
 
 		private volatile CompletableFuture<String> promise;
 
+		private volatile Supplier<Integer> onPost;
+
 		private volatile Mono<String> mono;
+
+		private volatile Sinks.One<String> sink;
 
 		private final AtomicInteger joined = new AtomicInteger();
 
@@ -384,11 +426,15 @@ class CallIsolationTests {
 				CompletableFuture<String> loaded = next.payment(null);
 				this.promise = new CompletableFuture<>();
 				this.mono = Mono.fromFuture(loaded).cache();
+				this.sink = Sinks.one();
 				loaded.thenAccept(this.promise::complete);
+				loaded.thenAccept(this.sink::tryEmitValue);
 			}
 			CompletableFuture<String> id = through.equals("promise")
 					? this.promise.thenCompose((paid) -> next.requestId())
-					: this.mono.flatMap((paid) -> Mono.fromFuture(next.requestId())).toFuture();
+					: (through.equals("sink") ? this.sink.asMono() : this.mono)
+						.flatMap((paid) -> Mono.fromFuture(next.requestId()))
+						.toFuture();
 			this.joined.incrementAndGet();
 			return Mono.fromFuture(id);
 		}
@@ -401,6 +447,27 @@ class CallIsolationTests {
 		@Override
 		public Flux<Integer> echo(Flux<Integer> numbers) {
 			return numbers;
+		}
+
+		@Override
+		public int post() {
+			return this.onPost.get();
+		}
+
+		@Override
+		public Flux<Integer> interrupting() {
+			return Flux.just(1, 2).doOnNext((item) -> Thread.currentThread().interrupt());
+		}
+
+		@Override
+		public Mono<Boolean> interrupted() {
+			return Mono.just(Thread.interrupted());
+		}
+
+		@Override
+		public Mono<String> postpone(long seconds) {
+			return Mono.error(new RpcException(RpcStatus.RESOURCE_EXHAUSTED, "Closed.").withRetryable(true)
+				.withRetryAfter(Duration.ofSeconds(seconds)));
 		}
 
 		@Override

@@ -1,0 +1,61 @@
+package io.rpcnet.internal.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.rpcnet.RpcContext;
+
+/**
+ * Detects that a thread has the context of one call, but runs code that may belong to
+ * another: a subscriber of a sink or of a cached publisher, or a stage of a future that
+ * the first call has completed. Only the stack shows this. Thread-safe.
+ */
+public final class SharedResults {
+
+	private static final Logger logger = LoggerFactory.getLogger(ClientCall.class);
+
+	/** Reactor's classes that signal subscribers of any caller. */
+	private static final Pattern SHARING = Pattern.compile("reactor\\.core\\.publisher\\."
+			+ "(Sink(One|Empty|Many)|NextProcessor|MonoCache|FluxReplay|FluxPublish\\$).*");
+
+	/** The classes that give a thread the context of the code that they call. */
+	private static final Pattern OWNING = Pattern
+		.compile("io\\.rpcnet\\.internal\\.(server\\.|client\\.StageContext).*|reactor\\..*RestoringThreadLocals.*");
+
+	/** A stack walk takes microseconds, so only this many calls of a method get one. */
+	private static final int CHECKED_CALLS = 200;
+
+	private final AtomicInteger checksLeft = new AtomicInteger(CHECKED_CALLS);
+
+	/**
+	 * Return whether a shared result lies between the current client call and the code
+	 * that has set the context of the thread.
+	 */
+	static boolean isOnStack() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.dropWhile((frame) -> !frame.getClassName().equals(ClientInvoker.class.getName()))
+				.takeWhile((frame) -> !OWNING.matcher(frame.getClassName()).matches())
+				.anyMatch((frame) -> SHARING.matcher(frame.getClassName()).matches()
+						|| (frame.getClassName().equals(CompletableFuture.class.getName())
+								&& frame.getMethodName().equals("postComplete"))));
+	}
+
+	/**
+	 * Warn once if a call takes its context from a thread that delivers a shared result.
+	 * The context stays, because a subscriber that belongs to no call may rely on it.
+	 */
+	void check(String route) {
+		if (this.checksLeft.get() > 0 && RpcContext.handled() != null && this.checksLeft.getAndDecrement() > 0
+				&& isOnStack() && this.checksLeft.getAndSet(-1) >= 0) {
+			logger.warn("'{}' is called while a sink, a cached publisher or a future delivers a result, so it gets "
+					+ "the token, request id and deadline of the call that produced this result. If other callers "
+					+ "share the result, return a Mono from the contract's method, which takes them from its "
+					+ "subscriber", route);
+		}
+	}
+
+}
