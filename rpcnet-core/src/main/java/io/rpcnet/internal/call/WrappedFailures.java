@@ -3,6 +3,7 @@ package io.rpcnet.internal.call;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.security.PrivilegedActionException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Set;
@@ -63,7 +64,9 @@ public final class WrappedFailures {
 		if (combined == null || !Exceptions.isMultiple(combined)) {
 			return null;
 		}
-		List<Throwable> all = Exceptions.unwrapMultipleExcludingTracebacks(combined);
+		// block() adds a marker to the combined failures
+		List<Throwable> all = new ArrayList<>(Exceptions.unwrapMultipleExcludingTracebacks(combined));
+		all.removeIf((each) -> "#block terminated with an error".equals(each.getMessage()));
 		return (!all.isEmpty() && all.get(0) instanceof RpcException first
 				&& all.stream()
 					.allMatch((each) -> each instanceof RpcException other && other.status() == first.status())) ? first

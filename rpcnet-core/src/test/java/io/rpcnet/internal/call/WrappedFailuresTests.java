@@ -51,6 +51,7 @@ class WrappedFailuresTests {
 		Mono<String> other = Mono.error(new RpcException(RpcStatus.UNAVAILABLE, "No shop"));
 		assertThat(unwrapped(Mono.zipDelayError(failed, alike))).isSameAs(missing);
 		assertThat(unwrapped(Mono.firstWithValue(failed, alike))).isSameAs(missing);
+		assertThat(unwrapped(Mono.fromCallable(() -> Mono.zipDelayError(failed, alike).block()))).isSameAs(missing);
 		assertThat(unwrapped(Mono.zipDelayError(failed, other))).isNotInstanceOf(RpcException.class);
 	}
 
