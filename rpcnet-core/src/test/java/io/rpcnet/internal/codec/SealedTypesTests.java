@@ -75,6 +75,22 @@ class SealedTypesTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void subtypeIsDeducedFromItsProperties(Format format) {
+		Contacts contacts = new Contacts(List.of(new Mail("a"), new Phone(1)), new Phone(2), new Mail("b"));
+		assertThat(format.roundTrip(Contacts.class, contacts)).isEqualTo(contacts);
+		assertThat(format.roundTrip(Contact.class, new Mail("a"))).isEqualTo(new Mail("a"));
+		assertThat(format.roundTrip(Mail.class, new Mail("a"))).isEqualTo(new Mail("a"));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void deductionAcceptsNoUndeclaredClass(Format format) {
+		Format.assertInvalid(format.value(Contacts.class), format.parse("""
+				{"any": ["java.util.HashMap", {}]}"""));
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void abstractClassIsNamedToo(Format format) {
 		assertThat(format.tree(Animal.class, new Dog()).get("@type").asString()).isEqualTo("Dog");
 		assertThat(format.roundTrip(Animal.class, new Dog())).isInstanceOf(Dog.class);
@@ -306,6 +322,24 @@ class SealedTypesTests {
 	}
 
 	record FirstKind() implements Kind {
+
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION)
+	sealed interface Contact {
+
+	}
+
+	record Mail(String address) implements Contact {
+
+	}
+
+	record Phone(int number) implements Contact {
+
+	}
+
+	record Contacts(List<Contact> all, Phone phone,
+			@JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) @JsonSubTypes(@JsonSubTypes.Type(Mail.class)) Object any) {
 
 	}
 
