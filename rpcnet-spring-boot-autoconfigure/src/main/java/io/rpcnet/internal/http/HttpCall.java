@@ -116,7 +116,7 @@ final class HttpCall {
 	}
 
 	private Mono<Request> readRequest(OfferedMethod method) {
-		this.head.requireNoArgumentInQuery(method.parameters().keySet());
+		this.head.requireNoLostInput(method.parameters().keySet());
 		return this.responder.body()
 			.read(hasDeadline(method) ? remaining() : null, !method.parameters().isEmpty())
 			.flatMap((body) -> parse(method, body).onErrorResume(HttpRejection.class,

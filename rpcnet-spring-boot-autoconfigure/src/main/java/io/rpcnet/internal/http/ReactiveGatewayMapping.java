@@ -98,7 +98,7 @@ public final class ReactiveGatewayMapping extends AbstractHandlerMapping {
 		HttpHeaders headers = request.getHeaders();
 		return this.heads.read(request.getMethod().name(), request.getPath(), request.getURI().getRawQuery(),
 				Objects.requireNonNullElse(request.getRemoteAddress(), UNKNOWN_PEER), headers.getContentLength(),
-				headers::getFirst, reactor.getOrDefault(ObservationThreadLocalAccessor.KEY, null));
+				headers::getOrEmpty, reactor.getOrDefault(ObservationThreadLocalAccessor.KEY, null));
 	}
 
 	/** The mappings of WebFlux do not reveal their CORS configuration. */

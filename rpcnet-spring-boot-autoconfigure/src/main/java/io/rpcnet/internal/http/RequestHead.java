@@ -31,11 +31,13 @@ import io.rpcnet.internal.wire.TraceParent;
  * @param token the bearer token, or null
  * @param trace the span of the request, or null if it is not traced
  * @param entries the metadata entries that its headers give, by MIME type
+ * @param ambiguousHeader a mapped header that has different values, or null
  * @param chunked whether it has a {@code Transfer-Encoding}
  */
 record RequestHead(String method, String contextPath, List<String> segments, @Nullable String query, SocketAddress peer,
 		long contentLength, @Nullable String contentType, @Nullable String contentEncoding, @Nullable String timeout,
-		@Nullable BearerToken token, @Nullable TraceParent trace, Map<String, String> entries, boolean chunked) {
+		@Nullable BearerToken token, @Nullable TraceParent trace, Map<String, String> entries,
+		@Nullable String ambiguousHeader, boolean chunked) {
 
 	static final String TIMEOUT_HEADER = "Rpcnet-Timeout";
 
@@ -69,12 +71,17 @@ record RequestHead(String method, String contextPath, List<String> segments, @Nu
 	}
 
 	/**
-	 * Check that the query string has no argument, which would be lost. Other query
-	 * parameters may be meant for a proxy or a filter.
+	 * Check that no input would be lost: an argument in the query string, or a second
+	 * value of a mapped header. Other query parameters may be meant for a proxy or a
+	 * filter.
 	 * @param names the names of the method's parameters
-	 * @throws HttpRejection if it has one
+	 * @throws HttpRejection if some would
 	 */
-	void requireNoArgumentInQuery(Set<String> names) {
+	void requireNoLostInput(Set<String> names) {
+		if (this.ambiguousHeader != null) {
+			throw new HttpRejection(HttpStatus.BAD_REQUEST,
+					"The header %s has several values, but must have only one.".formatted(this.ambiguousHeader));
+		}
 		for (String parameter : StringUtils.delimitedListToStringArray(this.query, "&")) {
 			String name = parameter.split("=", 2)[0];
 			if (names.contains(name)) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.RequestPath;
+import org.springframework.util.CollectionUtils;
 import org.springframework.util.StringUtils;
 
 import io.rpcnet.internal.observability.PropagatedTrace;
@@ -53,15 +55,26 @@ public final class RequestHeadReader {
 	/**
 	 * Read a request.
 	 * @param query the undecoded query string, or null
-	 * @param headers returns the first value of a header, or null
+	 * @param values returns the values of a header
 	 * @param observation the observation of the request, or null
 	 */
 	RequestHead read(String method, RequestPath path, @Nullable String query, SocketAddress peer, long contentLength,
-			Function<String, @Nullable String> headers, @Nullable Observation observation) {
+			Function<String, List<String>> values, @Nullable Observation observation) {
+		Function<String, @Nullable String> headers = values.andThen(CollectionUtils::firstElement);
 		return new RequestHead(method, path.contextPath().value(), segments(path), query, peer, contentLength,
 				headers.apply(HttpHeaders.CONTENT_TYPE), headers.apply(HttpHeaders.CONTENT_ENCODING),
 				headers.apply(RequestHead.TIMEOUT_HEADER), token(headers.apply(HttpHeaders.AUTHORIZATION)),
-				trace(observation, headers), entries(headers), headers.apply(HttpHeaders.TRANSFER_ENCODING) != null);
+				trace(observation, headers), entries(headers), ambiguousHeader(values),
+				headers.apply(HttpHeaders.TRANSFER_ENCODING) != null);
+	}
+
+	private @Nullable String ambiguousHeader(Function<String, List<String>> values) {
+		for (String header : this.metadataKeys.keySet()) {
+			if (Set.copyOf(values.apply(header)).size() > 1) {
+				return header;
+			}
+		}
+		return null;
 	}
 
 	private Map<String, String> entries(Function<String, @Nullable String> headers) {

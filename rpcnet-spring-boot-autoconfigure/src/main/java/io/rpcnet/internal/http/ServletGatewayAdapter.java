@@ -3,6 +3,7 @@ package io.rpcnet.internal.http;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Collections;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -77,7 +78,8 @@ public final class ServletGatewayAdapter implements HandlerAdapter, Ordered, Dis
 		}
 		// The tracer finds the span of the request on this thread
 		RequestHead head = this.heads.read(request.getMethod(), ServletRequestPathUtils.getParsedRequestPath(request),
-				request.getQueryString(), peer(request), request.getContentLengthLong(), request::getHeader, null);
+				request.getQueryString(), peer(request), request.getContentLengthLong(),
+				(name) -> Collections.list(request.getHeaders(name)), null);
 		ServletExchange exchange = new ServletExchange(this, head, request, response);
 		request.setAttribute(EXCHANGE, exchange);
 		exchange.run(this.gateway);

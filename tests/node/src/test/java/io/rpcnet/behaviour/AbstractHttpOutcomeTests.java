@@ -199,6 +199,14 @@ abstract class AbstractHttpOutcomeTests {
 	}
 
 	@Test
+	void mappedHeaderWithDifferentValuesIsBadRequest() {
+		Response response = post("tenant", "{}", "X-Tenant", "acme", "x-tenant", "other");
+		assertThat(response.status()).isEqualTo(400);
+		assertThat(response.detail()).containsIgnoringCase("X-Tenant");
+		assertThat(post("tenant", "{}", "X-Tenant", "acme", "X-Tenant", "acme").body()).contains("\"acme\"");
+	}
+
+	@Test
 	void sourceThatCannotWaitLosesNoItemOfASmallBurst() {
 		assertThat(post("burst", "{}").body()).containsSubsequence("data: 0\n", "data: 4\n", "event: complete");
 	}

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +126,8 @@ class RequestHeadTests {
 
 	private RequestHead head(String path, Map<String, String> headers) {
 		return this.reader.read("POST", RequestPath.parse("/shop/api/rpc" + path, "/shop"), null,
-				InetSocketAddress.createUnresolved("client", 1), 0, headers::get, null);
+				InetSocketAddress.createUnresolved("client", 1), 0,
+				(name) -> Stream.ofNullable(headers.get(name)).toList(), null);
 	}
 
 	private static void assertRejected(Runnable check, HttpStatus status, String header) {
