@@ -92,7 +92,8 @@ final class SpringSecurityContexts implements CallerContexts {
 		// The empty context of an anonymous call replaces the one left on a thread.
 		// Reactive code expects no context then
 		Context carried = context.put(THREAD_KEY, security);
-		return (authentication != null) ? carried.put(SecurityContext.class, Mono.just(security)) : carried;
+		return (authentication != null) ? carried.put(SecurityContext.class, Mono.just(security))
+				: carried.delete(SecurityContext.class);
 	}
 
 }

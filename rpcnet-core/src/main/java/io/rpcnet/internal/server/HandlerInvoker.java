@@ -142,7 +142,7 @@ final class HandlerInvoker {
 				() -> invokeBlocking(call, arguments.get(), sink.contextView()), sink));
 	}
 
-	// Without interceptors, the Reactor context holds no other values with thread-locals
+	// Without interceptors, the values of the Reactor context do not become thread-locals
 	@SuppressWarnings("try")
 	private static @Nullable Object invokeBlocking(ServerCall call, @Nullable Object[] arguments, ContextView context) {
 		// The filters of a request need their security context afterwards

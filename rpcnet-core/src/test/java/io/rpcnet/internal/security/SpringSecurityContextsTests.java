@@ -14,10 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.security.core.context.SecurityContextImpl;
+import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
@@ -56,6 +58,14 @@ class SpringSecurityContextsTests {
 
 	private static Authentication current() {
 		return SecurityContextHolder.getContext().getAuthentication();
+	}
+
+	@Test
+	void callerReplacesTheReactiveSecurityContextOfAWebFilter() {
+		Context ofFilter = ReactiveSecurityContextHolder.withAuthentication(BOB);
+		Mono<Authentication> seen = ReactiveSecurityContextHolder.getContext().map(SecurityContext::getAuthentication);
+		assertThat(seen.contextWrite(contexts().putInto(ofFilter, this.alice)).block()).isSameAs(ALICE);
+		assertThat(seen.contextWrite(contexts().putInto(ofFilter, Caller.NOBODY)).block()).isNull();
 	}
 
 	@ParameterizedTest

@@ -84,10 +84,11 @@ final class EventStream extends BaseSubscriber<byte[]> {
 	 * @param patient whether to delay the first heartbeat
 	 * @param problem describes a failure as JSON
 	 * @param writer sends the response
+	 * @param deferred whether the events are read after the writer has completed
 	 * @return the writer's result, or the failure if it comes before the first event
 	 */
 	Mono<Void> send(Flux<byte[]> items, Duration heartbeat, boolean patient, Function<RpcException, byte[]> problem,
-			Function<HttpReply, Mono<Void>> writer) {
+			Function<HttpReply, Mono<Void>> writer, boolean deferred) {
 		Duration first = patient ? PATIENT_HEARTBEAT : Collections.min(List.of(heartbeat, FIRST_HEARTBEAT));
 		Flux<Event> events = Flux.create((created) -> {
 			this.sink = created;
@@ -95,7 +96,7 @@ final class EventStream extends BaseSubscriber<byte[]> {
 				.filter((tick) -> this.taken.isEmpty())
 				.subscribe((tick) -> created.next(HEARTBEAT));
 			created.onDispose(Disposables.composite(heartbeats, this));
-			items.subscribe(this);
+			items.contextWrite(created.contextView()).subscribe(this);
 		});
 		return events.switchOnFirst((signal, all) -> {
 			Event event = signal.get();
@@ -103,7 +104,7 @@ final class EventStream extends BaseSubscriber<byte[]> {
 					: writer.apply(HttpReply.events(
 							all.takeUntil(Event::isLast).doOnNext(this.taken::add).map((next) -> next.bytes(problem)),
 							this::written));
-		}).then();
+		}, !deferred).then();
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package io.rpcnet.internal.http;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -154,18 +155,21 @@ final class HttpCall {
 			.reportRejection(this.head.peer(), OwnedPayload.of(Unpooled.EMPTY_BUFFER, metadata), failure);
 	}
 
-	// The web stack's Reactor context stays behind: handlers see the same as over RSocket
 	private Mono<Void> call(Request request) {
 		OfferedMethod method = request.method();
 		HttpAcceptor acceptor = this.parts.acceptor();
 		CallFailures decoder = new CallFailures(this.responder.requestId(), method.isIdempotent());
+		boolean forwarded = this.parts.contracts().isForwarded(this.path.contract());
+		// A local call puts its own entries over those of the web filters. A forwarded
+		// call would take its deadline and its token from them
+		UnaryOperator<Context> context = (ofFilters) -> forwarded ? Context.empty() : ofFilters;
 		if (method.interaction() == Interaction.REQUEST_STREAM) {
 			Flux<byte[]> items = acceptor.requestStream(this.head.peer(), this.caller, request.payload())
 				.map(method::result)
 				.transform(Operators.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
-				.contextWrite(HttpCall::emptyContext);
-			return this.responder.sendEvents(items, this.parts.contracts().lacksWorker(this.path.contract()),
-					this.parts.contracts().isForwarded(this.path.contract()), decoder);
+				.contextWrite(context);
+			return this.responder.sendEvents(items, this.parts.contracts().lacksWorker(this.path.contract()), forwarded,
+					decoder);
 		}
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
 				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())
@@ -177,11 +181,7 @@ final class HttpCall {
 					.defaultIfEmpty(new byte[0])
 					.map((json) -> this.responder.hold(reply(json)))
 					.onErrorMap(decoder);
-		return reply.contextWrite(HttpCall::emptyContext).flatMap(this.responder::send);
-	}
-
-	private static Context emptyContext(Context ofRequest) {
-		return Context.empty();
+		return reply.contextWrite(context).flatMap(this.responder::send);
 	}
 
 	private static HttpReply reply(byte[] json) {

@@ -39,6 +39,11 @@ interface HttpExchange {
 	default void expectEvents() {
 	}
 
+	/** Return whether the body is read only after {@link #respond} has completed. */
+	default boolean defersBody() {
+		return false;
+	}
+
 	/**
 	 * Return a number that changes whenever the client has taken part of the response.
 	 */

@@ -110,7 +110,8 @@ final class HttpResponder {
 			.track(this.exchange,
 					new EventStream(this.unread, decoder, forwarded).send(items,
 							this.parts.settings().properties().heartbeatInterval(), patient,
-							(failure) -> this.parts.problems().json(failure, target()), this::send));
+							(failure) -> this.parts.problems().json(failure, target()), this::send,
+							this.exchange.defersBody()));
 	}
 
 	private Mono<Void> sendProblem(Throwable thrown) {

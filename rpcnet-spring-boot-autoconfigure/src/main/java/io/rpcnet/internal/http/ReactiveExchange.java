@@ -11,6 +11,7 @@ import org.reactivestreams.Publisher;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -96,6 +97,16 @@ final class ReactiveExchange implements HttpExchange {
 		return this.exchange.getResponse()
 			.bufferFactory()
 			.wrap(ByteBuffer.wrap(bytes, offset, Math.min(HttpReply.SLICE, bytes.length - offset)));
+	}
+
+	// WebTestClient without a server returns the response once the handler has completed
+	@Override
+	public boolean defersBody() {
+		ServerHttpResponse response = this.exchange.getResponse();
+		while (response instanceof ServerHttpResponseDecorator decorator) {
+			response = decorator.getDelegate();
+		}
+		return response.getClass().getName().startsWith("org.springframework.mock.");
 	}
 
 	@Override

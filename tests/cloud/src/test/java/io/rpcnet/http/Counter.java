@@ -13,6 +13,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -22,6 +23,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RequiresPermission;
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
@@ -73,6 +75,19 @@ class Counter {
 
 		public Flux<List<String>> stream(String text) {
 			return later(text).repeat(1);
+		}
+
+		public Mono<List<String>> context(String text) {
+			return Mono.deferContextual((reactor) -> Mono.just(List.of(text, reactor.get("tenant"))));
+		}
+
+		public Flux<List<String>> contexts(String text) {
+			return context(text).repeat(1);
+		}
+
+		public Mono<String> entries(String text) {
+			return Mono.deferContextual((reactor) -> ReactiveSecurityContextHolder.getContext()
+				.map((security) -> security.getAuthentication().getName() + " " + RpcContext.from(reactor).metadata()));
 		}
 
 		/** Neither a token nor a certificate can grant this permission. */
@@ -127,6 +142,16 @@ class Counter {
 		@PostMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 		Flux<List<String>> stream(@RequestBody Arguments arguments) {
 			return this.service.stream(arguments.text());
+		}
+
+		@PostMapping("/context")
+		Mono<List<String>> context(@RequestBody Arguments arguments) {
+			return this.service.context(arguments.text());
+		}
+
+		@PostMapping(path = "/contexts", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+		Flux<List<String>> contexts(@RequestBody Arguments arguments) {
+			return this.service.contexts(arguments.text());
 		}
 
 		@PostMapping("/v1/like")

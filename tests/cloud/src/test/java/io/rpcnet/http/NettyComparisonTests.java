@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.reactivestreams.Publisher;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -17,6 +18,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.security.config.Customizer;
@@ -24,6 +26,7 @@ import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity.CsrfSpec;
 import org.springframework.security.core.userdetails.MapReactiveUserDetailsService;
 import org.springframework.security.web.server.SecurityWebFilterChain;
+import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.web.reactive.config.CorsRegistry;
 import org.springframework.web.reactive.config.WebFluxConfigurer;
 import org.springframework.web.reactive.function.server.RouterFunction;
@@ -31,6 +34,9 @@ import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
+
+import io.rpcnet.RpcContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,12 +64,37 @@ class NettyComparisonTests extends AbstractControllerComparisonTests {
 			logging, now, 200, 1
 			logging, fail, 404, 1
 			logging, later, 200, 1
+			context, context, 200, 0
+			context, contexts, 200, 0
 			guard, now, 402, 0
 			anonymous, now, 401, 0
 			anonymous, stream, 401, 0
 			""")
 	void callIsTreatedLikeAController(String setup, String method, int status, int reports) throws Exception {
 		assertAlike(setup, method, status, reports);
+	}
+
+	@Test
+	void filterDoesNotReplaceTheEntriesOfTheCall() {
+		assertThat(post("context", "like.Counter/v1/entries", "Api-Client", "none").body()).isEqualTo("\"bob {}\"");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "stream", "contexts" })
+	void webTestClientReadsAStreamWithoutServer(String method) {
+		WebTestClient.bindToApplicationContext(this.context)
+			.configureClient()
+			.responseTimeout(WebNode.SOON)
+			.build()
+			.post()
+			.uri("/api/like.Counter/v1/" + method)
+			.header("Setup", "context")
+			.header("Authorization", Users.password()[1])
+			.contentType(MediaType.APPLICATION_JSON)
+			.bodyValue(BODY)
+			.exchange()
+			.expectBody(String.class)
+			.value((events) -> assertThat(events).containsPattern("(?s)tea.*tea.*event: complete"));
 	}
 
 	@Test
@@ -109,6 +140,9 @@ class NettyComparisonTests extends AbstractControllerComparisonTests {
 				case "guard" -> Mono.fromRunnable(() -> exchange.getResponse().setRawStatusCode(402));
 				case "logging" ->
 					chain.filter(exchange.mutate().response(new LoggedResponse(exchange.getResponse())).build());
+				case "context" -> chain.filter(exchange)
+					.contextWrite(Context.of("tenant", "acme"))
+					.contextWrite(RpcContext.builder().metadata("text/x.own", "filter").build()::putInto);
 				default -> chain.filter(exchange);
 			};
 		}
