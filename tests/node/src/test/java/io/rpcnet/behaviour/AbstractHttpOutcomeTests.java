@@ -2,15 +2,22 @@ package io.rpcnet.behaviour;
 
 import java.math.BigInteger;
 import java.sql.Time;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TimeZone;
+import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import org.awaitility.Awaitility;
@@ -160,6 +167,29 @@ abstract class AbstractHttpOutcomeTests {
 			{"box":{"flags":[2]}} | box.flags
 			{"box":{"small":1,"small":2}} | box
 			{"box":{"bySize":{"SMALL":1,"SMALL":2}}} | box.bySize
+			{"box":{"byByte":{"1":1,"01":2}}} | box.byByte
+			{"box":{"sorted":{"1":null,"+1":{}}}} | box.sorted
+			{"box":{"item":{"id":1e19,"@type":"Tea"}}} | box.item.id
+			{"box":{"due":"2026-02-30"}} | box.due
+			{"box":{"due":""}} | box.due
+			{"box":{"compact":"20260230"}} | box.compact
+			{"box":{"compact":"20261345"}} | box.compact
+			{"box":{"compact":"20260101 junk"}} | box.compact
+			{"box":{"stamps":["31.04.2026 09:30Z"]}} | box.stamps
+			{"box":{"local":"2026-01-01T10:00:00Z"}} | box.local
+			{"box":{"span":18446744073709551621.0}} | box.span
+			{"box":{"span":1e70}} | box.span
+			{"at":18446744073709551621.0} | at
+			{"at":"18446744073709551621.0"} | at
+			{"at":""} | at
+			{"box":{"locale":"not a locale!"}} | box.locale
+			{"box":{"locale":"en-US-GB"}} | box.locale
+			{"box":{"share":1e400}} | box.share
+			{"box":{"share":"1e400"}} | box.share
+			{"box":{"amount":1e400}} | box.amount
+			{"box":{"id":""}} | box.id
+			{"box":{"id":"abcdefghijklmnopqrstuv"}} | box.id
+			{"box":{"counts":[1,null]}} | box.counts
 			""")
 	void inputThatWouldBecomeAnotherValueIsBadRequest(String body, String argument) {
 		Response response = post("order", body);
@@ -183,11 +213,33 @@ abstract class AbstractHttpOutcomeTests {
 		assertThat(post("order", "{\"box\":{%s}}".formatted(field.replace('\'', '"'))).status()).isEqualTo(200);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			"item":{"id":9007199254740993.0,"@type":"Tea"} | "id":9007199254740993
+			"due":"2024-02-29" |
+			"compact":"20260131" |
+			"stamps":["30.04.2026 09:30Z"] |
+			"exact":"2026-12-24T10:00:00.123456Z" |
+			"span":1.5 | "span":"PT1.5S"
+			"locale":"en_US" | "locale":"en-US"
+			"locale":"zh-Hant-TW" |
+			"locale":"" |
+			"share":"NaN" |
+			"optional":1.0 | "optional":1
+			"id":"123e4567-e89b-12d3-a456-426614174000" |
+			"sorted":{"01":{"1":1},"2":{"1":2}} | "sorted":{"1":{"1":1},"2":{"1":2}}
+			""")
+	void inputIsReadExactly(String field, String changed) {
+		assertThat(post("pack", "{\"box\":{%s}}".formatted(field)).body())
+			.contains((changed != null) ? changed : field);
+	}
+
 	@Test
 	@Tag("whole")
 	void lenientNodeConvertsInput() {
 		assertThat(startGateway("--rpcnet.http.lenient=true").post(TILL + "/v1/order", """
-				{"size":"HUGE","count":1.5,"at":"2026","box":{"open":2,"open":"null","zone":"?"}}""").body())
+				{"size":"HUGE","count":1.5,"at":"2026","box":{"open":2,"open":"null","zone":"?",
+				"due":"2026-02-30","byByte":{"1":1,"01":2},"id":""}}""").body())
 			.isEqualTo("\"null 1 1970-01-01T00:33:46Z\"");
 	}
 
@@ -227,6 +279,8 @@ abstract class AbstractHttpOutcomeTests {
 
 		void pay(RpcStatus status);
 
+		Box pack(Box box);
+
 		Flux<String> payEach(RpcStatus status);
 
 		@RpcMethod(idempotent = true)
@@ -259,7 +313,18 @@ abstract class AbstractHttpOutcomeTests {
 
 	record Box(Set<Size> sizes, Map<Size, Integer> bySize, int[] counts, BigInteger large, byte small, LocalDate day,
 			ZonedDateTime zoned, OptionalInt optional, byte[] bytes, float ratio, Date legacy, TimeZone zone, Time time,
-			Map<Byte, Integer> byByte, boolean open, boolean[] flags, @JsonFormat(pattern = "yyyyMMdd") Date compact) {
+			Map<Byte, Integer> byByte, boolean open, boolean[] flags, @JsonFormat(pattern = "yyyyMMdd") Date compact,
+			@JsonFormat(pattern = "yyyy-MM-dd") LocalDate due,
+			@JsonFormat(pattern = "dd.MM.yyyy HH:mm'Z'") List<LocalDateTime> stamps, LocalDateTime local,
+			Timestamp exact, Duration span, Locale locale, OptionalDouble share, Number amount, UUID id,
+			SortedMap<Long, Map<Long, Integer>> sorted, Item item) {
+	}
+
+	sealed interface Item {
+
+	}
+
+	record Tea(long id) implements Item {
 	}
 
 	@RpcService
@@ -269,6 +334,11 @@ abstract class AbstractHttpOutcomeTests {
 
 		TillService(RpcClientFactory clients) {
 			this.clients = clients;
+		}
+
+		@Override
+		public Box pack(Box box) {
+			return box;
 		}
 
 		@Override
