@@ -2,6 +2,7 @@ package io.rpcnet.test;
 
 import java.security.CodeSource;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -57,8 +58,9 @@ record ExportedContracts(ConfigurableListableBeanFactory beans, Class<?> applica
 			.forEach((contract) -> described.put(key(contract),
 					schemas.describe(contract, AopUtils.getTargetClass(service.bean())).json())));
 		for (JsonNode json : described.values()) {
-			json.findParents(Keywords.TYPE_ID).forEach((schema) -> ((ObjectNode) schema).remove(Keywords.TYPE_ID));
-			json.findParents(Keywords.WRAPS_NULL).forEach((site) -> ((ObjectNode) site).remove(Keywords.WRAPS_NULL));
+			for (String keyword : List.of(Keywords.TYPE_ID, Keywords.VARIANT, Keywords.WRAPS_NULL)) {
+				json.findParents(keyword).forEach((schema) -> ((ObjectNode) schema).remove(keyword));
+			}
 		}
 		return described;
 	}

@@ -39,6 +39,9 @@ public final class Keywords {
 	/** Tells classes of one contract apart that have the same title. Not stored. */
 	public static final String TYPE_ID = "x-type-id";
 
+	/** Identifies the view or the omitted properties of a class. Not stored. */
+	public static final String VARIANT = "x-variant";
+
 	/** The {@code @JsonValue} of the class may be null. Not stored. */
 	public static final String WRAPS_NULL = "x-wraps-null";
 

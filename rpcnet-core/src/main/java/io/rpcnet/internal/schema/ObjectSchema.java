@@ -18,6 +18,7 @@ import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
+import tools.jackson.databind.ser.std.ReferenceTypeSerializer;
 
 /**
  * Fills in the definition of a class with the properties that the serializer writes and
@@ -122,6 +123,11 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 		}
 		JsonFormatVisitable handler = (property instanceof BeanPropertyWriter known && known.hasSerializer())
 				? known.getSerializer() : getContext().findPrimaryPropertySerializer(property.getType(), property);
+		JavaType content = property.getType().getReferencedType();
+		if (handler instanceof ReferenceTypeSerializer
+				&& getContext().findContentValueSerializer(content, property) instanceof BeanSerializerBase bean) {
+			handler = bean;
+		}
 		UseSite site = site(property);
 		ObjectNode schema = this.writer.describe(property.getType(), handler, site);
 		this.properties.set(property.getName(), schema);

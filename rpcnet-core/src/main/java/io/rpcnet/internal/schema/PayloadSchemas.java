@@ -183,7 +183,9 @@ public record PayloadSchemas(ContractDescription contract, JsonNode method) {
 		for (String keyword : List.of("items", "additionalProperties")) {
 			schema.optional(keyword).ifPresent((value) -> ((ObjectNode) value).remove(INTERNAL));
 		}
-		if (Set.of("integer", "number", "boolean").contains(Nullability.typeOf(schema)) && !schema.has("enum")) {
+		// A Number has no format that would identify it
+		if (Set.of("integer", "number", "boolean").contains(Nullability.typeOf(schema)) && !schema.has("enum")
+				&& !schema.path("title").asString("").equals("Number")) {
 			schema.remove("title");
 		}
 	}

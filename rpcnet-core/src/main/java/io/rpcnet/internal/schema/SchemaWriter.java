@@ -2,10 +2,11 @@ package io.rpcnet.internal.schema;
 
 import java.lang.reflect.Method;
 import java.time.Month;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -30,6 +31,7 @@ import tools.jackson.databind.ser.bean.BeanAsArraySerializer;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.bean.UnrolledBeanAsArraySerializer;
 import tools.jackson.databind.ser.jackson.RawSerializer;
+import tools.jackson.databind.ser.std.ReferenceTypeSerializer;
 import tools.jackson.databind.ser.std.StdConvertingSerializer;
 
 import io.rpcnet.internal.codec.ModelConverter;
@@ -96,9 +98,14 @@ final class SchemaWriter {
 	ObjectNode describe(JavaType type, @Nullable JsonFormatVisitable handler, UseSite site) {
 		if (type.isReferenceType()) {
 			JavaType value = type.getReferencedType();
+			// The serializer of the reference applies the annotations of the property to
+			// a
+			// scalar or a collection, but hides which serializer a class has
+			boolean hidden = handler instanceof ReferenceTypeSerializer && !value.isContainerType()
+					&& !value.isEnumType() && !value.getRawClass().getPackageName().startsWith("java.");
 			return describe(value.isPrimitive()
 					? this.mapper.constructType(ClassUtils.resolvePrimitiveIfNecessary(value.getRawClass())) : value,
-					null, site.unwrapped());
+					hidden ? null : handler, site.unwrapped());
 		}
 		ObjectNode schema = JsonNodeFactory.instance.objectNode();
 		if (type.isTypeOrSubTypeOf(JsonNode.class)) {
@@ -170,17 +177,17 @@ final class SchemaWriter {
 			return;
 		}
 		if (found instanceof BeanAsArraySerializer || found instanceof UnrolledBeanAsArraySerializer) {
-			StringJoiner layout = new StringJoiner(", ", "an array of ", "");
-			((BeanSerializerBase) found).properties().forEachRemaining((property) -> layout.add(property.getName()));
-			schema.put("type", "array").put(Keywords.LAYOUT, layout.toString());
+			schema.put("type", "array").put(Keywords.LAYOUT, "an array of " + String.join(", ", propertyNames(found)));
 			return;
 		}
 		found.acceptJsonFormatVisitor(new SchemaVisitor(this, schema, type, site, () -> {
 			// An annotation on a property may change how its type is written there
-			boolean different = found instanceof BeanSerializerBase
-					&& found != this.context.findContentValueSerializer(type, null);
+			JsonFormatVisitable usual = this.context.findContentValueSerializer(type, null);
+			boolean different = found instanceof BeanSerializerBase && found != usual;
+			Set<String> omitted = new TreeSet<>(different ? propertyNames(usual) : List.of());
+			propertyNames(found).forEach(omitted::remove);
 			boolean anyCase = site.has(JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_PROPERTIES);
-			refer(schema, type, List.of((different && member != null) ? member : "", anyCase),
+			refer(schema, type, List.of((different && member != null) ? member : "", anyCase), omitted,
 					(definition) -> new ObjectSchema(this, type, definition).inAnyCase(anyCase).describe(found));
 		}), type);
 		JavaType converted = (schema.isEmpty() && found instanceof StdConvertingSerializer) ? ofValueClass(type, member)
@@ -188,6 +195,14 @@ final class SchemaWriter {
 		if (converted != null) {
 			describeValues(converted, null, UseSite.UNSPECIFIED, schema);
 		}
+	}
+
+	private static List<String> propertyNames(JsonFormatVisitable serializer) {
+		List<String> names = new ArrayList<>();
+		if (serializer instanceof BeanSerializerBase bean) {
+			bean.properties().forEachRemaining((property) -> names.add(property.getName()));
+		}
+		return names;
 	}
 
 	// Kotlin's converters do not report their types. One boxes the result of a getter,
@@ -212,9 +227,20 @@ final class SchemaWriter {
 	 * @param describe fills in the definition later, if it is new
 	 */
 	void refer(ObjectNode schema, JavaType type, Object variant, Consumer<ObjectNode> describe) {
-		String reference = this.definitions.refer(type,
-				Arrays.asList(variant, type.isEnumType() ? null : this.context.getActiveView()),
-				(definition) -> orAnything(type, definition, () -> describe.accept(definition)));
+		refer(schema, type, variant, Set.of(), describe);
+	}
+
+	private void refer(ObjectNode schema, JavaType type, Object variant, Set<String> omitted,
+			Consumer<ObjectNode> describe) {
+		Class<?> view = type.isEnumType() ? null : this.context.getActiveView();
+		String reference = this.definitions.refer(type, Arrays.asList(variant, omitted, view), (definition) -> {
+			orAnything(type, definition, () -> describe.accept(definition));
+			if (view != null || !omitted.isEmpty()) {
+				// A hash, because descriptions do not reveal packages or hidden
+				// properties
+				definition.put(Keywords.VARIANT, Integer.toHexString((view + " " + omitted).hashCode()));
+			}
+		});
 		if (reference != null) {
 			schema.put("$ref", reference);
 		}

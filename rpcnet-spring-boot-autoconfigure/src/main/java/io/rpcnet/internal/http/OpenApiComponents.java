@@ -70,7 +70,7 @@ final class OpenApiComponents {
 	private String define(OpenApiType type) {
 		Assert.state(this.schemas.size() < MAX_SCHEMAS,
 				() -> "The contract has more than %d types.".formatted(MAX_SCHEMAS));
-		String name = this.names.unique(name(type), origin(type));
+		String name = this.names.unique(name(type), origin(type), variant(type));
 		this.schemas.set(name, type.schema());
 		return name;
 	}
@@ -81,6 +81,10 @@ final class OpenApiComponents {
 
 	private String origin(OpenApiType type) {
 		return this.tag + type.source().path("title") + type.source().path(Keywords.TYPE_ID);
+	}
+
+	private static String variant(OpenApiType type) {
+		return type.source().path(Keywords.VARIANT).asString("");
 	}
 
 	// Each round mixes in the fingerprints of the referenced types. This takes linear
@@ -99,7 +103,7 @@ final class OpenApiComponents {
 	}
 
 	private long shape(OpenApiType type) {
-		String origin = this.names.isContested(name(type)) ? origin(type) : "";
+		String origin = this.names.qualifier(name(type), origin(type), variant(type));
 		return this.shapes.computeIfAbsent(type.name() + origin + " " + OpenApiVariants.shape(type.schema()),
 				(absent) -> this.shapes.size() + 1L);
 	}

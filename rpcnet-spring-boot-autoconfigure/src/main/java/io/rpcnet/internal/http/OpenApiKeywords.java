@@ -87,8 +87,10 @@ final class OpenApiKeywords {
 	 * With an {@code enum} or a type for them, generators would not map the schema to a
 	 * number.
 	 */
-	static void allowNonFinite(ObjectNode schema) {
-		if (Set.of("float", "double").contains(schema.path("format").asString(""))) {
+	static void allowNonFinite(JsonNode source, ObjectNode schema) {
+		if (Set.of("float", "double").contains(schema.path("format").asString(""))
+				|| (Nullability.typeOf(schema).equals("number")
+						&& source.path("title").asString("").equals("Number"))) {
 			ObjectNode number = schema.deepCopy();
 			ArrayNode choices = schema.removeAll().putArray("anyOf").add(number);
 			List.of("NaN", "Infinity", "-Infinity").forEach((name) -> choices.addObject().put("const", name));

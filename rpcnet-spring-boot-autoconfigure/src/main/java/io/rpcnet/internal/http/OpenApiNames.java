@@ -31,6 +31,9 @@ final class OpenApiNames {
 
 	private final Set<String> contested = new HashSet<>();
 
+	/** The names that several types, or several variants of one, preferred. */
+	private final Set<String> shared = new HashSet<>();
+
 	private final Set<String> collisions = new TreeSet<>();
 
 	/** Convert a string such as {@code Page<Order>} to {@code PageOrder}. */
@@ -46,27 +49,41 @@ final class OpenApiNames {
 	 * @param origin identifies the type or method
 	 */
 	String unique(String preferred, String origin) {
+		return unique(preferred, origin, "");
+	}
+
+	/**
+	 * Reserve the name of a type.
+	 * @param variant how this use reduces the type; empty if it does not
+	 */
+	String unique(String preferred, String origin, String variant) {
 		this.origins.computeIfAbsent(key(preferred), (absent) -> new HashSet<>()).add(origin);
-		String stem = isContested(preferred) ? "%s_%08x".formatted(preferred, origin.hashCode()) : preferred;
+		String qualifier = qualifier(preferred, origin, variant);
+		String stem = qualifier.isEmpty() ? preferred : "%s_%08x".formatted(preferred, qualifier.hashCode());
 		String name = stem;
 		while (this.taken.putIfAbsent(key(name), 1) != null) {
 			name = stem + this.taken.merge(key(stem), 1, Integer::sum);
 		}
-		if (!name.equals(preferred)) {
+		if (!name.equals(stem) || this.contested.contains(key(preferred))) {
 			this.collisions.add(preferred);
 		}
 		return name;
 	}
 
-	/** Return whether several origins preferred a name before the {@link #reset}. */
-	boolean isContested(String name) {
-		return this.contested.contains(key(name));
+	/**
+	 * Return what tells a type from the others that preferred its name before the
+	 * {@link #reset}, or an empty string if it keeps the name.
+	 */
+	String qualifier(String name, String origin, String variant) {
+		boolean yields = !variant.isEmpty() && this.shared.contains(key(name));
+		return (yields || this.contested.contains(key(name))) ? origin + variant : "";
 	}
 
 	/** Free all names, but remember which are contested. */
 	OpenApiNames reset() {
 		this.origins.values().removeIf((rivals) -> rivals.size() == 1);
 		this.contested.addAll(this.origins.keySet());
+		this.collisions.forEach((name) -> this.shared.add(key(name)));
 		this.taken.clear();
 		this.collisions.clear();
 		return this;

@@ -174,7 +174,7 @@ final class OpenApiTypes {
 		else if (depth < MAX_DEPTH) {
 			OpenApiKeywords.copy(source, value);
 			if (!this.request) {
-				OpenApiKeywords.allowNonFinite(value);
+				OpenApiKeywords.allowNonFinite(source, value);
 			}
 			String content = OpenApiKeywords.contentKeyword(source);
 			if (content != null) {

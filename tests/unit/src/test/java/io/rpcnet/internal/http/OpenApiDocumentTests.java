@@ -2,9 +2,11 @@ package io.rpcnet.internal.http;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonValue;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,25 @@ class OpenApiDocumentTests {
 		assertThat(schemas(earlier).propertyNames()).contains("ShopOrder2").doesNotContain("ShopOrder");
 		assertThat(schemas(later).properties()).containsAll(schemas(earlier).properties());
 		assertThat(later.get("paths").properties()).containsAll(earlier.get("paths").properties());
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void reducedVariantsOfAClassGetSuffixesAndRenameNothing(CapturedOutput output) {
+		JsonNode plain = schemas(document(Users.class));
+		JsonNode earlier = schemas(document(Teams.class));
+		JsonNode later = schemas(document(MoreTeams.class));
+		assertThat(earlier.properties()).containsAll(plain.properties());
+		assertThat(later.properties()).containsAll(earlier.properties());
+		assertThat(later.propertyNames()).filteredOn((name) -> name.startsWith("ShopUser_")).hasSize(2);
+		assertThat(later.at("/ShopClub/properties/members/items")).isEqualTo(later.at("/ShopTeam/properties/lead"));
+		assertThat(output).doesNotContain("Rename one class");
+	}
+
+	@Test
+	void variantHasThePlainNameIfItIsTheOnlyUseOfItsClass() {
+		assertThat(schemas(document(OnlyTeams.class)).at("/ShopUser/properties").propertyNames())
+			.containsExactly("name");
 	}
 
 	@Test
@@ -272,6 +293,37 @@ class OpenApiDocumentTests {
 
 	private static JsonNode json(String text) {
 		return JsonMapper.shared().readTree(text);
+	}
+
+	record User(String name, String mail) {
+	}
+
+	record Team(@JsonIgnoreProperties("mail") User lead) {
+	}
+
+	record Club(@JsonIgnoreProperties("mail") List<User> members, @JsonIgnoreProperties("name") Optional<User> host) {
+	}
+
+	interface Users {
+
+		User user();
+
+	}
+
+	interface OnlyTeams {
+
+		Team team();
+
+	}
+
+	interface Teams extends Users, OnlyTeams {
+
+	}
+
+	interface MoreTeams extends Teams {
+
+		Club club();
+
 	}
 
 	interface Orders {

@@ -82,12 +82,32 @@ class RandomTypesTests {
 			import java.time.*;
 			import java.util.*;
 			import com.fasterxml.jackson.annotation.JsonFormat;
+			import tools.jackson.databind.annotation.JsonSerialize;
+			import tools.jackson.databind.ser.std.ToStringSerializer;
 			@io.rpcnet.RpcService @io.rpcnet.RpcContract(name = "r.Echo")
 			public class Echo {
 			public sealed interface Payment { }
 			public record Card(@JsonFormat(shape = JsonFormat.Shape.STRING) long id) implements Payment { }
 			public record Cash() implements Payment { }
 			public record Box<T>(T value) { }
+			public record Quoted(@JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Long> optional,
+				@JsonFormat(shape = JsonFormat.Shape.STRING) List<Optional<Long>> list,
+				@JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Set<Double>> set,
+				@JsonFormat(shape = JsonFormat.Shape.STRING) Map<String, Long> map,
+				@JsonFormat(shape = JsonFormat.Shape.STRING) Long[] array,
+				@JsonFormat(shape = JsonFormat.Shape.STRING) long[] primitives,
+				@JsonFormat(shape = JsonFormat.Shape.STRING) OptionalLong primitive,
+				@JsonFormat(shape = JsonFormat.Shape.NUMBER) Optional<Instant> time,
+				@JsonFormat(shape = JsonFormat.Shape.NUMBER) Optional<DayOfWeek> day,
+				@JsonSerialize(contentUsing = ToStringSerializer.class) Optional<Long> custom) { }
+			public record Numbers(Number one, List<Number> all) { }
+			public Quoted quoted() {
+				return new Quoted(Optional.of(1L), List.of(Optional.of(1L)), Optional.of(Set.of(1.5)), Map.of("a", 1L),
+					new Long[] { 1L }, new long[] { 1 }, OptionalLong.of(1), Optional.of(Instant.ofEpochMilli(1500)),
+					Optional.of(DayOfWeek.MONDAY), Optional.of(1L));
+			}
+			public Numbers numbers() { return new Numbers(Double.NaN, List.of(1, 1.5, Float.POSITIVE_INFINITY)); }
+			public Number number() { return Double.NaN; }
 			""");
 
 	private final HttpClient client = HttpClient.newHttpClient();
@@ -121,16 +141,31 @@ class RandomTypesTests {
 		}
 	}
 
+	@Test
+	void formattedValuesAndNumbersThatAreNotFiniteValidate(@TempDir Path directory) throws Exception {
+		try (URLClassLoader loader = compile(directory)) {
+			start(loader.loadClass("Echo"));
+			for (String method : List.of("quoted", "numbers", "number")) {
+				JsonNode responses = this.document.get("paths").get("/r.Echo/v1/" + method).at("/post/responses");
+				String body = post(method, "{}").body();
+				assertThat(validate(responses.at("/200/content/application~1json/schema"), body)).as(body).isEmpty();
+			}
+		}
+	}
+
+	private HttpResponse<String> post(String method, String body) throws Exception {
+		return this.client.send(HttpRequest.newBuilder(URI.create(this.base + "/r.Echo/v1/" + method))
+			.header("Content-Type", "application/json")
+			.POST(BodyPublishers.ofString(body))
+			.build(), BodyHandlers.ofString());
+	}
+
 	/** Make a call, and return whether its request validates and has succeeded. */
 	private boolean check(String method, String value) throws Exception {
 		String body = "{\"box\":{\"value\":%s}}".formatted(value);
 		JsonNode operation = this.document.get("paths").get("/r.Echo/v1/" + method).get("post");
 		boolean valid = validate(operation.at("/requestBody/content/application~1json/schema"), body).isEmpty();
-		HttpResponse<String> response = this.client
-			.send(HttpRequest.newBuilder(URI.create(this.base + "/r.Echo/v1/" + method))
-				.header("Content-Type", "application/json")
-				.POST(BodyPublishers.ofString(body))
-				.build(), BodyHandlers.ofString());
+		HttpResponse<String> response = post(method, body);
 		if (response.statusCode() != 200) {
 			assertThat(response.statusCode()).as(body).isEqualTo(400);
 			assertThat(validate(this.document.at("/components/schemas/Problem"), response.body())).isEmpty();
