@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
-import io.rpcnet.internal.gossip.GossipTransport;
+import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.net.HostAndPort;
 
 /**
@@ -22,7 +22,7 @@ final class GossipListener {
 	 * @throws FailureAnalyzedException if the address cannot be bound; the transport is
 	 * closed then
 	 */
-	static InetSocketAddress bind(GossipTransport transport, MembershipSettings settings) {
+	static InetSocketAddress bind(GossipNetwork transport, MembershipSettings settings) {
 		try {
 			return bindWantedOrAny(transport, settings);
 		}
@@ -32,7 +32,7 @@ final class GossipListener {
 		}
 	}
 
-	private static InetSocketAddress bindWantedOrAny(GossipTransport transport, MembershipSettings settings)
+	private static InetSocketAddress bindWantedOrAny(GossipNetwork transport, MembershipSettings settings)
 			throws IOException {
 		InetSocketAddress wanted = settings.address();
 		try {

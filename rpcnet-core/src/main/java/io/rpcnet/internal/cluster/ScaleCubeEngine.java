@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import io.scalecube.cluster.ClusterConfig;
 import io.scalecube.cluster.Member;
@@ -20,7 +21,7 @@ import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.gossip.GossipCodec;
-import io.rpcnet.internal.gossip.GossipTransport;
+import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.KnownMembers;
 import io.rpcnet.internal.gossip.MembershipRecords;
 import io.rpcnet.internal.gossip.ScaleCubeProtocol;
@@ -45,7 +46,7 @@ final class ScaleCubeEngine {
 
 	private final KnownMembers knownMembers = new KnownMembers();
 
-	private final GossipTransport transport;
+	private final GossipNetwork transport;
 
 	private final InetSocketAddress bound;
 
@@ -55,12 +56,13 @@ final class ScaleCubeEngine {
 
 	/**
 	 * Bind the listener.
+	 * @param network creates the transport, which passes received records to its argument
 	 * @throws FailureAnalyzedException if the address cannot be bound
 	 */
-	ScaleCubeEngine(MembershipSettings settings, NodeCodec nodes) {
+	ScaleCubeEngine(MembershipSettings settings, NodeCodec nodes, Function<KnownMembers, GossipNetwork> network) {
 		this.settings = settings;
 		this.nodes = nodes;
-		this.transport = new GossipTransport(this.codec, settings.tls(), this.knownMembers);
+		this.transport = network.apply(this.knownMembers);
 		this.bound = GossipListener.bind(this.transport, settings);
 		this.transport
 			.advertise(AdvertisedAddress.of(this.bound, settings.advertisedAddress(), settings.advertisedPort()));

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -29,6 +30,10 @@ import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.NodeUpdated;
 import io.rpcnet.cluster.WorkerRegistry;
+import io.rpcnet.internal.gossip.GossipCodec;
+import io.rpcnet.internal.gossip.GossipNetwork;
+import io.rpcnet.internal.gossip.GossipTransport;
+import io.rpcnet.internal.gossip.KnownMembers;
 import io.rpcnet.internal.gossip.Suspicions;
 
 /**
@@ -49,6 +54,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	private final NodeCodec codec = new NodeCodec();
 
 	private final MembershipSettings settings;
+
+	private final Function<KnownMembers, GossipNetwork> network;
 
 	private final OwnDescription description;
 
@@ -87,7 +94,15 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	public ScaleCubeMembership(MembershipSettings settings, Node template,
 			Supplier<List<NodeMetadataContributor>> contributors, IntConsumer portListener,
 			Consumer<ClusterEvent> publisher) {
+		this(settings, template, contributors, portListener, publisher,
+				(known) -> new GossipTransport(new GossipCodec(), settings.tls(), known));
+	}
+
+	ScaleCubeMembership(MembershipSettings settings, Node template,
+			Supplier<List<NodeMetadataContributor>> contributors, IntConsumer portListener,
+			Consumer<ClusterEvent> publisher, Function<KnownMembers, GossipNetwork> network) {
 		this.settings = settings;
+		this.network = network;
 		this.description = new OwnDescription(this.codec, template, contributors);
 		this.portListener = portListener;
 		this.view = new ClusterView(template);
@@ -155,7 +170,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 			return early;
 		}
 		byte[] metadata = this.description.encode(self);
-		ScaleCubeEngine engine = new ScaleCubeEngine(this.settings, this.codec);
+		ScaleCubeEngine engine = new ScaleCubeEngine(this.settings, this.codec, this.network);
 		this.portListener.accept(engine.port());
 		this.view.clear(at(engine, self));
 		this.censuses.clear();

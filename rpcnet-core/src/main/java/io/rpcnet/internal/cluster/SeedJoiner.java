@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.internal.gossip.GossipTransport;
+import io.rpcnet.internal.gossip.FixedDelayScheduler;
+import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.KnownMembers;
 import io.rpcnet.internal.gossip.MalformedMessageException;
 import io.rpcnet.internal.log.Printable;
@@ -55,7 +56,7 @@ final class SeedJoiner {
 
 	private final EarlierMembers lost;
 
-	private final GossipTransport transport;
+	private final GossipNetwork transport;
 
 	private final InetSocketAddress bound;
 
@@ -86,7 +87,7 @@ final class SeedJoiner {
 	 * @param view the nodes that are already known
 	 * @param sync the SYNC message
 	 */
-	SeedJoiner(List<HostAndPort> seeds, EarlierMembers earlier, EarlierMembers lost, GossipTransport transport,
+	SeedJoiner(List<HostAndPort> seeds, EarlierMembers earlier, EarlierMembers lost, GossipNetwork transport,
 			InetSocketAddress bound, ClusterView view, KnownMembers knownMembers, Message sync) {
 		this.seeds = seeds;
 		this.earlier = earlier;
@@ -102,7 +103,8 @@ final class SeedJoiner {
 			this.states.stopWaiting();
 		}
 		transport.onLoss((address, cause) -> this.states.failed(address, obstacle(cause)));
-		transport.eventLoop().scheduleWithFixedDelay(this::sendSync, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+		new FixedDelayScheduler(transport.scheduler(), transport.scheduler()::schedule)
+			.schedulePeriodically(this::sendSync, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -112,8 +114,7 @@ final class SeedJoiner {
 	CompletableFuture<Boolean> hasOthers() {
 		return this.seeds.stream()
 			.filter((seed) -> !seed.toString().equals(this.transport.address()))
-			.map((seed) -> this.transport.resolver()
-				.resolve(seed)
+			.map((seed) -> this.transport.resolve(seed)
 				.handle((addresses, failure) -> failure != null || !addresses.stream().allMatch(this::isSelf)))
 			.reduce(CompletableFuture.completedFuture(false),
 					(some, more) -> some.thenCombine(more, Boolean::logicalOr));
@@ -177,8 +178,7 @@ final class SeedJoiner {
 		Collections.shuffle(some);
 		some.stream()
 			.limit(MOST_EARLIER)
-			.forEach((address) -> this.transport.resolver()
-				.resolve(address)
+			.forEach((address) -> this.transport.resolve(address)
 				.thenAccept((found) -> found.stream().filter((other) -> !isSelf(other)).forEach(this::sendSync)));
 	}
 
@@ -186,7 +186,7 @@ final class SeedJoiner {
 		if (!this.pending.add(seed)) {
 			return;
 		}
-		this.transport.resolver().resolve(seed).whenComplete((addresses, failure) -> {
+		this.transport.resolve(seed).whenComplete((addresses, failure) -> {
 			this.pending.remove(seed);
 			if (failure != null) {
 				this.sending = true;

@@ -14,7 +14,7 @@ import reactor.core.scheduler.Scheduler;
  * @param scheduler the thread of the engine
  * @param timer runs a task once after a delay
  */
-record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements Scheduler {
+public record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements Scheduler {
 
 	@Override
 	public Disposable schedule(Runnable task) {
@@ -51,7 +51,7 @@ record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements Schedule
 	/**
 	 * Runs a task once after a delay.
 	 */
-	interface Timer {
+	public interface Timer {
 
 		Disposable schedule(Runnable task, long delay, TimeUnit unit);
 

@@ -145,7 +145,7 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 				GossipInbound.this.objections.warn("Ignoring part of a gossip message from {}: {}",
 						context.channel().remoteAddress(), objection);
 			}
-			if (reader.isAccepted() || isSync(message)) {
+			if (reader.isUsable(message)) {
 				GossipInbound.this.receiver.accept(message);
 			}
 		}
@@ -153,13 +153,6 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 		private int answerSize(Message message) {
 			KnownMembers named = GossipInbound.this.knownMembers;
 			return (named != null && MembershipProtocolImpl.SYNC.equals(message.qualifier())) ? named.count() : 0;
-		}
-
-		private static boolean isSync(Message message) {
-			// The reader has replaced rejected records, so the engine can apply the rest
-			// of the list
-			return MembershipProtocolImpl.SYNC.equals(message.qualifier())
-					|| MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier());
 		}
 
 		@Override

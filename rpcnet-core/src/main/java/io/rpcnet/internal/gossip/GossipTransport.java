@@ -5,7 +5,9 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -33,6 +35,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.log.Printable;
@@ -51,9 +54,8 @@ import io.rpcnet.internal.wire.NettyThreadLocals;
  * receives over those that others opened.
  * <p>
  * A single event loop does all of the work, so messages are delivered one at a time.
- * Messages can be lost without notice, which the protocol tolerates.
  */
-public final class GossipTransport implements Transport {
+public final class GossipTransport implements GossipNetwork {
 
 	private static final Logger logger = LoggerFactory.getLogger(GossipTransport.class);
 
@@ -77,6 +79,8 @@ public final class GossipTransport implements Transport {
 	private final @Nullable TlsContext tls;
 
 	private final EventLoops loops = new EventLoops("rpcnet-gossip", 1);
+
+	private final Scheduler scheduler = Schedulers.fromExecutorService(eventLoop(), "rpcnet-gossip");
 
 	// Also closes channels that are added after the group was closed
 	private final ChannelGroup channels = new DefaultChannelGroup(eventLoop(), true);
@@ -122,12 +126,7 @@ public final class GossipTransport implements Transport {
 				this.inboundWarnings, new WarningThrottle(logger));
 	}
 
-	/**
-	 * Bind the listener.
-	 * @param address the address; port 0 for any free one
-	 * @return the bound address
-	 * @throws IOException if the address cannot be bound; another may then be tried
-	 */
+	@Override
 	public InetSocketAddress bind(InetSocketAddress address) throws IOException {
 		ServerBootstrap bootstrap = this.loops.server()
 			.option(ChannelOption.SO_RCVBUF, MAX_UNREAD)
@@ -142,41 +141,38 @@ public final class GossipTransport implements Transport {
 		return (InetSocketAddress) binding.channel().localAddress();
 	}
 
-	/**
-	 * Set the address of this node that the engine publishes.
-	 * @param address the address, as host:port
-	 */
+	@Override
 	public void advertise(String address) {
 		this.address = address;
 	}
 
-	/**
-	 * Set the listener for outgoing connections that end or cannot be opened.
-	 * @param listener receives the address, and the cause, or null after a regular close
-	 */
+	@Override
 	public void onLoss(BiConsumer<String, @Nullable Throwable> listener) {
 		this.lossListener = listener;
 	}
 
-	/**
-	 * Return whether there is any connection, in either direction, including those that
-	 * are being opened.
-	 * @return false only if no other node can know this one
-	 */
+	@Override
 	public boolean isConnected() {
 		return !this.connections.isEmpty() || this.inbound.isConnected();
 	}
 
+	@Override
 	public boolean isEncrypted() {
 		return this.tls != null;
 	}
 
-	public EventLoop eventLoop() {
+	private EventLoop eventLoop() {
 		return this.loops.group().next();
 	}
 
-	public AddressResolver resolver() {
-		return this.resolver;
+	@Override
+	public Scheduler scheduler() {
+		return this.scheduler;
+	}
+
+	@Override
+	public CompletableFuture<List<InetSocketAddress>> resolve(HostAndPort target) {
+		return this.resolver.resolve(target);
 	}
 
 	private void accept(Message message) {
@@ -201,13 +197,6 @@ public final class GossipTransport implements Transport {
 	public Flux<Message> listen() {
 		return this.messages.asFlux().onBackpressureBuffer(MAX_UNHEARD, (dropped) -> {
 		}, BufferOverflowStrategy.DROP_LATEST);
-	}
-
-	@Override
-	public Mono<Message> requestResponse(String address, Message request) {
-		String id = request.correlationId();
-		Mono<Message> answer = listen().filter((message) -> id.equals(message.correlationId())).next();
-		return Flux.merge(answer, send(address, request).then(Mono.empty())).next();
 	}
 
 	@Override
@@ -322,9 +311,7 @@ public final class GossipTransport implements Transport {
 		return Mono.<Void>fromRunnable(this::close).subscribeOn(Schedulers.boundedElastic());
 	}
 
-	/**
-	 * Close the listener and all connections, without telling other nodes.
-	 */
+	@Override
 	public void close() {
 		this.stopped = true;
 		// Messages that wait for a connection would wait forever once the loop has ended

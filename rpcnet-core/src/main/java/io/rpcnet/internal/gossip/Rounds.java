@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import reactor.core.Disposable;
@@ -39,11 +38,11 @@ final class Rounds {
 	 * Start to count, until one of both threads ends.
 	 * @param reader the thread that reads messages
 	 */
-	void start(ScheduledExecutorService reader) {
+	void start(Scheduler reader) {
 		unlessClosed(() -> reader.schedule(() -> pass(reader), LENGTH.toMillis(), TimeUnit.MILLISECONDS));
 	}
 
-	private void pass(ScheduledExecutorService reader) {
+	private void pass(Scheduler reader) {
 		unlessClosed(() -> this.engine.schedule(() -> unlessClosed(() -> {
 			next();
 			start(reader);

@@ -52,7 +52,7 @@ public final class ScaleCubeProtocol {
 	/** For this many rounds after joining, a SYNC_ACK has no news for other members. */
 	private static final int NEW = 20;
 
-	private final GossipTransport transport;
+	private final GossipNetwork transport;
 
 	private final GossipCodec codec;
 
@@ -91,7 +91,7 @@ public final class ScaleCubeProtocol {
 	 * @param listener receives membership events on the thread of the engine, which it
 	 * must not block
 	 */
-	public ScaleCubeProtocol(GossipTransport transport, GossipCodec codec, KnownMembers knownMembers,
+	public ScaleCubeProtocol(GossipNetwork transport, GossipCodec codec, KnownMembers knownMembers,
 			ClusterConfig config, Consumer<MembershipEvent> listener) {
 		this.transport = transport;
 		this.codec = codec;
@@ -186,7 +186,7 @@ public final class ScaleCubeProtocol {
 		this.gossip.start();
 		this.metadata.start();
 		this.membership.start().subscribe();
-		this.rounds.start(this.transport.eventLoop());
+		this.rounds.start(this.transport.scheduler());
 	}
 
 	private void received(Message message) {

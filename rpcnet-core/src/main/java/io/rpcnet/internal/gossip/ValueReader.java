@@ -10,6 +10,8 @@ import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.Unpooled;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MemberStatus;
+import io.scalecube.cluster.membership.MembershipProtocolImpl;
+import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,6 +181,15 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 	 */
 	boolean isAccepted() {
 		return this.accepted;
+	}
+
+	/**
+	 * Return whether the engine is to get the message that was read. A member list is
+	 * usable without its rejected records.
+	 */
+	boolean isUsable(Message message) {
+		return this.accepted || MembershipProtocolImpl.SYNC.equals(message.qualifier())
+				|| MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier());
 	}
 
 	/**

@@ -47,7 +47,7 @@ class RoundsTests {
 		Scheduler engine = Schedulers.newSingle("engine", true);
 		Rounds counted = new Rounds(engine);
 		CountDownLatch busy = new CountDownLatch(1);
-		counted.start(reader);
+		counted.start(Schedulers.fromExecutorService(reader));
 		Awaitility.await().until(() -> counted.current() > 0);
 		reader.execute(() -> awaitQuietly(busy));
 		long before = counted.current();
