@@ -18,7 +18,7 @@ final class ThreadExitListener implements ServletContextListener {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-	private static final Pattern NAMES = Pattern.compile("(rpcnet|sc-cluster|parallel|boundedElastic)-.*");
+	private static final Pattern NAMES = Pattern.compile("(rpcnet|parallel|boundedElastic)-.*");
 
 	@Override
 	public void contextDestroyed(ServletContextEvent event) {

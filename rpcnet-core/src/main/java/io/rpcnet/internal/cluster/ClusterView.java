@@ -147,7 +147,9 @@ public final class ClusterView implements NodeRegistry {
 
 	private @Nullable Node remove(String memberId) {
 		Node node = this.others.remove(memberId);
-		self(self());
+		if (node != null) {
+			self(self());
+		}
 		return node;
 	}
 

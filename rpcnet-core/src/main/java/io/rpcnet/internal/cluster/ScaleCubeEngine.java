@@ -102,6 +102,7 @@ final class ScaleCubeEngine {
 			List<HostAndPort> seeds = this.settings.seeds().isEmpty() ? neighbours : this.settings.seeds();
 			this.joiner = new SeedJoiner(seeds, this.settings.earlier(), lost, this.transport, this.bound, view,
 					this.knownMembers, protocol.syncMessage());
+			protocol.inEachRound(this.joiner::sendSync);
 		}
 		catch (IOException | RuntimeException ex) {
 			close();
@@ -116,7 +117,7 @@ final class ScaleCubeEngine {
 		this.transport.listen()
 			.filter((message) -> MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier()))
 			.subscribe((message) -> reused.responded(message.sender(), this::isSeed,
-					() -> MembershipRecords.of(message).all().stream().map(Member::address).toList()));
+					() -> MembershipRecords.of(message).members().stream().map(Member::address).toList()));
 	}
 
 	private boolean isSeed(String address) {

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +12,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.internal.gossip.FixedDelayScheduler;
 import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.KnownMembers;
 import io.rpcnet.internal.gossip.MalformedMessageException;
@@ -32,16 +31,17 @@ import io.rpcnet.internal.net.ConnectFailures;
 import io.rpcnet.internal.net.HostAndPort;
 
 /**
- * Sends SYNC to the seeds. While this node is alone, all seeds get one twice a second.
- * Later, seeds that are not members get one every two seconds, so that a partitioned
- * cluster merges again. Names are resolved each time, and each of their addresses gets
- * the SYNC.
+ * Sends SYNC to the seeds: twice a second while this node is alone, and later every two
+ * seconds to those that are not members, so that a partitioned cluster merges again.
+ * Names are resolved each time.
+ * <p>
+ * Each SYNC is answered with the whole member list, and a headless service makes every
+ * member a seed. So only three random addresses get one, and twice as many in each
+ * further round that this node stays alone.
  */
 final class SeedJoiner {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
-
-	private static final Duration INTERVAL = Duration.ofMillis(500);
 
 	private static final int ROUNDS_BETWEEN_MERGES = 4;
 
@@ -49,6 +49,11 @@ final class SeedJoiner {
 
 	/** How many earlier members get a SYNC in one round. */
 	private static final int MOST_EARLIER = 10;
+
+	/** How many addresses of seeds get a SYNC in one round, at first. */
+	private static final int FIRST_SEEDS = 3;
+
+	private static final int MAX_DOUBLINGS = 10;
 
 	private final List<HostAndPort> seeds;
 
@@ -72,6 +77,8 @@ final class SeedJoiner {
 
 	private int round;
 
+	private int roundsAlone;
+
 	private volatile boolean sending;
 
 	private volatile boolean metOthers;
@@ -79,7 +86,7 @@ final class SeedJoiner {
 	private volatile boolean closed;
 
 	/**
-	 * Start to send SYNC.
+	 * Create a joiner, which sends nothing before {@link #sendSync()}.
 	 * @param earlier earlier addresses of members, some of which get a SYNC in each round
 	 * @param lost addresses of members that have disappeared since, which are treated in
 	 * the same way
@@ -103,8 +110,6 @@ final class SeedJoiner {
 			this.states.stopWaiting();
 		}
 		transport.onLoss((address, cause) -> this.states.failed(address, obstacle(cause)));
-		new FixedDelayScheduler(transport.scheduler(), transport.scheduler()::schedule)
-			.schedulePeriodically(this::sendSync, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -153,7 +158,10 @@ final class SeedJoiner {
 					: "does not respond.");
 	}
 
-	private void sendSync() {
+	/**
+	 * Run one round. To be called twice a second, on one thread.
+	 */
+	void sendSync() {
 		if (this.closed) {
 			return;
 		}
@@ -166,23 +174,30 @@ final class SeedJoiner {
 			this.states.stopWaiting();
 		}
 		if (alone || this.round % ROUNDS_BETWEEN_MERGES == 0) {
-			this.seeds.forEach(this::sendSync);
-			sendSyncToSome(this.earlier);
-			sendSyncToSome(this.lost);
+			Set<String> members = this.view.members().stream().map(Node::gossipAddress).collect(Collectors.toSet());
+			AtomicInteger budget = new AtomicInteger(FIRST_SEEDS << (alone ? this.roundsAlone : 0));
+			shuffled(this.seeds).forEach((seed) -> sendSync(seed, members, budget));
+			sendSyncToSome(this.earlier, members);
+			sendSyncToSome(this.lost, members);
 		}
+		this.roundsAlone = alone ? Math.min(MAX_DOUBLINGS, this.roundsAlone + 1) : 0;
 		this.round++;
 	}
 
-	private void sendSyncToSome(EarlierMembers members) {
-		List<HostAndPort> some = new ArrayList<>(members.addresses());
-		Collections.shuffle(some);
-		some.stream()
-			.limit(MOST_EARLIER)
-			.forEach((address) -> this.transport.resolve(address)
-				.thenAccept((found) -> found.stream().filter((other) -> !isSelf(other)).forEach(this::sendSync)));
+	private static <T> List<T> shuffled(List<T> elements) {
+		List<T> shuffled = new ArrayList<>(elements);
+		Collections.shuffle(shuffled);
+		return shuffled;
 	}
 
-	private void sendSync(HostAndPort seed) {
+	private void sendSyncToSome(EarlierMembers earlier, Set<String> members) {
+		shuffled(earlier.addresses()).stream()
+			.limit(MOST_EARLIER)
+			.forEach((address) -> this.transport.resolve(address)
+				.thenAccept((found) -> strangers(found, members).forEach(this::sendSync)));
+	}
+
+	private void sendSync(HostAndPort seed, Set<String> members, AtomicInteger budget) {
 		if (!this.pending.add(seed)) {
 			return;
 		}
@@ -194,11 +209,22 @@ final class SeedJoiner {
 				logger.debug("Seed {} cannot be resolved: {}", seed, failure.getMessage());
 			}
 			else {
-				List<InetSocketAddress> others = addresses.stream().filter((address) -> !isSelf(address)).toList();
-				this.states.found(seed, others.stream().map(HostAndPort::of).map(HostAndPort::toString).toList());
-				others.forEach(this::sendSync);
+				List<InetSocketAddress> others = strangers(addresses, members);
+				this.states.found(seed, others.stream().map(SeedJoiner::text).toList());
+				shuffled(others).stream()
+					.filter((address) -> !this.pending.contains(text(address)) && budget.getAndDecrement() > 0)
+					.forEach(this::sendSync);
 			}
 		});
+	}
+
+	// Members first, because the test for this node may list all network interfaces
+	private List<InetSocketAddress> strangers(List<InetSocketAddress> addresses, Set<String> members) {
+		return addresses.stream().filter((address) -> !members.contains(text(address)) && !isSelf(address)).toList();
+	}
+
+	private static String text(InetSocketAddress address) {
+		return HostAndPort.of(address).toString();
 	}
 
 	private void sendSync(InetSocketAddress address) {
@@ -207,8 +233,8 @@ final class SeedJoiner {
 			this.metOthers = true;
 			warnIfUnreachable(address.getAddress());
 		}
-		String target = HostAndPort.of(address).toString();
-		if (isMember(target) || !this.pending.add(target)) {
+		String target = text(address);
+		if (!this.pending.add(target)) {
 			return;
 		}
 		this.transport.send(target, this.sync)
@@ -235,10 +261,6 @@ final class SeedJoiner {
 		if (self.rpcAddress() != null) {
 			AdvertisedAddress.warnIfUnreachable(seed, self.rpcAddress(), "rpcnet.server");
 		}
-	}
-
-	private boolean isMember(String address) {
-		return this.view.all().stream().anyMatch((node) -> node.gossipAddress().equals(address));
 	}
 
 	private boolean isSelf(InetSocketAddress address) {

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.gossip;
 
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import reactor.core.Disposable;
@@ -13,8 +12,9 @@ import reactor.core.scheduler.Scheduler;
  *
  * @param scheduler the thread of the engine
  * @param timer runs a task once after a delay
+ * @param repeater runs each repetition of a periodic task
  */
-public record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements Scheduler {
+record FixedDelayScheduler(Scheduler scheduler, Timer timer, Timer repeater) implements Scheduler {
 
 	@Override
 	public Disposable schedule(Runnable task) {
@@ -51,7 +51,7 @@ public record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements S
 	/**
 	 * Runs a task once after a delay.
 	 */
-	public interface Timer {
+	interface Timer {
 
 		Disposable schedule(Runnable task, long delay, TimeUnit unit);
 
@@ -74,7 +74,7 @@ public record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements S
 		}
 
 		private void plan(long delay) {
-			this.next.update(FixedDelayScheduler.this.scheduler.schedule(this, delay, this.unit));
+			this.next.update(FixedDelayScheduler.this.repeater.schedule(this, delay, this.unit));
 		}
 
 		@Override
@@ -83,19 +83,9 @@ public record FixedDelayScheduler(Scheduler scheduler, Timer timer) implements S
 				this.task.run();
 			}
 			finally {
-				repeat();
-			}
-		}
-
-		private void repeat() {
-			if (this.next.isDisposed()) {
-				return;
-			}
-			try {
-				plan(this.period);
-			}
-			catch (RejectedExecutionException ex) {
-				// The thread has ended
+				if (!this.next.isDisposed()) {
+					Rounds.unlessClosed(() -> plan(this.period));
+				}
 			}
 		}
 

@@ -1,65 +1,79 @@
 package io.rpcnet.internal.gossip;
 
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.scalecube.cluster.transport.api.Message;
 
 /**
- * Limits how often a membership record is sent while there is much gossip. The engine
- * sends each gossip about {@code 6 × log2 n} times, in separate messages, and starts
- * another one for a record that it finds in a SYNC. If that delays members, they suspect
- * each other, which causes more gossip. Runs on the thread of the engine.
+ * Limits how often this node sends each membership record, so that the gossip of one
+ * change grows linearly with the cluster. The engine would send each gossip about
+ * {@code 6 × log2 n} times. Runs on the thread of the engine.
  *
  * @see "TransmitLimitedQueue in HashiCorp's memberlist"
  */
 final class GossipThrottle {
 
-	/** The messages of a round that are never dropped: enough for two gossips. */
-	static final int UNLIMITED_PER_ROUND = 30;
-
 	/**
 	 * If each member sends a record k times, it misses a member with probability e^-k.
+	 * That member gets the record with a later SYNC.
 	 */
-	static final int SENDS_PER_RECORD = 9;
+	static final int SENDS_PER_RECORD = 14;
 
-	/** Longer than the engine spreads a gossip. */
-	static final int REMEMBERED_ROUNDS = 20;
+	/** Longer than the engine spreads a gossip, and tries to fetch metadata. */
+	static final int REMEMBERED_ROUNDS = 30;
+
+	/**
+	 * The engine gossips a new member only when it has the metadata, and the requests for
+	 * this many members are spread over one round at most.
+	 */
+	private static final int MEMBERS_PER_ROUND = 16;
 
 	private final Rounds rounds;
 
-	// By record
-	private final Map<Object, Sends> sends = new HashMap<>();
+	private final KnownMembers knownMembers;
 
-	private long round;
+	// By record, the oldest first
+	private final Map<Object, Sends> records = new LinkedHashMap<>();
 
-	private int sentInRound;
-
-	GossipThrottle(Rounds rounds) {
+	GossipThrottle(Rounds rounds, KnownMembers knownMembers) {
 		this.rounds = rounds;
+		this.knownMembers = knownMembers;
 	}
 
 	/**
-	 * Count a message of the gossip protocol, unless it is to be dropped.
+	 * Remember that the records of a message are being gossiped.
+	 * @return whether any of them was unknown
+	 */
+	boolean remember(Message message) {
+		long oldest = this.rounds.current() - REMEMBERED_ROUNDS - this.knownMembers.count() / MEMBERS_PER_ROUND;
+		Iterator<Sends> sends = this.records.values().iterator();
+		while (sends.hasNext() && sends.next().firstRound < oldest) {
+			sends.remove();
+		}
+		int before = this.records.size();
+		MembershipRecords.of(message).records().forEach(this::sendsOf);
+		return this.records.size() > before;
+	}
+
+	/**
+	 * Count a message of the gossip protocol, unless it is to be dropped. A message to a
+	 * suspected member is not counted, so that a network partition does not use up the
+	 * budget.
 	 * @return whether to send it
 	 */
-	boolean tryAcquire(Message message) {
-		if (this.round != this.rounds.current()) {
-			beginRound();
-		}
-		Sends ofRecord = this.sends.computeIfAbsent(MembershipRecords.keyOf(message), (key) -> new Sends(this.round));
-		if (this.sentInRound >= UNLIMITED_PER_ROUND && ofRecord.count >= SENDS_PER_RECORD) {
+	boolean tryAcquire(String address, Message message) {
+		Sends sends = sendsOf(MembershipRecords.of(message).records().get(0));
+		if (sends.count == SENDS_PER_RECORD) {
 			return false;
 		}
-		this.sentInRound++;
-		ofRecord.count++;
+		sends.count += this.knownMembers.suspicions().isSuspected(address) ? 0 : 1;
 		return true;
 	}
 
-	private void beginRound() {
-		this.round = this.rounds.current();
-		this.sentInRound = 0;
-		this.sends.values().removeIf((ofRecord) -> this.round - ofRecord.firstRound > REMEMBERED_ROUNDS);
+	private Sends sendsOf(Object record) {
+		return this.records.computeIfAbsent(record, (key) -> new Sends(this.rounds.current()));
 	}
 
 	private static final class Sends {

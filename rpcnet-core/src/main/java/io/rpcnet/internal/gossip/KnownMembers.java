@@ -46,6 +46,8 @@ public final class KnownMembers {
 
 	private @Nullable Member self;
 
+	private boolean leaving;
+
 	private @Nullable String foreignNamespace;
 
 	public KnownMembers() {
@@ -66,6 +68,14 @@ public final class KnownMembers {
 		this.members.put(self.id(), new KnownNode(self.address(), 0, 1, this.clock.getAsLong()));
 	}
 
+	/**
+	 * Reject all further records about this node. While it is leaving, the engine would
+	 * refute each of them with another gossip.
+	 */
+	synchronized void leave() {
+		this.leaving = true;
+	}
+
 	synchronized boolean isSelf(Member member) {
 		return this.self != null && member.id().equals(this.self.id());
 	}
@@ -80,6 +90,7 @@ public final class KnownMembers {
 	}
 
 	synchronized void joined(Member member) {
+		this.suspicions.gone(member);
 		KnownNode stranger = this.strangers.remove(member.id());
 		this.members.put(member.id(), (stranger != null) ? stranger : newNode(member));
 	}
@@ -122,6 +133,9 @@ public final class KnownMembers {
 	synchronized @Nullable String admit(Member member, MemberStatus status, int incarnation) {
 		if (this.self != null && !member.namespace().equals(this.self.namespace())) {
 			this.foreignNamespace = member.namespace();
+		}
+		if (this.leaving && isSelf(member)) {
+			return UNREPORTED;
 		}
 		long now = this.clock.getAsLong();
 		KnownNode known = this.members.get(member.id());
@@ -166,7 +180,7 @@ public final class KnownMembers {
 		else if (!stranger.address.equals(member.address())) {
 			return stranger.otherAddress();
 		}
-		else if (!stranger.refresh(now)) {
+		else if (!stranger.refresh(now) && !stranger.isNews(status, incarnation)) {
 			return UNREPORTED;
 		}
 		return stranger.isNews(status, incarnation) ? stranger.update(status, incarnation, now) : null;

@@ -2,6 +2,7 @@ package io.rpcnet.internal.gossip;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.fdetector.FailureDetector;
@@ -11,8 +12,9 @@ import reactor.core.publisher.Mono;
 
 /**
  * Suppresses the suspicion of a member if any message from it arrived recently, or
- * arrives in the next rounds. The engine's detector suspects each member that misses one
- * PING_ACK for half a second. Runs on the thread of the engine.
+ * arrives in the next rounds, in which it is probed again. The engine's detector suspects
+ * each member that misses one PING_ACK for half a second. Runs on the thread of the
+ * engine.
  *
  * @see "A. Dadgar, J. Phillips, J. Currey, Lifeguard: Local Health Awareness for More
  * Accurate Failure Detection, 2018"
@@ -30,13 +32,17 @@ final class LifeguardFailureDetector implements FailureDetector {
 
 	private final Suspicions suspicions;
 
+	private final Consumer<Member> probe;
+
 	private final Set<Member> doubtful = new HashSet<>();
 
-	LifeguardFailureDetector(FailureDetector detector, Rounds rounds, LivenessTracker liveness, Suspicions suspicions) {
+	LifeguardFailureDetector(FailureDetector detector, Rounds rounds, LivenessTracker liveness, Suspicions suspicions,
+			Consumer<Member> probe) {
 		this.detector = detector;
 		this.rounds = rounds;
 		this.liveness = liveness;
 		this.suspicions = suspicions;
+		this.probe = probe;
 	}
 
 	@Override
@@ -70,9 +76,13 @@ final class LifeguardFailureDetector implements FailureDetector {
 
 	private Mono<FailureDetectorEvent> suspect(FailureDetectorEvent event) {
 		Member member = event.member();
+		this.liveness.recordFailedProbe(member);
 		if (this.liveness.isAlive(member) || !this.doubtful.add(member)) {
 			return Mono.empty();
 		}
+		// In a large cluster, a member rarely sends a message to this node unasked
+		this.probe.accept(member);
+		this.rounds.after(1, () -> this.probe.accept(member));
 		return Mono.create((sink) -> this.rounds.after(GRACE, () -> {
 			this.doubtful.remove(member);
 			if (this.liveness.isAlive(member)) {

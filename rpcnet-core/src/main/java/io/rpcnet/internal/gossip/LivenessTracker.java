@@ -1,6 +1,7 @@
 package io.rpcnet.internal.gossip;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.scalecube.cluster.Member;
@@ -18,6 +19,9 @@ final class LivenessTracker {
 	// By address, because a message names only the address of its sender. Another process
 	// may have the address of a member by now
 	private final Map<String, LastMessage> lastMessages = new ConcurrentHashMap<>();
+
+	// The addresses of members whose last probe has failed
+	private final Set<String> overdue = ConcurrentHashMap.newKeySet();
 
 	LivenessTracker(Rounds rounds) {
 		this.rounds = rounds;
@@ -43,6 +47,25 @@ final class LivenessTracker {
 	}
 
 	/**
+	 * Record that a member has responded to a request of this node.
+	 * @param address the address that the member advertises
+	 */
+	void recordResponse(String address) {
+		if (this.overdue.remove(address)) {
+			this.rounds.recordLateResponse();
+		}
+	}
+
+	/**
+	 * Record that a probe has failed, so that the next response of the member is late.
+	 */
+	void recordFailedProbe(Member member) {
+		if (hasSentSince(member, 0)) {
+			this.overdue.add(member.address());
+		}
+	}
+
+	/**
 	 * Return whether a message from a member arrived in the last two seconds, or earlier
 	 * if this node is slow itself.
 	 */
@@ -62,6 +85,7 @@ final class LivenessTracker {
 	 * Forget a member, and ignore further messages from its address.
 	 */
 	void gone(Member member) {
+		this.overdue.remove(member.address());
 		this.lastMessages.computeIfPresent(member.address(),
 				(address, last) -> last.memberId.equals(member.id()) ? null : last);
 	}

@@ -2,6 +2,7 @@ package io.rpcnet.internal.gossip;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import io.scalecube.cluster.Member;
@@ -13,16 +14,22 @@ import io.scalecube.cluster.membership.MembershipEvent;
  * the removal.
  * <p>
  * The engine removes a suspected member if no refutation arrives in time, even if the
- * member has sent other messages since. Runs on the thread of the engine.
+ * member has sent other messages since. Gossip can miss a node, so this class also probes
+ * members that stay suspected. Runs on the thread of the engine.
  */
 final class RemovalCheck {
 
 	/** Enough for the engine to ask three times for the metadata of a member. */
 	private static final int MAX_ROUNDS = 20;
 
+	/** After this many rounds, the refutation of a suspicion has probably been missed. */
+	static final int OVERDUE_ROUNDS = 12;
+
 	private final Rounds rounds;
 
 	private final LivenessTracker liveness;
+
+	private final Consumer<Member> probe;
 
 	private final Consumer<Member> sync;
 
@@ -30,16 +37,35 @@ final class RemovalCheck {
 
 	private final Map<Member, MembershipEvent> heldBack = new HashMap<>();
 
+	private final Map<Member, Integer> suspectedRounds = new HashMap<>();
+
 	/**
 	 * Create a check without members.
+	 * @param probe sends a request to a member, without waiting for the response
 	 * @param sync sends a SYNC to a member, without waiting for the SYNC_ACK
 	 * @param listener receives membership events
 	 */
-	RemovalCheck(Rounds rounds, LivenessTracker liveness, Consumer<Member> sync, Consumer<MembershipEvent> listener) {
+	RemovalCheck(Rounds rounds, LivenessTracker liveness, Consumer<Member> probe, Consumer<Member> sync,
+			Consumer<MembershipEvent> listener) {
 		this.rounds = rounds;
 		this.liveness = liveness;
+		this.probe = probe;
 		this.sync = sync;
 		this.listener = listener;
+	}
+
+	/**
+	 * Probe the members that have been suspected for long, and request the refutation
+	 * from those that respond. To be called in each round.
+	 */
+	void checkSuspects(Set<Member> suspects) {
+		this.suspectedRounds.keySet().retainAll(suspects);
+		for (Member member : suspects) {
+			int overdue = this.suspectedRounds.merge(member, 1, Integer::sum) - OVERDUE_ROUNDS;
+			if (overdue > 0 && overdue <= MAX_ROUNDS) {
+				(this.liveness.isAlive(member) ? this.sync : this.probe).accept(member);
+			}
+		}
 	}
 
 	/**

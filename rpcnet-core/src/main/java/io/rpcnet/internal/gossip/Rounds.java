@@ -10,21 +10,38 @@ import reactor.core.Disposable;
 import reactor.core.scheduler.Scheduler;
 
 /**
- * Measures time by what this node gets done. A round ends when both threads of membership
- * have run: the one that reads messages and the one that handles them. The next one takes
- * at least half a second. So a node that is busy or was suspended gives others more time
- * to respond. Thread-safe.
+ * Measures time by what this node gets done. A round takes half a second, and begins only
+ * when the previous one has ended, so a node that is busy or was suspended gives others
+ * more time to respond.
+ * <p>
+ * Rounds also follow Lifeguard's local health multiplier. A round in which a response
+ * arrives after its probe has failed doubles the multiplier, and any other round lowers
+ * it by one. Probes, timeouts and suspicions all follow it, so an overloaded cluster
+ * sends less and suspects less until it has recovered. A probe without any response does
+ * not count, because a network partition would then slow down its own detection.
+ * Thread-safe.
+ *
+ * @see "A. Dadgar, J. Phillips, J. Currey, Lifeguard: Local Health Awareness for More
+ * Accurate Failure Detection, 2018, section IV.A"
  */
 final class Rounds {
 
-	/** The time between the end of a round and the end of the next one, at least. */
+	/** The length of a round on a healthy node. */
 	static final Duration LENGTH = Duration.ofMillis(500);
+
+	/** The limit of the multiplier, as in memberlist. */
+	static final int MAX_MULTIPLIER = 8;
 
 	private final Scheduler engine;
 
 	private final List<Appointment> appointments = new ArrayList<>();
 
 	private volatile long current;
+
+	private volatile int multiplier = 1;
+
+	/** Whether a late response has arrived in this round. */
+	private volatile boolean late;
 
 	/**
 	 * Create the first round.
@@ -35,21 +52,37 @@ final class Rounds {
 	}
 
 	/**
-	 * Start to count, until one of both threads ends.
-	 * @param reader the thread that reads messages
+	 * Return the number of rounds that a time takes on a healthy node.
 	 */
-	void start(Scheduler reader) {
-		unlessClosed(() -> reader.schedule(() -> pass(reader), LENGTH.toMillis(), TimeUnit.MILLISECONDS));
+	static long in(long time, TimeUnit unit) {
+		return unit.toMillis(time) / LENGTH.toMillis();
 	}
 
-	private void pass(Scheduler reader) {
-		unlessClosed(() -> this.engine.schedule(() -> unlessClosed(() -> {
+	/**
+	 * Start to count, until the thread of the engine ends.
+	 */
+	void start() {
+		unlessClosed(() -> this.engine.schedule(() -> {
 			next();
-			start(reader);
-		})));
+			start();
+		}, stretch(LENGTH.toMillis()), TimeUnit.MILLISECONDS));
 	}
 
-	private static void unlessClosed(Runnable step) {
+	/**
+	 * Record that a member has responded after its probe had failed.
+	 */
+	void recordLateResponse() {
+		this.late = true;
+	}
+
+	/**
+	 * Return a time, multiplied as the rounds are.
+	 */
+	long stretch(long time) {
+		return time * this.multiplier;
+	}
+
+	static void unlessClosed(Runnable step) {
 		try {
 			step.run();
 		}
@@ -65,9 +98,12 @@ final class Rounds {
 		List<Appointment> due = new ArrayList<>();
 		synchronized (this.appointments) {
 			this.current++;
+			this.multiplier = this.late ? Math.min(MAX_MULTIPLIER, 2 * this.multiplier)
+					: Math.max(1, this.multiplier - 1);
+			this.late = false;
 			this.appointments.removeIf((appointment) -> appointment.round <= this.current && due.add(appointment));
 		}
-		due.forEach((appointment) -> this.engine.schedule(appointment.task));
+		due.forEach((appointment) -> unlessClosed(() -> this.engine.schedule(appointment.task)));
 	}
 
 	/**
@@ -88,6 +124,16 @@ final class Rounds {
 			this.appointments.add(appointment);
 			return () -> cancel(appointment);
 		}
+	}
+
+	/**
+	 * Run a task in each following round.
+	 */
+	void repeat(Runnable task) {
+		after(1, () -> {
+			repeat(task);
+			task.run();
+		});
 	}
 
 	private void cancel(Appointment appointment) {

@@ -1,18 +1,20 @@
 package io.rpcnet.internal.gossip;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import io.scalecube.cluster.Cluster;
 import io.scalecube.cluster.ClusterConfig;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.fdetector.FailureDetector;
 import io.scalecube.cluster.fdetector.FailureDetectorImpl;
+import io.scalecube.cluster.gossip.GossipProtocol;
 import io.scalecube.cluster.gossip.GossipProtocolImpl;
 import io.scalecube.cluster.membership.MembershipEvent;
 import io.scalecube.cluster.membership.MembershipProtocolImpl;
@@ -27,7 +29,6 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.log.Printable;
 
@@ -39,7 +40,7 @@ import io.rpcnet.internal.log.Printable;
  * the loss of many members at once. The messages are unchanged, but
  * {@link DeduplicatingGossip} and {@link GossipThrottle} omit redundant ones.
  * <p>
- * All parts run on one thread.
+ * All parts run on the thread of the transport.
  */
 public final class ScaleCubeProtocol {
 
@@ -51,6 +52,9 @@ public final class ScaleCubeProtocol {
 
 	/** For this many rounds after joining, a SYNC_ACK has no news for other members. */
 	private static final int NEW = 20;
+
+	/** For each doubling above this many members, SYNC waits one more interval. */
+	private static final int SMALL_CLUSTER = 32;
 
 	private final GossipNetwork transport;
 
@@ -70,7 +74,11 @@ public final class ScaleCubeProtocol {
 
 	private final FailureDetector detector;
 
-	private final DeduplicatingGossip gossip;
+	private final GossipThrottle throttle;
+
+	private final GossipProtocol gossip;
+
+	private final MetadataStore store;
 
 	private final CachingMetadataStore metadata;
 
@@ -98,38 +106,73 @@ public final class ScaleCubeProtocol {
 		this.knownMembers = knownMembers;
 		this.self = new Member(UUID.randomUUID().toString(), null, transport.address(),
 				config.membershipConfig().namespace());
-		this.engine = Schedulers.newSingle("sc-cluster-" + transport.address(), true);
+		this.engine = transport.scheduler();
 		this.rounds = new Rounds(this.engine);
 		this.liveness = new LivenessTracker(this.rounds);
-		Transport signing = new SenderTransport(transport);
-		Scheduler fixedDelay = new FixedDelayScheduler(this.engine, this.engine::schedule);
-		FailureDetector lifeguard = new LifeguardFailureDetector(
-				new FailureDetectorImpl(this.self, signing, changes(), config.failureDetectorConfig(), fixedDelay),
-				this.rounds, this.liveness, knownMembers.suspicions());
-		Transport throttled = new SenderTransport(transport, new GossipThrottle(this.rounds)::tryAcquire);
-		this.gossip = new DeduplicatingGossip(this.self,
-				new GossipProtocolImpl(this.self, throttled, changes(), config.gossipConfig(), fixedDelay),
-				this.rounds);
-		MetadataStore store = new MetadataStoreImpl(this.self, signing, config.metadata(), config, fixedDelay);
-		this.metadata = new CachingMetadataStore(store, this.engine, this::changed);
-		this.detector = new PartitionCheck(lifeguard, this.rounds, this.liveness, this::otherMembers,
-				(member) -> store.fetchMetadata(member).onErrorComplete().subscribe());
-		this.membership = new MembershipProtocolImpl(this.self, signing, this.detector, this.gossip, this.metadata,
-				config, new FixedDelayScheduler(this.engine, this::expire));
-		this.removalCheck = new RemovalCheck(this.rounds, this.liveness, this::sync, listener);
+		this.throttle = new GossipThrottle(this.rounds, knownMembers);
+		Scheduler stretched = new FixedDelayScheduler(this.engine,
+				(timeout, delay, unit) -> this.engine.schedule(timeout, this.rounds.stretch(delay), unit),
+				(ping, delay, unit) -> this.rounds.after(Rounds.in(delay, unit), ping));
+		this.detector = detector(config, stretched);
+		this.gossip = gossip(config);
+		this.store = new MetadataStoreImpl(this.self, new SenderTransport(transport, "sc/metadata/"), config.metadata(),
+				config, stretched);
+		this.metadata = new CachingMetadataStore(this.store, stretched, this::changed);
+		this.membership = new MembershipProtocolImpl(this.self, new SenderTransport(transport, "sc/membership/"),
+				this.detector, this.gossip, this.metadata, config,
+				new FixedDelayScheduler(this.engine, this::expire, this::nextSync));
+		this.removalCheck = new RemovalCheck(this.rounds, this.liveness, this::probe, this::sync, listener);
 		this.membership.listen().subscribe(this::changed);
 		knownMembers.begin(this.self);
 	}
 
+	private FailureDetector detector(ClusterConfig config, Scheduler scheduler) {
+		FailureDetector pings = new FailureDetectorImpl(this.self, new SenderTransport(this.transport, "sc/fdetector/"),
+				changes(), config.failureDetectorConfig(), scheduler);
+		return new PartitionCheck(new LifeguardFailureDetector(pings, this.rounds, this.liveness,
+				this.knownMembers.suspicions(), this::probe), this.rounds, this.liveness, this::otherMembers,
+				this::probe);
+	}
+
+	private GossipProtocol gossip(ClusterConfig config) {
+		GossipTimer timer = new GossipTimer(this.engine);
+		Transport throttled = new SenderTransport(this.transport, "sc/gossip/", this.throttle::tryAcquire);
+		return new DeduplicatingGossip(new GossipProtocolImpl(this.self, throttled, changes(), config.gossipConfig(),
+				new FixedDelayScheduler(this.engine, this.engine::schedule, timer)), this.throttle, timer);
+	}
+
+	// A leaving member gets no probes and no gossip, or all members would suspect it
 	private Flux<MembershipEvent> changes() {
-		return this.events.asFlux().onBackpressureBuffer();
+		return this.events.asFlux()
+			.map((event) -> event.isLeaving() ? MembershipEvent.createRemoved(event.member(), null, event.timestamp())
+					: event)
+			.onBackpressureBuffer();
 	}
 
 	// Only removals of suspected and leaving members are delayed here. The detector has
 	// already waited for some of the time
 	private Disposable expire(Runnable removal, long delay, TimeUnit unit) {
-		long timeoutRounds = Duration.of(delay, unit.toChronoUnit()).dividedBy(Rounds.LENGTH);
-		return this.rounds.after(Math.max(1, timeoutRounds - LifeguardFailureDetector.GRACE), removal);
+		return this.rounds.after(Math.max(1, Rounds.in(delay, unit) - LifeguardFailureDetector.GRACE), removal);
+	}
+
+	// A SYNC lists all members, so it becomes rarer as they become more, as in memberlist
+	private Disposable nextSync(Runnable sync, long interval, TimeUnit unit) {
+		int doublings = Integer.SIZE - Integer.numberOfLeadingZeros((this.knownMembers.count() - 1) / SMALL_CLUSTER);
+		return this.rounds.after((1 + doublings) * Rounds.in(interval, unit), sync);
+	}
+
+	// Unlike a PING, only the member itself responds to this, not a successor at its
+	// address
+	private void probe(Member member) {
+		this.store.fetchMetadata(member).onErrorComplete().subscribe();
+	}
+
+	private Set<Member> suspects() {
+		return this.knownMembers.suspicions()
+			.ids()
+			.stream()
+			.flatMap((id) -> this.membership.memberById(id).stream())
+			.collect(Collectors.toSet());
 	}
 
 	private void changed(MembershipEvent event) {
@@ -186,13 +229,29 @@ public final class ScaleCubeProtocol {
 		this.gossip.start();
 		this.metadata.start();
 		this.membership.start().subscribe();
-		this.rounds.start(this.transport.scheduler());
+		this.rounds.repeat(() -> this.removalCheck.checkSuspects(suspects()));
+		this.rounds.start();
+	}
+
+	/**
+	 * Run a task on the thread of the engine: now, and then twice a second, or less often
+	 * while this node is overloaded.
+	 */
+	public void inEachRound(Runnable task) {
+		this.engine.schedule(task);
+		this.rounds.repeat(task);
 	}
 
 	private void received(Message message) {
-		this.liveness.recordMessage(message.sender());
+		// A member that cannot hear this node has removed it, but keeps sending it SYNC
+		if (!MembershipProtocolImpl.SYNC.equals(message.qualifier())) {
+			this.liveness.recordMessage(message.sender());
+		}
+		if (FailureDetectorImpl.PING_ACK.equals(message.qualifier())) {
+			this.liveness.recordResponse(message.sender());
+		}
 		if (MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier()) && this.rounds.current() < this.settled) {
-			this.gossip.recordGossiped(message);
+			this.throttle.remember(message);
 		}
 	}
 
@@ -229,6 +288,7 @@ public final class ScaleCubeProtocol {
 	 * @return completes when the gossip has probably reached all members
 	 */
 	public Mono<Void> leave() {
+		this.knownMembers.leave();
 		return this.membership.leaveCluster().subscribeOn(this.engine);
 	}
 
@@ -237,11 +297,10 @@ public final class ScaleCubeProtocol {
 	 * connections are closed, unless it is called on their thread.
 	 */
 	public void close() {
-		if (!this.engine.isDisposed()) {
-			this.engine.schedule(this::stop);
-			this.transport.close();
-			this.engine.dispose();
+		if (!this.transport.isStopped()) {
+			Rounds.unlessClosed(() -> this.engine.schedule(this::stop));
 		}
+		this.transport.close();
 	}
 
 	private void stop() {

@@ -1,6 +1,6 @@
 package io.rpcnet.internal.gossip;
 
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
@@ -8,15 +8,18 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Writes the address of this node into each message, because the receiver responds to it.
+ * The transport of one part of the engine. It writes the address of this node into each
+ * message, because the receiver responds to it.
  *
  * @param transport sends the messages
- * @param filter rejects the one-way messages that are to be dropped
+ * @param prefix the beginning of the qualifiers that this part receives
+ * @param filter rejects the one-way messages that are to be dropped, by address and
+ * message
  */
-record SenderTransport(Transport transport, Predicate<Message> filter) implements Transport {
+record SenderTransport(Transport transport, String prefix, BiPredicate<String, Message> filter) implements Transport {
 
-	SenderTransport(Transport transport) {
-		this(transport, (message) -> true);
+	SenderTransport(Transport transport, String prefix) {
+		this(transport, prefix, (address, message) -> true);
 	}
 
 	private Message signed(Message message) {
@@ -25,8 +28,8 @@ record SenderTransport(Transport transport, Predicate<Message> filter) implement
 
 	@Override
 	public Mono<Void> send(String address, Message message) {
-		return Mono
-			.defer(() -> this.filter.test(message) ? this.transport.send(address, signed(message)) : Mono.empty());
+		return Mono.defer(() -> this.filter.test(address, message) ? this.transport.send(address, signed(message))
+				: Mono.empty());
 	}
 
 	@Override
@@ -36,7 +39,7 @@ record SenderTransport(Transport transport, Predicate<Message> filter) implement
 
 	@Override
 	public Flux<Message> listen() {
-		return this.transport.listen();
+		return this.transport.listen().filter((message) -> message.qualifier().startsWith(this.prefix));
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.gossip;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -38,6 +39,13 @@ public final class Suspicions {
 	 */
 	void gone(Member member) {
 		this.suspects.remove(member.id());
+	}
+
+	/**
+	 * Return the engine's ids of the members that are suspected now.
+	 */
+	Set<String> ids() {
+		return this.suspects.keySet();
 	}
 
 	/**

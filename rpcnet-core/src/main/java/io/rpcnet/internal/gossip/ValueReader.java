@@ -57,6 +57,8 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 
 	private int depth;
 
+	private @Nullable String gossiper;
+
 	private @Nullable Member subject;
 
 	private @Nullable MemberStatus status;
@@ -165,6 +167,12 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 		if (this.incarnation == LEFT_BEHIND) {
 			return KnownMembers.UNREPORTED;
 		}
+		// The engine keeps the gossip numbers of each sender for good, even if the sender
+		// never joins. A record that is dropped here must not count as received
+		if (this.gossiper != null && !this.gossiper.equals(this.subject.id())
+				&& !this.knownMembers.has(this.gossiper)) {
+			return KnownMembers.UNREPORTED;
+		}
 		return this.knownMembers.admit(this.subject, this.status, this.incarnation);
 	}
 
@@ -235,10 +243,8 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 			// The text is used in logs and paths
 			throw new MalformedMessageException("string with control characters");
 		}
-		if (this.outer == WireKind.GOSSIP && this.knownMembers != null && !this.knownMembers.has(text)) {
-			// The engine keeps the gossip numbers of each sender for good, even if the
-			// sender never joins
-			reject(KnownMembers.UNREPORTED);
+		if (this.outer == WireKind.GOSSIP) {
+			this.gossiper = text;
 		}
 		return text;
 	}

@@ -9,6 +9,8 @@ import io.scalecube.cluster.membership.MemberStatus;
 import io.scalecube.cluster.transport.api.Message;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -31,7 +33,10 @@ class DeduplicatingGossipTests {
 
 	private final Rounds rounds = new Rounds(Schedulers.immediate());
 
-	private final DeduplicatingGossip gossip = new DeduplicatingGossip(self, new EngineGossip(), this.rounds);
+	private final GossipThrottle throttle = new GossipThrottle(this.rounds, new KnownMembers());
+
+	private final DeduplicatingGossip gossip = new DeduplicatingGossip(new EngineGossip(), this.throttle,
+			new GossipTimer(Schedulers.immediate()));
 
 	@BeforeEach
 	void listen() {
@@ -44,28 +49,30 @@ class DeduplicatingGossipTests {
 		assertThat(this.spread).hasSize(1);
 	}
 
-	@Test
-	void whatOthersSpreadIsNotSpreadAgain() {
-		this.heard.tryEmitNext(record(other, MemberStatus.ALIVE)).orThrow();
-		spread(other, MemberStatus.ALIVE);
+	@ParameterizedTest
+	@EnumSource(names = { "ALIVE", "SUSPECT", "LEAVING" })
+	void whatOthersSpreadIsNotSpreadAgain(MemberStatus status) {
+		this.heard.tryEmitNext(record(other, status)).orThrow();
+		spread(other, status);
+		spread(other, status);
 		assertThat(this.spread).isEmpty();
-		spread(other, MemberStatus.ALIVE);
+		this.gossip.spread(record(other, status, 1)).subscribe();
 		assertThat(this.spread).as("later news").hasSize(1);
 	}
 
 	@Test
 	void membersOfAnAnswerAreNotSpread() {
-		this.gossip.recordGossiped(GossipFrames.message("sc/membership/syncAck",
+		this.throttle.remember(GossipFrames.message("sc/membership/syncAck",
 				GossipFrames.make("membership.SyncData", List.of(GossipFrames.record(self, MemberStatus.ALIVE, 0),
 						GossipFrames.record(other, MemberStatus.ALIVE, 0)))));
 		spread(other, MemberStatus.ALIVE);
 		assertThat(this.spread).isEmpty();
-		spread(self, MemberStatus.ALIVE);
+		this.gossip.spread(record(self, MemberStatus.ALIVE, 1)).subscribe();
 		assertThat(this.spread).as("changes of this node").hasSize(1);
 	}
 
 	@Test
-	void suspicionsAreAlwaysSpread() {
+	void suspicionOfAGossipedMemberIsSpread() {
 		this.heard.tryEmitNext(record(other, MemberStatus.ALIVE)).orThrow();
 		spread(other, MemberStatus.SUSPECT);
 		assertThat(this.spread).hasSize(1);
@@ -74,7 +81,7 @@ class DeduplicatingGossipTests {
 	@Test
 	void whatOthersSpreadLongAgoIsNewAgain() {
 		this.heard.tryEmitNext(record(other, MemberStatus.ALIVE)).orThrow();
-		for (int round = 0; round <= 20; round++) {
+		for (int round = 0; round <= GossipThrottle.REMEMBERED_ROUNDS; round++) {
 			this.rounds.next();
 		}
 		spread(other, MemberStatus.ALIVE);
@@ -86,7 +93,13 @@ class DeduplicatingGossipTests {
 	}
 
 	private static Message record(Member member, MemberStatus status) {
-		return Message.withData(GossipFrames.record(member, status, 0)).qualifier("sc/membership/gossip").build();
+		return record(member, status, 0);
+	}
+
+	private static Message record(Member member, MemberStatus status, int incarnation) {
+		return Message.withData(GossipFrames.record(member, status, incarnation))
+			.qualifier("sc/membership/gossip")
+			.build();
 	}
 
 	private final class EngineGossip implements GossipProtocol {

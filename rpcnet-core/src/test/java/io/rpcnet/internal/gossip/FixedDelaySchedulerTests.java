@@ -20,7 +20,8 @@ class FixedDelaySchedulerTests {
 
 	private final Plan plan = new Plan();
 
-	private final FixedDelayScheduler scheduler = new FixedDelayScheduler(this.plan, this.plan::schedule);
+	private final FixedDelayScheduler scheduler = new FixedDelayScheduler(this.plan, this.plan::schedule,
+			this.plan::schedule);
 
 	private final List<Integer> plannedBefore = new ArrayList<>();
 

@@ -197,6 +197,20 @@ class GossipCodecTests {
 		assertThat(isAccepted("sc/fdetector/ping", GossipFrames.ping())).isTrue();
 	}
 
+	@Test
+	void gossipOfAnUnknownMemberIsAcceptedOnlyAboutItselfAndOtherwiseLeavesNoTrace() throws Exception {
+		KnownMembers knownMembers = new KnownMembers();
+		Object record = GossipFrames.make("membership.MembershipRecord", carol, MemberStatus.ALIVE, 7);
+		Message gossiped = Message.withData(record).qualifier("sc/membership/gossip").build();
+		for (String gossiper : List.of("id-b", "id-c")) {
+			ByteBuf content = Unpooled
+				.wrappedBuffer(encode(GossipFrames.message("sc/gossip/req", GossipFrames.make("gossip.GossipRequest",
+						List.of(GossipFrames.make("gossip.Gossip", gossiper, gossiped, 7L)), gossiper))));
+			ValueReader reader = new ValueReader(content, knownMembers);
+			assertThat(reader.isUsable(this.codec.decode(content, reader))).isEqualTo(gossiper.equals("id-c"));
+		}
+	}
+
 	private boolean isAccepted(String qualifier, Object data) throws Exception {
 		ByteBuf content = Unpooled.wrappedBuffer(encode(GossipFrames.message(qualifier, data)));
 		ValueReader reader = reader(content);

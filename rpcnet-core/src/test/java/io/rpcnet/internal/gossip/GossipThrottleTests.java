@@ -20,36 +20,39 @@ class GossipThrottleTests {
 
 	private final Rounds rounds = new Rounds(Schedulers.immediate());
 
-	private final GossipThrottle throttle = new GossipThrottle(this.rounds);
+	private final KnownMembers knownMembers = new KnownMembers();
+
+	private final GossipThrottle throttle = new GossipThrottle(this.rounds, this.knownMembers);
 
 	@Test
-	void littleGossipIsNotLimited() {
-		for (int round = 0; round < 4; round++) {
-			assertThat(send(GossipThrottle.UNLIMITED_PER_ROUND, MemberStatus.ALIVE, 1))
-				.isEqualTo(GossipThrottle.UNLIMITED_PER_ROUND);
-			this.rounds.next();
-		}
+	void eachRecordIsSentAFewTimesWhoeverGossipsIt() {
+		assertThat(send(100, MemberStatus.ALIVE, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
+		assertThat(send(100, MemberStatus.SUSPECT, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
+		assertThat(send(100, MemberStatus.ALIVE, 2)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
+		this.rounds.next();
+		assertThat(send(100, MemberStatus.ALIVE, 1)).isZero();
 	}
 
 	@Test
-	void whenThereIsMuchGossipThenEachRecordIsSentAFewTimesWhoeverGossipsIt() {
-		assertThat(send(100, MemberStatus.ALIVE, 1)).isEqualTo(GossipThrottle.UNLIMITED_PER_ROUND);
-		assertThat(send(100, MemberStatus.SUSPECT, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
-		assertThat(send(100, MemberStatus.ALIVE, 2)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
+	void messagesToSuspectedMembersAreNotCounted() {
+		this.knownMembers.suspicions().suspected(member);
+		assertThat(send(20, MemberStatus.ALIVE, 1)).isEqualTo(20);
+		this.knownMembers.suspicions().refuted(member);
+		assertThat(send(20, MemberStatus.ALIVE, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
 	}
 
 	@Test
 	void oldRecordsAreForgotten() {
 		send(100, MemberStatus.ALIVE, 1);
 		IntStream.rangeClosed(0, GossipThrottle.REMEMBERED_ROUNDS).forEach((round) -> this.rounds.next());
-		send(100, MemberStatus.ALIVE, 2);
+		this.throttle.remember(gossip("other", GossipFrames.record(member, MemberStatus.ALIVE, 2)));
 		assertThat(send(100, MemberStatus.ALIVE, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
 	}
 
 	private long send(int times, MemberStatus status, int incarnation) {
 		return IntStream.range(0, times)
 			.mapToObj((gossiper) -> gossip("id-" + gossiper, GossipFrames.record(member, status, incarnation)))
-			.filter(this.throttle::tryAcquire)
+			.filter((message) -> this.throttle.tryAcquire(member.address(), message))
 			.count();
 	}
 

@@ -74,11 +74,20 @@ class KnownMembersTests {
 	}
 
 	@Test
-	void strangerIsAdmittedOnceASecond() {
+	void strangerIsAdmittedOnceASecondUnlessItHasChanged() {
 		assertThat(objection(other, MemberStatus.ALIVE, 1)).isNull();
+		assertThat(objection(other, MemberStatus.ALIVE, 1)).isEmpty();
+		assertThat(objection(other, MemberStatus.ALIVE, 2)).isNull();
 		assertThat(objection(other, MemberStatus.ALIVE, 2)).isEmpty();
 		pass(Duration.ofSeconds(1));
 		assertThat(objection(other, MemberStatus.ALIVE, 2)).isNull();
+	}
+
+	@Test
+	void whenThisNodeLeavesThenRecordsAboutItAreRejected() {
+		this.knownMembers.leave();
+		assertThat(objection(self, MemberStatus.LEAVING, 1)).isEmpty();
+		assertThat(objection(other, MemberStatus.ALIVE, 1)).isNull();
 	}
 
 	@Test

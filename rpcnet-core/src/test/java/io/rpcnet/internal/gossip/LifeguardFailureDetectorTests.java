@@ -28,11 +28,14 @@ class LifeguardFailureDetectorTests {
 
 	private final List<MemberStatus> passed = new ArrayList<>();
 
+	private final List<Member> probed = new ArrayList<>();
+
 	@BeforeEach
 	void listen() {
 		this.liveness.joined(member);
 		rounds(4);
-		new LifeguardFailureDetector(this.detector, this.rounds, this.liveness, this.suspicions).listen()
+		new LifeguardFailureDetector(this.detector, this.rounds, this.liveness, this.suspicions, this.probed::add)
+			.listen()
 			.subscribe((event) -> this.passed.add(event.status()));
 	}
 
@@ -44,6 +47,18 @@ class LifeguardFailureDetectorTests {
 		rounds(1);
 		assertThat(this.passed).containsExactly(MemberStatus.SUSPECT);
 		assertThat(this.suspicions.isSuspected(member.address())).isTrue();
+		assertThat(this.probed).containsExactly(member, member);
+	}
+
+	@Test
+	void onlyAResponseAfterAFailedProbeSlowsThisNodeDown() {
+		this.liveness.recordResponse(member.address());
+		find(MemberStatus.SUSPECT);
+		rounds(1);
+		assertThat(this.rounds.stretch(1)).isOne();
+		this.liveness.recordResponse(member.address());
+		rounds(1);
+		assertThat(this.rounds.stretch(1)).isEqualTo(2);
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.rpcnet.internal.gossip;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
@@ -20,6 +21,8 @@ class RemovalCheckTests {
 
 	private static final MembershipEvent removed = MembershipEvent.createRemoved(member, null, 0);
 
+	private final List<Member> probed = new ArrayList<>();
+
 	private final List<Member> called = new ArrayList<>();
 
 	private final List<MembershipEvent> told = new ArrayList<>();
@@ -28,8 +31,8 @@ class RemovalCheckTests {
 
 	private final LivenessTracker liveness = new LivenessTracker(this.rounds);
 
-	private final RemovalCheck removalCheck = new RemovalCheck(this.rounds, this.liveness, this.called::add,
-			this.told::add);
+	private final RemovalCheck removalCheck = new RemovalCheck(this.rounds, this.liveness, this.probed::add,
+			this.called::add, this.told::add);
 
 	@BeforeEach
 	void join() {
@@ -85,6 +88,33 @@ class RemovalCheckTests {
 		this.liveness.recordMessage(member.address());
 		this.removalCheck.changed(removed);
 		assertThat(this.told).last().isEqualTo(removed);
+	}
+
+	@Test
+	void memberThatStaysSuspectedIsProbedAndAskedOnceItResponds() {
+		suspectFor(RemovalCheck.OVERDUE_ROUNDS);
+		assertThat(this.probed).isEmpty();
+		suspectFor(2);
+		assertThat(this.probed).containsExactly(member, member);
+		assertThat(this.called).isEmpty();
+		this.liveness.recordMessage(member.address());
+		suspectFor(1);
+		assertThat(this.called).containsExactly(member);
+	}
+
+	@Test
+	void eachSuspicionGetsItsOwnTimeForARefutation() {
+		suspectFor(RemovalCheck.OVERDUE_ROUNDS);
+		this.removalCheck.checkSuspects(Set.of());
+		suspectFor(RemovalCheck.OVERDUE_ROUNDS);
+		assertThat(this.probed).isEmpty();
+	}
+
+	private void suspectFor(int rounds) {
+		for (int round = 0; round < rounds; round++) {
+			this.rounds.next();
+			this.removalCheck.checkSuspects(Set.of(member));
+		}
 	}
 
 	private void rounds(int count) {

@@ -9,7 +9,6 @@ import java.util.concurrent.ScheduledExecutorService;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,12 +41,24 @@ class RoundsTests {
 	}
 
 	@Test
+	void lateResponsesDoubleTheMultiplierUpToALimitAndOtherRoundsLowerIt() {
+		List<Long> multipliers = new ArrayList<>();
+		for (int round = 0; round < 12; round++) {
+			if (round < 4) {
+				this.rounds.recordLateResponse();
+			}
+			this.rounds.next();
+			multipliers.add(this.rounds.stretch(1));
+		}
+		assertThat(multipliers).containsExactly(2L, 4L, 8L, 8L, 7L, 6L, 5L, 4L, 3L, 2L, 1L, 1L);
+	}
+
+	@Test
 	void noRoundEndsWhileThisNodeReadsNothing() {
 		ScheduledExecutorService reader = Executors.newSingleThreadScheduledExecutor();
-		Scheduler engine = Schedulers.newSingle("engine", true);
-		Rounds counted = new Rounds(engine);
+		Rounds counted = new Rounds(Schedulers.fromExecutorService(reader));
 		CountDownLatch busy = new CountDownLatch(1);
-		counted.start(Schedulers.fromExecutorService(reader));
+		counted.start();
 		Awaitility.await().until(() -> counted.current() > 0);
 		reader.execute(() -> awaitQuietly(busy));
 		long before = counted.current();
@@ -55,7 +66,6 @@ class RoundsTests {
 		Awaitility.await().during(Duration.ofMillis(1200)).until(() -> counted.current() <= before + 1);
 		busy.countDown();
 		Awaitility.await().until(() -> counted.current() > before + 1);
-		engine.dispose();
 		reader.shutdown();
 	}
 
