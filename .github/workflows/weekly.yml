@@ -15,4 +15,4 @@ jobs:
     with:
       suites: >-
         ["build", "jdk25", "released", "interop", "swagger-ui", "gradle", "aws", "logs", "fuzz", "hostile", "soak",
-        "prometheus", "compose", "hosts", "kubernetes", "image", "systemd", "release"]
+        "simulation", "prometheus", "compose", "hosts", "kubernetes", "image", "systemd", "release"]

@@ -1,0 +1,252 @@
+package io.rpcnet.internal.cluster;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.rpcnet.internal.cluster.SimulatedCluster.Direction;
+import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.simulation.SimulationExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs the real protocol, codec and partition logic on a simulated network. All times are
+ * virtual, and a seed determines the whole run.
+ * <p>
+ * The system properties {@code simulation.members}, {@code simulation.seeds} (separated
+ * by commas) and {@code simulation.minutes} (of message loss and pauses) set the scale.
+ */
+@ExtendWith(SimulationExtension.class)
+class MembershipSimulationTests {
+
+	// Not through getLogger(Class), which the simulation replaces
+	private static final Logger results = LoggerFactory.getILoggerFactory().getLogger("results");
+
+	private static final int MEMBERS = Integer.getInteger("simulation.members", 30);
+
+	private static final int MINUTES = Integer.getInteger("simulation.minutes", 1);
+
+	private static final int MAX_MESSAGES_PER_MEMBER = 15;
+
+	/** Longer than a departed member stays in the member lists. */
+	private static final Duration AFTERMATH = Duration.ofSeconds(25);
+
+	private static final Duration PAUSE = Duration.ofSeconds(5);
+
+	static LongStream seeds() {
+		return Arrays.stream(System.getProperty("simulation.seeds", "1,2").split(",")).mapToLong(Long::parseLong);
+	}
+
+	@Simulation
+	void sameSeedRepeatsTheRun(long seed) {
+		assertThat(fingerprint(seed)).isEqualTo(fingerprint(seed)).isNotEqualTo(fingerprint(seed + 1));
+	}
+
+	private static long fingerprint(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, 10, SimulatedCluster.ALL_SEEDS);
+		cluster.network().lose(10);
+		cluster.kill(cluster.randomMembers(1).get(0));
+		cluster.pass(AFTERMATH);
+		return cluster.network().fingerprint();
+	}
+
+	@Simulation
+	void gossipOfAChangeIsLinear(long seed) {
+		assertLinearGossip(seed, SimulatedCluster.TWO_SEEDS, "two seeds");
+	}
+
+	@Simulation
+	void whenAllMembersAreSeedsThenGossipOfAChangeIsLinear(long seed) {
+		assertLinearGossip(seed, SimulatedCluster.ALL_SEEDS, "all members as seeds");
+	}
+
+	private static void assertLinearGossip(long seed, List<HostAndPort> seeds, String name) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, seeds);
+		SimulatedMember member = cluster.members().get(MEMBERS / 2);
+		assertThat(List.of(gossipPerMember(cluster, "a join, " + name, cluster::join),
+				gossipPerMember(cluster, "an update, " + name, () -> member.changeWeight(5)),
+				gossipPerMember(cluster, "a leave, " + name, () -> cluster.leave(member))))
+			.allSatisfy((messages) -> assertThat(messages).isLessThanOrEqualTo(MAX_MESSAGES_PER_MEMBER));
+	}
+
+	private static double gossipPerMember(SimulatedCluster cluster, String name, Runnable change) {
+		long before = cluster.network().gossipMessages();
+		change.run();
+		report("Equal views after " + name, cluster.awaitEqualViews());
+		cluster.pass(AFTERMATH);
+		double messages = (cluster.network().gossipMessages() - before) / (MEMBERS + 1.0);
+		report("Gossip messages per member for " + name, "%.1f".formatted(messages));
+		return messages;
+	}
+
+	@Simulation
+	void changeRightAfterJoiningReachesAllMembers(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.ALL_SEEDS);
+		for (int millis : new int[] { 0, 10, 50, 100, 200, 400 }) {
+			SimulatedMember member = cluster.join();
+			cluster.pass(Duration.ofMillis(millis));
+			member.changeWeight(5);
+			cluster.pass(Duration.ofSeconds(3));
+			assertThat(cluster.members().subList(0, MEMBERS))
+				.filteredOn((other) -> !other.view().contains(member.self()))
+				.as("members without the change after %d ms", millis)
+				.isEmpty();
+		}
+	}
+
+	@Simulation
+	void rollingUpdateRemovesNoLiveMember(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.ALL_SEEDS);
+		for (SimulatedMember member : cluster.members().subList(0, Math.min(MEMBERS, 60))) {
+			cluster.join(member.self().role());
+			cluster.leave(member);
+			cluster.pass(Duration.ofSeconds(1));
+		}
+		cluster.awaitEqualViews();
+		cluster.pass(AFTERMATH);
+		assertThat(cluster.unready()).isEmpty();
+	}
+
+	@Simulation
+	void membersRestartAtTheirAddresses(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		for (SimulatedMember member : cluster.members().subList(0, 10)) {
+			cluster.leave(member);
+			cluster.pass(Duration.ofMillis(3100));
+			cluster.restart(member);
+			cluster.awaitEqualViews();
+		}
+		cluster.pass(AFTERMATH);
+		assertThat(cluster.unready()).isEmpty();
+	}
+
+	@Simulation
+	void killedMemberIsRemovedEverywhere(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		for (SimulatedMember member : cluster.randomMembers(3)) {
+			cluster.kill(member);
+			assertThat(report("A killed member is removed from all views", cluster.awaitEqualViews()))
+				.isLessThanOrEqualTo(Duration.ofSeconds(20));
+		}
+	}
+
+	@Simulation
+	void messageLossAndPausesRemoveNoMember(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		long before = cluster.network().messages();
+		cluster.network().lose(10);
+		List<SimulatedMember> paused = List.of();
+		for (int i = 0; i < Duration.ofMinutes(MINUTES).dividedBy(PAUSE); i++) {
+			List<SimulatedMember> previous = paused;
+			paused = cluster.randomMembers(MEMBERS)
+				.stream()
+				.filter((member) -> !previous.contains(member))
+				.limit(MEMBERS / 10)
+				.toList();
+			paused.forEach((member) -> member.pause(PAUSE));
+			cluster.pass(PAUSE);
+		}
+		report("Messages per member and second in %d minutes of loss and pauses, without a false removal"
+			.formatted(MINUTES), (cluster.network().messages() - before) / MEMBERS / (60L * MINUTES));
+		cluster.pass(AFTERMATH);
+		assertThat(cluster.awaitEqualViews()).isZero();
+	}
+
+	@Simulation
+	void overloadedClusterRemovesNoMemberAndRecovers(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		// The joiner needs over two seconds for the messages that it gets from all
+		// members
+		cluster.network().charge(Duration.ofMillis(1200 / MEMBERS));
+		cluster.join();
+		cluster.pass(Duration.ofMinutes(2));
+		long before = cluster.members().stream().mapToLong(SimulatedMember::suspicions).sum();
+		cluster.pass(Duration.ofMinutes(1));
+		assertThat(cluster.members().stream().mapToLong(SimulatedMember::suspicions).sum()).isEqualTo(before);
+		cluster.network().charge(Duration.ZERO);
+		cluster.pass(AFTERMATH);
+		cluster.kill(cluster.randomMembers(1).get(0));
+		assertThat(cluster.awaitEqualViews()).isLessThanOrEqualTo(Duration.ofSeconds(20));
+	}
+
+	@Simulation
+	void shortOutageRemovesNoMember(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		List<String> some = minority(cluster).stream().map(SimulatedMember::address).toList();
+		cluster.network().cut((from, to) -> some.contains(from) != some.contains(to));
+		cluster.pass(Duration.ofSeconds(3));
+		cluster.heal();
+		cluster.pass(AFTERMATH);
+		assertThat(cluster.awaitEqualViews()).isZero();
+	}
+
+	@Simulation
+	void oneBrokenLinkRemovesNoMember(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		List<SimulatedMember> pair = cluster.randomMembers(2);
+		cluster.network().cut((from, to) -> from.equals(pair.get(0).address()) && to.equals(pair.get(1).address()));
+		// Each member probes each other member twice in this time
+		cluster.pass(Duration.ofSeconds(MEMBERS).plus(AFTERMATH));
+		assertThat(cluster.awaitEqualViews()).isZero();
+	}
+
+	@Simulation
+	void partitionIsDetectedAndHeals(long seed) {
+		assertPartitionHeals(seed, Direction.BOTH);
+	}
+
+	@Simulation
+	void minorityThatCannotSendIsDetectedAndHeals(long seed) {
+		assertPartitionHeals(seed, Direction.OUTBOUND);
+	}
+
+	@Simulation
+	void minorityThatCannotReceiveIsDetectedAndHeals(long seed) {
+		assertPartitionHeals(seed, Direction.INBOUND);
+	}
+
+	private static void assertPartitionHeals(long seed, Direction dropped) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		List<SimulatedMember> minority = minority(cluster);
+		cluster.separate(minority, dropped);
+		report("Equal views on each side of a cut, " + dropped, cluster.awaitEqualViews());
+		cluster.pass(Duration.ofSeconds(10));
+		assertThat(cluster.unready()).isEqualTo(minority);
+		cluster.heal();
+		assertThat(report("One view after healing, " + dropped, cluster.awaitEqualViews()))
+			.isLessThanOrEqualTo(Duration.ofSeconds(15));
+		cluster.pass(AFTERMATH);
+		assertThat(cluster.unready()).isEmpty();
+	}
+
+	// A third of the members, with one of the seeds and two of the five directors
+	private static List<SimulatedMember> minority(SimulatedCluster cluster) {
+		List<SimulatedMember> all = cluster.members();
+		return Stream.concat(all.subList(1, 3).stream(), all.subList(MEMBERS - MEMBERS / 3 + 2, MEMBERS).stream())
+			.toList();
+	}
+
+	private static <T> T report(String name, T result) {
+		results.info("{} members. {}: {}", MEMBERS, name, result);
+		return result;
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@ParameterizedTest(name = "seed {0}")
+	@MethodSource("seeds")
+	@interface Simulation {
+
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.rpcnet.internal.cluster;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import io.rpcnet.cluster.ClusterEvent;
+import io.rpcnet.cluster.ClusterProperties;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.cluster.NodeRole;
+import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.gossip.SimulatedNetwork;
+import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.readiness.ClusterReadiness;
+import io.rpcnet.internal.readiness.Majority;
+import io.rpcnet.internal.simulation.VirtualTime;
+
+/**
+ * The real membership and readiness of one node, in a simulated process.
+ */
+final class SimulatedMember {
+
+	/** How many directors the members expect, to detect a partition. */
+	static final int DIRECTORS = 5;
+
+	private static final ClusterProperties PROPERTIES = new ClusterProperties(null, null, null, null, null, List.of(),
+			ClusterProperties.Startup.LAZY, Duration.ZERO, "rpcnet", new ClusterProperties.Ssl(false, null),
+			new ClusterProperties.Readiness(0, List.of(), Duration.ZERO), DIRECTORS, NodeRole.DIRECTOR,
+			ClusterProperties.OnMinority.OUT_OF_SERVICE);
+
+	private final VirtualTime.Process process = new VirtualTime.Process();
+
+	private final ScaleCubeMembership membership;
+
+	private ClusterReadiness readiness;
+
+	SimulatedMember(String id, NodeRole role, HostAndPort address, List<HostAndPort> seeds, SimulatedNetwork network) {
+		MembershipSettings settings = new MembershipSettings(new InetSocketAddress(address.host(), address.port()),
+				false, null, null, seeds, List::of, (bound) -> List.of(), PROPERTIES.startup(),
+				PROPERTIES.startupTimeout(), PROPERTIES.namespace(), null);
+		this.membership = new ScaleCubeMembership(settings,
+				Node.builder(id, id).role(role).state(NodeState.STARTING).build(), List::of, (port) -> {
+				}, (event) -> {
+				}, (known) -> network.connect(this.process, known));
+	}
+
+	void start(Consumer<ClusterEvent> listener) {
+		this.process.run(() -> {
+			this.membership.addListener(listener);
+			this.readiness = ClusterReadiness.of(this.membership, new Reachability(), PROPERTIES,
+					new NodeProperties(null, self().role(), null, null, 100, Map.of()), VirtualTime::nanos);
+			this.readiness.watch(Majority.of(PROPERTIES, this.membership, (event) -> {
+			}, VirtualTime::nanos), true);
+			this.membership.start();
+		});
+	}
+
+	void changeWeight(int weight) {
+		this.process.run(() -> this.membership.changeWeight(weight));
+	}
+
+	void pause(Duration time) {
+		this.process.occupy(time);
+	}
+
+	void leave() {
+		this.process.run(() -> this.membership.stop(this.process::exit));
+	}
+
+	void kill() {
+		this.process.run(this.membership::close);
+		this.process.exit();
+	}
+
+	Node self() {
+		return this.membership.self();
+	}
+
+	String address() {
+		return self().gossipAddress();
+	}
+
+	List<Node> view() {
+		return this.membership.nodes().all();
+	}
+
+	long suspicions() {
+		return this.membership.suspicions();
+	}
+
+	boolean isReady() {
+		return this.readiness.judge().ready();
+	}
+
+	@Override
+	public String toString() {
+		return self().id();
+	}
+
+}

@@ -1,0 +1,232 @@
+package io.rpcnet.internal.gossip;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.util.NetUtil;
+import io.scalecube.cluster.gossip.GossipProtocolImpl;
+import io.scalecube.cluster.transport.api.Message;
+import io.scalecube.cluster.transport.api.Transport;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
+
+import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.simulation.VirtualTime;
+
+/**
+ * A network in virtual time, with the real codec and the real validation of records. Each
+ * link keeps the order of its messages, and delays them by one to four milliseconds.
+ * Connections, TLS and the rate limit are not simulated.
+ */
+public final class SimulatedNetwork {
+
+	/** Resolves to all running members, like a headless service. */
+	public static final HostAndPort ALL_MEMBERS = new HostAndPort("members", 7946);
+
+	private static final ByteBufAllocator ALLOCATOR = new UnpooledByteBufAllocator(false, true);
+
+	private final GossipCodec codec = new GossipCodec();
+
+	private final Map<String, Endpoint> endpoints = new LinkedHashMap<>();
+
+	private final Map<String, Long> sent = new HashMap<>();
+
+	private BiPredicate<String, String> cut = (from, to) -> false;
+
+	private int lossPercent;
+
+	private Duration messageCost = Duration.ZERO;
+
+	private long fingerprint;
+
+	public GossipNetwork connect(VirtualTime.Process process, KnownMembers knownMembers) {
+		return new Endpoint(process, knownMembers);
+	}
+
+	/**
+	 * Drop all messages on some links.
+	 * @param links tests the addresses of the sender and the receiver
+	 */
+	public void cut(BiPredicate<String, String> links) {
+		this.cut = links;
+	}
+
+	public void lose(int percent) {
+		this.lossPercent = percent;
+	}
+
+	/**
+	 * Overload the members.
+	 * @param cost the processor time for receiving one message
+	 */
+	public void charge(Duration cost) {
+		this.messageCost = cost;
+	}
+
+	public long gossipMessages() {
+		return this.sent.getOrDefault(GossipProtocolImpl.GOSSIP_REQ, 0L);
+	}
+
+	public long messages() {
+		return this.sent.values().stream().mapToLong(Long::longValue).sum();
+	}
+
+	/**
+	 * Return a hash of the time, the receiver and the length of all messages.
+	 * @return the hash
+	 */
+	public long fingerprint() {
+		return this.fingerprint;
+	}
+
+	private void send(Endpoint sender, String address, Message message) throws IOException {
+		Endpoint receiver = this.endpoints.get(address);
+		this.sent.merge(message.qualifier(), 1L, Long::sum);
+		if (this.cut.test(sender.address, address) || VirtualTime.random().nextInt(100) < this.lossPercent) {
+			return;
+		}
+		if (receiver == null) {
+			IOException refused = new ConnectException("Connection refused");
+			sender.lossListener.accept(address, refused);
+			throw refused;
+		}
+		ByteBuf frame = this.codec.encode(message, ALLOCATOR).skipBytes(GossipCodec.LENGTH_SIZE);
+		this.fingerprint = 31 * this.fingerprint + VirtualTime.nanos() + address.hashCode() + frame.readableBytes();
+		long micros = 1000 + Math.floorMod(7919L * sender.address.hashCode() * address.hashCode(), 3001);
+		receiver.process.schedule(() -> receiver.receive(frame), 1000 * micros);
+	}
+
+	private final class Endpoint implements GossipNetwork {
+
+		private final Sinks.Many<Message> messages = Sinks.many().multicast().directBestEffort();
+
+		private final VirtualTime.Process process;
+
+		private final KnownMembers knownMembers;
+
+		private BiConsumer<String, Throwable> lossListener = (address, cause) -> {
+		};
+
+		private InetSocketAddress bound;
+
+		private String address = "";
+
+		private boolean stopped;
+
+		private Endpoint(VirtualTime.Process process, KnownMembers knownMembers) {
+			this.process = process;
+			this.knownMembers = knownMembers;
+		}
+
+		private void receive(ByteBuf frame) {
+			this.process.occupy(SimulatedNetwork.this.messageCost);
+			try {
+				ValueReader reader = new ValueReader(frame, this.knownMembers);
+				Message message = SimulatedNetwork.this.codec.decode(frame, reader);
+				if (reader.isUsable(message) && !this.stopped) {
+					this.messages.tryEmitNext(message);
+				}
+			}
+			catch (MalformedMessageException ex) {
+				throw new IllegalStateException(ex);
+			}
+		}
+
+		@Override
+		public Mono<Void> send(String address, Message message) {
+			return Mono.fromCallable(() -> {
+				if (!this.stopped) {
+					SimulatedNetwork.this.send(this, address, message);
+				}
+				return null;
+			});
+		}
+
+		@Override
+		public Flux<Message> listen() {
+			return this.messages.asFlux().onBackpressureBuffer();
+		}
+
+		@Override
+		public InetSocketAddress bind(InetSocketAddress address) {
+			this.bound = address;
+			return address;
+		}
+
+		@Override
+		public void advertise(String address) {
+			this.address = address;
+			SimulatedNetwork.this.endpoints.put(address, this);
+		}
+
+		@Override
+		public String address() {
+			return this.address;
+		}
+
+		@Override
+		public CompletableFuture<List<InetSocketAddress>> resolve(HostAndPort target) {
+			return CompletableFuture.completedFuture(target.equals(ALL_MEMBERS)
+					? SimulatedNetwork.this.endpoints.values().stream().map((endpoint) -> endpoint.bound).toList()
+					: List.of(new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(target.host()),
+							target.port())));
+		}
+
+		@Override
+		public void onLoss(BiConsumer<String, Throwable> listener) {
+			this.lossListener = listener;
+		}
+
+		@Override
+		public boolean isConnected() {
+			return true;
+		}
+
+		@Override
+		public boolean isEncrypted() {
+			return false;
+		}
+
+		@Override
+		public Scheduler scheduler() {
+			return VirtualTime.SCHEDULER;
+		}
+
+		@Override
+		public Mono<Transport> start() {
+			return Mono.just(this);
+		}
+
+		@Override
+		public Mono<Void> stop() {
+			return Mono.fromRunnable(this::close);
+		}
+
+		@Override
+		public boolean isStopped() {
+			return this.stopped;
+		}
+
+		@Override
+		public void close() {
+			this.stopped = true;
+			SimulatedNetwork.this.endpoints.remove(this.address, this);
+		}
+
+	}
+
+}
