@@ -44,6 +44,9 @@ public final class Membership extends Tool {
 
 	private static final Duration DETECTION = Duration.ofSeconds(50);
 
+	/** Longer than the suspicion of a member that the last change has caused. */
+	private static final Duration SETTLING = Duration.ofSeconds(20);
+
 	private static final int SEEDS = 2;
 
 	private static final Entrant<String> CURRENT = Entrant.of("rpcnet");
@@ -57,6 +60,8 @@ public final class Membership extends Tool {
 	private final boolean pauses;
 
 	private final int kills;
+
+	private final boolean restarts;
 
 	private final Duration duration;
 
@@ -77,12 +82,19 @@ public final class Membership extends Tool {
 		this.loss = given.has("--loss") ? given.number("--loss", 99, 1) : 0;
 		this.pauses = given.has("--pauses");
 		this.kills = given.has("--kills") ? given.number("--kills", 1000, 1) : 0;
+		this.restarts = given.has("--restarts");
 		this.duration = Duration.ofSeconds(given.number("--seconds", 100_000, 60));
 		this.rounds = given.number("--rounds", 99, 1);
 		this.json = Path.of(given.text("--json", "membership.json"));
 		if (this.pauses && (this.kills > 0 || this.members % JVMS != 0)) {
 			throw new IllegalArgumentException(
 					"'--pauses' needs a number of members that %d divides, and no '--kills'".formatted(JVMS));
+		}
+		if (this.restarts
+				&& (this.pauses || this.loops + this.loss + this.kills > 0 || this.members < Fleet.MIN_MEMBERS)) {
+			throw new IllegalArgumentException(
+					"'--restarts' needs at least %d members, and no '--loops', '--loss', '--pauses' or '--kills'"
+						.formatted(Fleet.MIN_MEMBERS));
 		}
 		if (!given.has("--only-before")) {
 			this.libraries.add(CURRENT);
@@ -95,8 +107,9 @@ public final class Membership extends Tool {
 	 * @throws Exception if that is not possible
 	 */
 	public static void main(String[] arguments) throws Exception {
-		run("membership", arguments, (given) -> new Membership(new Arguments(given, Set.of("--pauses", "--only-before"),
-				Set.of("--members", "--loops", "--loss", "--kills", "--seconds", "--rounds", "--json"))));
+		run("membership", arguments,
+				(given) -> new Membership(new Arguments(given, Set.of("--pauses", "--restarts", "--only-before"),
+						Set.of("--members", "--loops", "--loss", "--kills", "--seconds", "--rounds", "--json"))));
 	}
 
 	@Override
@@ -125,6 +138,10 @@ public final class Membership extends Tool {
 			for (int i = 0; i < jvmCount(); i++) {
 				jvms.add(MembersProcess.start(library, certificates, this.loss));
 			}
+			if (this.restarts) {
+				measureFleet(library, jvms);
+				return;
+			}
 			String seeds = join(jvms);
 			if (this.loops > 0) {
 				for (Jvm jvm : jvms) {
@@ -138,12 +155,48 @@ public final class Membership extends Tool {
 			if (this.kills == 0) {
 				stay(jvms);
 			}
-			print(library, joined, lost(jvms), known, before, use(jvms));
+			print(library, joined, sum(jvms, "lost"), known, before, use(jvms));
 		}
 		finally {
 			busy.end();
 			jvms.forEach(Jvm::close);
 			Runtime.getRuntime().removeShutdownHook(end);
+		}
+	}
+
+	private void measureFleet(Entrant<String> library, List<Jvm> jvms) throws Exception {
+		Fleet fleet = new Fleet(jvms);
+		double joining = fleet.join(this.members);
+		Double joined = awaitOneView(jvms, this.members);
+		pauseCalls(jvms, true);
+		TimeUnit.NANOSECONDS.sleep(SETTLING.toNanos());
+		List<Sample> before = use(jvms);
+		stay(jvms);
+		List<Sample> after = use(jvms);
+		long heap = sum(jvms, "heap") / this.members;
+		long descriptors = sum(jvms, "descriptors") / this.members;
+		pauseCalls(jvms, false);
+		double restarting = fleet.restart();
+		TimeUnit.NANOSECONDS.sleep(SETTLING.toNanos());
+		boolean oneView = awaitOneView(jvms, this.members) != null;
+		long lost = sum(jvms, "lost");
+		long calls = sum(jvms, "calls");
+		long failed = sum(jvms, "failed-calls");
+		print(library, joined, lost, List.of(), before, after)
+			.putAll(Map.of("secondsToJoin", joining, "secondsToRestart", restarting, "calls", calls, "failedCalls",
+					failed, "heapPerMember", heap, "descriptorsPerMember", descriptors));
+		System.out.print(format(
+				"  joined in %.0f s, restarted in %.0f s; %d of %d calls failed; "
+						+ "%d KB of heap and %d descriptors per member%n",
+				joining, restarting, failed, calls, heap / 1024, descriptors));
+		if (lost + failed > 0 || joined == null || !oneView) {
+			problem("%s removed a live member, failed a call or did not reach one view".formatted(library));
+		}
+	}
+
+	private static void pauseCalls(List<Jvm> jvms, boolean paused) throws IOException {
+		for (Jvm jvm : jvms) {
+			jvm.order("pause-calls " + paused);
 		}
 	}
 
@@ -237,12 +290,12 @@ public final class Membership extends Tool {
 		return (System.nanoTime() - begin) / 1e9;
 	}
 
-	private static int lost(List<Jvm> jvms) throws IOException {
-		int lost = 0;
+	private static long sum(List<Jvm> jvms, String command) throws IOException {
+		long sum = 0;
 		for (Jvm jvm : jvms) {
-			lost += jvm.ask("lost", Integer.class);
+			sum += jvm.ask(command, Long.class);
 		}
-		return lost;
+		return sum;
 	}
 
 	private static List<Sample> use(List<Jvm> jvms) throws IOException {
@@ -253,7 +306,7 @@ public final class Membership extends Tool {
 		return samples;
 	}
 
-	private void print(Entrant<String> library, @Nullable Double joined, int lost, List<Double> known,
+	private Map<String, Object> print(Entrant<String> library, @Nullable Double joined, long lost, List<Double> known,
 			List<Sample> before, List<Sample> after) {
 		double processors = 0;
 		for (int i = 0; i < before.size(); i++) {
@@ -273,6 +326,7 @@ public final class Membership extends Tool {
 		this.results.add(result);
 		System.out.print(format("%-17s%16s%14d%16s%14s%18s%n", library, seconds(joined), lost, seconds(median),
 				format("%.2f %%", 100 * processors / this.members), format("%.1f/s", segments)));
+		return result;
 	}
 
 	private static String seconds(@Nullable Double seconds) {
