@@ -37,6 +37,7 @@ import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
 import io.rpcnet.internal.export.CatalogService;
+import io.rpcnet.internal.export.ControllerFeatures;
 import io.rpcnet.internal.export.HealthService;
 import io.rpcnet.internal.export.NonServiceBeans;
 import io.rpcnet.internal.export.RetryableContracts;
@@ -107,6 +108,8 @@ public final class RpcServiceAutoConfiguration {
 		RouteTable routes = new RouteTable(services,
 				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(beans)), handlers,
 				CallMonitor.of(monitors.orderedStream().toList()));
+		boolean mapped = beans.getBeanNamesForType(RpcExceptionMapper.class, true, false).length > 0;
+		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
 		routes.addBuiltIn(new HealthService(application.getEnvironment().getProperty("spring.application.version"),
 				() -> Duration.ofMillis(System.currentTimeMillis() - application.getStartupDate()),
 				readiness::getObject));

@@ -28,6 +28,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.NonBlockingMethods;
 import io.rpcnet.internal.contract.ValidatedMethod;
+import io.rpcnet.internal.export.ControllerFeatures;
 import io.rpcnet.internal.export.Health;
 import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.security.AccessRule;
@@ -86,6 +87,7 @@ public final class RouteTable {
 					exported);
 			for (Contract contract : exported) {
 				requireNotReserved(contract);
+				contract.methods().forEach((method) -> ControllerFeatures.check(method, service.type().get()));
 				add(contract, service.bean(), nonBlocking);
 				this.ruled.add(new Ruled(contract, () -> service.export(contract, exported)));
 			}
