@@ -120,7 +120,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	private JavaType inspected(Type type) {
 		JavaType constructed = this.format.mapper().constructType(type);
 		if (!this.format.names().isBuiltIn()) {
-			this.lostContent.add(this.inspector.inspect(constructed));
+			this.lostContent.add(this.inspector.inspect(constructed), this.format.names());
 		}
 		return constructed;
 	}

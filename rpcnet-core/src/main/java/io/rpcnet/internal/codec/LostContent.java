@@ -9,13 +9,16 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import com.fasterxml.jackson.annotation.JsonFilter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,7 @@ import org.springframework.util.StringUtils;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueInstantiator;
@@ -41,7 +45,8 @@ import tools.jackson.databind.ser.impl.UnknownSerializer;
  * Compares what Jackson writes of a class with what it reads back, and warns about
  * content that would be lost: Jackson reports nothing, as it ignores fields that it does
  * not know. A getter loses nothing if all fields of its class arrive, because it then
- * computes the same value for the receiver.
+ * computes the same value for the receiver. It also warns about filters and subtypes that
+ * make calls fail.
  * <p>
  * This takes time, so the types are only collected at start.
  */
@@ -51,9 +56,11 @@ final class LostContent {
 
 	private final ObjectMapper mapper;
 
-	private final Queue<JavaType> waiting = new ConcurrentLinkedQueue<>();
+	private final Queue<Use> waiting = new ConcurrentLinkedQueue<>();
 
-	private final Set<Class<?>> checked = new HashSet<>();
+	private final Set<List<?>> checked = new HashSet<>();
+
+	private final Set<Class<?>> compared = new HashSet<>();
 
 	LostContent(ObjectMapper mapper) {
 		this.mapper = mapper;
@@ -66,9 +73,10 @@ final class LostContent {
 	/**
 	 * Remember types to check.
 	 * @param types the types of payloads, and those inside them
+	 * @param names the payload that contains them
 	 */
-	void add(Collection<JavaType> types) {
-		this.waiting.addAll(types);
+	void add(Collection<JavaType> types, PayloadNames names) {
+		types.forEach((type) -> this.waiting.add(new Use(type, names)));
 	}
 
 	/**
@@ -76,32 +84,73 @@ final class LostContent {
 	 * lost.
 	 */
 	synchronized void check() {
-		for (JavaType type = this.waiting.poll(); type != null; type = this.waiting.poll()) {
+		for (Use use = this.waiting.poll(); use != null; use = this.waiting.poll()) {
+			JavaType type = use.type();
 			Class<?> raw = type.getRawClass();
 			if (!type.isEnumType() && !type.isPrimitive() && !type.isArrayType()
-					&& !Throwable.class.isAssignableFrom(raw) && raw != Object.class && this.checked.add(raw)) {
-				check(type);
+					&& !Throwable.class.isAssignableFrom(raw) && raw != Object.class
+					&& this.checked.add(List.of(raw, use.names().result()))) {
+				check(type, use.names(), this.compared.add(raw));
 			}
 		}
 	}
 
-	private void check(JavaType type) {
+	// A class is checked once in each direction, but its content is compared only once
+	private void check(JavaType type, PayloadNames names, boolean first) {
 		try {
-			TypeInspector.subtypes(this.mapper, type)
-				.filter((subtype) -> !this.checked.contains(subtype.getRawClass()))
-				.forEach((subtype) -> add(new TypeInspector(this.mapper).inspect(subtype)));
+			for (JavaType subtype : TypeInspector.subtypes(this.mapper, type)
+				.filter((each) -> !each.hasRawClass(type.getRawClass()))
+				.toList()) {
+				add(new TypeInspector(this.mapper).inspect(subtype), names);
+				if (!names.isSent() && subtype.isConcrete()
+						&& this.mapper._deserializationContext().findTypeDeserializer(type) != null) {
+					warnOfFailure(names, subtype, UnusableTypes.whyUnreadable(this.mapper, subtype));
+				}
+			}
 			ValueSerializer<?> writer = this.mapper._serializationContext().findContentValueSerializer(type, null);
 			boolean bean = writer instanceof BeanSerializerBase;
-			if (type.isContainerType()) {
+			if (names.isSent() && bean && lacksFilter(type, writer)) {
+				warnOfFailure(names, type,
+						"RpcNet's mapper has no filter for its @JsonFilter. Set a filter provider with an RpcMapperCustomizer");
+			}
+			if (type.isContainerType() && first) {
 				checkContainer(type.getRawClass(), bean);
 			}
-			else if ((bean || writer instanceof UnknownSerializer) && this.mapper._deserializationContext()
-				.findContextualValueDeserializer(type, null) instanceof BeanDeserializerBase reader) {
-				checkBean(type, properties(writer), reader);
+			else if (!type.isContainerType() && (bean || writer instanceof UnknownSerializer)
+					&& this.mapper._deserializationContext()
+						.findContextualValueDeserializer(type, null) instanceof BeanDeserializerBase reader) {
+				checkBean(type, properties(writer), reader, names, first);
 			}
 		}
 		catch (RuntimeException ex) {
 			// Cannot be written or read at all, which is reported at start
+		}
+	}
+
+	private static void warnOfFailure(PayloadNames names, JavaType type, @Nullable String reason) {
+		if (reason != null) {
+			logger.warn("Calls to '{}' will fail if they contain a {}: {}.", names.route(), JacksonFormat.display(type),
+					reason);
+		}
+	}
+
+	private boolean lacksFilter(JavaType type, ValueSerializer<?> writer) {
+		SerializationConfig config = this.mapper.serializationConfig();
+		return config.getFilterProvider() == null
+				&& (TypeInspector.describe(config, type).getClassInfo().hasAnnotation(JsonFilter.class)
+						|| properties(writer).values()
+							.stream()
+							.anyMatch((each) -> each.getAnnotation(JsonFilter.class) != null));
+	}
+
+	private static void checkWriteOnly(BeanDescription owner, SettableBeanProperty property, PayloadNames names) {
+		JsonIgnoreProperties ignored = owner.getClassInfo().getAnnotation(JsonIgnoreProperties.class);
+		Field field = FieldNames.ofProperty(owner, property.getName());
+		if ((property.getAnnotation(JsonProperty.class) != null || (ignored != null && ignored.allowSetters()))
+				&& field != null && isHidden(owner, property, field)) {
+			warn(owner.getBeanClass(), property.getName(),
+					"it is write-only, so the client of '%s' does not send it".formatted(names.route()),
+					"Use a separate type for the argument, in which the property is not hidden");
 		}
 	}
 
@@ -128,13 +177,14 @@ final class LostContent {
 		return properties;
 	}
 
-	private void checkBean(JavaType type, Map<String, PropertyWriter> written, BeanDeserializerBase reader) {
+	private void checkBean(JavaType type, Map<String, PropertyWriter> written, BeanDeserializerBase reader,
+			PayloadNames names, boolean first) {
 		Class<?> raw = type.getRawClass();
 		Map<String, SettableBeanProperty> read = new LinkedHashMap<>();
 		reader.properties().forEachRemaining((property) -> read.put(property.getName(), property));
 		BeanDescription description = this.mapper._deserializationContext().introspectBeanDescription(type);
 		if (Libraries.contain(raw)) {
-			if (Collections.disjoint(written.keySet(), read.keySet())) {
+			if (first && Collections.disjoint(written.keySet(), read.keySet())) {
 				logger.warn("Values of {} arrive empty, because Jackson does not support this class. "
 						+ "Use an array, a collection or a record instead", raw.getName());
 			}
@@ -146,6 +196,12 @@ final class LostContent {
 				.removeIf((property) -> property.isIgnorable() || GetterOnlyCollections.skips(property, sample));
 			Map<String, SettableBeanProperty> unwritten = new LinkedHashMap<>(read);
 			unwritten.keySet().removeAll(written.keySet());
+			if (names.client() && names.isSent()) {
+				unwritten.values().forEach((property) -> checkWriteOnly(description, property, names));
+			}
+			if (!first) {
+				return;
+			}
 			Map<String, PropertyWriter> unread = new LinkedHashMap<>(written);
 			unread.keySet().removeAll(read.keySet());
 			read.values()
@@ -247,6 +303,9 @@ final class LostContent {
 				? creator.createUsingDefault(this.mapper._deserializationContext()) : null;
 		// Otherwise, it is a builder
 		return type.isInstance(created) ? created : null;
+	}
+
+	private record Use(JavaType type, PayloadNames names) {
 	}
 
 }

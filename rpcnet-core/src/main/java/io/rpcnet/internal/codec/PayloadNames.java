@@ -14,34 +14,49 @@ import io.rpcnet.internal.contract.JsonViews;
 /**
  * What a contract declares about a payload, apart from its types.
  *
- * @param contract the name of the contract, or null if it is not known
+ * @param method the method, or null if it is not known
+ * @param client whether this side calls the method
  * @param parameters the parameters that the payload carries, in order; empty for a result
  * @param result whether the payload is a result or one of its items
  * @param views returns the {@code @JsonView} of each value in the payload by its index,
  * or null
  */
-record PayloadNames(@Nullable String contract, List<Parameter> parameters, boolean result,
+record PayloadNames(@Nullable ContractMethod method, boolean client, List<Parameter> parameters, boolean result,
 		IntFunction<@Nullable Class<?>> views) {
 
-	static final PayloadNames NONE = new PayloadNames(null, List.of(), true, (index) -> null);
+	static final PayloadNames NONE = new PayloadNames(null, false, List.of(), true, (index) -> null);
 
 	static PayloadNames ofArguments(ContractMethod method, @Nullable JsonViews views) {
-		return new PayloadNames(method.service(), method.values(), false,
+		return new PayloadNames(method, views == null, method.values(), false,
 				(index) -> (views != null) ? views.ofParameter(method.values().get(index).position()) : null);
 	}
 
 	static PayloadNames ofItem(ContractMethod method, ContractMethod.Stream stream, @Nullable JsonViews views) {
-		return new PayloadNames(method.service(), List.of(), false,
+		return new PayloadNames(method, views == null, List.of(), false,
 				(index) -> (views != null) ? views.ofParameter(stream.position()) : null);
 	}
 
 	static PayloadNames ofResult(ContractMethod method, @Nullable JsonViews views) {
-		return new PayloadNames(method.service(), List.of(), true,
+		return new PayloadNames(method, views == null, List.of(), true,
 				(index) -> (views != null) ? views.ofResult() : null);
 	}
 
+	@Nullable String contract() {
+		return (this.method != null) ? this.method.service() : null;
+	}
+
+	/** Return the route for a message. The details of errors belong to any route. */
+	String route() {
+		return (this.method != null) ? this.method.route() : "*";
+	}
+
+	/** Return whether this side writes the payload. */
+	boolean isSent() {
+		return this.client != this.result;
+	}
+
 	boolean isBuiltIn() {
-		return this.contract != null && Contract.isBuiltIn(this.contract);
+		return this.method != null && Contract.isBuiltIn(this.method.service());
 	}
 
 	/**

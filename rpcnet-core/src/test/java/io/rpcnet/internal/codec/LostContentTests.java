@@ -8,13 +8,20 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFilter;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.data.domain.Limit;
 
+import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.codec.ImmutableSamples.Fluent;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.JsonViews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,6 +71,40 @@ class LostContentTests {
 	void everyPropertyThatIsOnlyWrittenIsNamed(CapturedOutput output) {
 		check(OnlyWritten.class, Assigned.class);
 		assertThat(output).contains("'id'", "'name'", "'pets'", "'cache'", "'number'").doesNotContain("'text'");
+	}
+
+	@Test
+	void clientNamesWriteOnlyPropertiesOfArguments(CapturedOutput output) {
+		checkContract(false);
+		assertThat(output).doesNotContain("write-only");
+		checkContract(true);
+		assertThat(output).containsOnlyOnce("'password', because it is write-only, so the client of 'Shop.register'")
+			.contains("'pin'")
+			.doesNotContain("'note'", "'hash'");
+	}
+
+	@Test
+	void senderNamesATypeWithoutItsFilter(CapturedOutput output) {
+		checkContract(true);
+		assertThat(output).doesNotContain("@JsonFilter");
+		checkContract(false);
+		assertThat(output).containsOnlyOnce("'Shop.filtered' will fail").contains("@JsonFilter");
+	}
+
+	@Test
+	void receiverNamesASubtypeThatItCannotCreate(CapturedOutput output) {
+		checkContract(true);
+		assertThat(output).doesNotContain("will fail");
+		checkContract(false);
+		assertThat(output).contains("'Shop.first' will fail if they contain a Limit.Limited");
+	}
+
+	private static void checkContract(boolean client) {
+		List<PayloadCodec> formats = PayloadCodecs.with(List.of());
+		Contract.of(Shop.class)
+			.methods()
+			.forEach((method) -> new MethodCodecs(method, formats, client ? null : new JsonViews(method, Shop.class)));
+		((DefaultFormat) formats.get(0)).prepare();
 	}
 
 	private static void check(Class<?>... types) {
@@ -199,6 +240,33 @@ class LostContentTests {
 			return this.id + this.secret;
 		}
 
+	}
+
+	interface Shop {
+
+		Signup current();
+
+		Login register(List<Signup> signups, Card card);
+
+		List<Filtered> filtered();
+
+		void first(Limit limit);
+
+	}
+
+	record Signup(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password,
+			@JsonIgnore String note) {
+	}
+
+	record Login(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String hash) {
+	}
+
+	@JsonIgnoreProperties(value = "pin", allowSetters = true)
+	record Card(String number, String pin) {
+	}
+
+	@JsonFilter("fields")
+	record Filtered(String name) {
 	}
 
 }
