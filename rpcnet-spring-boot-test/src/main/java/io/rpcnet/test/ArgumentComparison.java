@@ -15,7 +15,7 @@ record ArgumentComparison(MethodVersions method, Findings findings) {
 
 	private static final String BY_NAME = "callers of %s that pass arguments by name, over HTTP or with 'rpcnet call', fail";
 
-	private static final String OLDER_NODES = "calls to %s fail if they come from another RSocket client, or if the caller, "
+	private static final String OLDER_NODES = "calls to %s fail, or their arguments are misread without an error, if they come from another RSocket client, or if the caller, "
 			+ "a director or the worker has a version of RpcNet that predates appended parameters";
 
 	void compare() {

@@ -129,7 +129,9 @@ class ContractComparisonTests {
 		}
 		ContractComparison.Result result = Descriptions.compare(Before.class, After.class);
 		assertThat(result.breaking()).isEmpty();
-		assertThat(result.warnings()).singleElement().asString().contains("another RSocket client", "a director");
+		assertThat(result.warnings()).singleElement()
+			.asString()
+			.contains("misread", "another RSocket client", "a director");
 	}
 
 	@Test

@@ -3,7 +3,9 @@ package io.rpcnet.internal.codec;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import io.netty.buffer.ByteBuf;
@@ -34,6 +36,16 @@ final class ArgumentsCodec {
 	/** More than an empty list, or a list of one null, takes in CBOR and JSON. */
 	private static final int SHORT_LIST_BYTES = 8;
 
+	private static final byte CBOR_ARRAY_OF_ONE = (byte) 0x81;
+
+	private static final byte CBOR_NULL = (byte) 0xF6;
+
+	/** What stands for an absent argument of Spring Data, which is optional. */
+	private static final Map<String, Object> EMPTY_FORMS = Map.of("org.springframework.data.domain.Pageable", Map.of(),
+			"org.springframework.data.domain.PageRequest", Map.of(), "org.springframework.data.domain.Sort", List.of());
+
+	private final Map<Integer, Object> defaults = new HashMap<>();
+
 	private final List<Parameter> values;
 
 	private final ArgumentForm form;
@@ -58,11 +70,27 @@ final class ArgumentsCodec {
 		this.declared = types.isEmpty() ? null : codec(types, array, format);
 		this.other = new Lazy<>(() -> optionalCodec(types, !array, format));
 		this.json = format.mimeType().equals(PayloadCodecs.JSON);
-		this.firstIsList = array && method.stream() == null && !PayloadCodecs.isRaw(first)
-				&& (first.isArray() || Iterable.class.isAssignableFrom(first));
+		Class<?> content = (first == Optional.class && types.get(0) instanceof ParameterizedType optional)
+				? raw(optional.getActualTypeArguments()[0]) : first;
+		this.firstIsList = array && method.stream() == null && !PayloadCodecs.isRaw(content)
+				&& (content.isArray() || Iterable.class.isAssignableFrom(content));
+		this.values.forEach((value) -> addDefault(value, format));
 		// An application's own format must not be asked for codecs after startup
 		if (!(format instanceof DefaultFormat) && !types.isEmpty()) {
 			this.other.get();
+		}
+	}
+
+	private void addDefault(Parameter parameter, PayloadCodec format) {
+		Object empty = EMPTY_FORMS.get(raw(parameter.type()).getName());
+		if (empty != null && format instanceof DefaultFormat) {
+			try {
+				this.defaults.computeIfAbsent(parameter.position(),
+						(position) -> format.value(parameter.type()).decode(format.value(Object.class).encode(empty)));
+			}
+			catch (RpcException ex) {
+				// A module of the application reads the type in its own form
+			}
 		}
 	}
 
@@ -137,22 +165,42 @@ final class ArgumentsCodec {
 			case VALUE -> this.form == ArgumentForm.ARRAY;
 			// Otherwise, the caller has encoded the array itself
 			case BYTES -> this.form == ArgumentForm.ARRAY && PayloadCodecs.isRaw(this.values.get(0).type());
-			case UNKNOWN -> this.firstIsList && data.readableBytes() <= SHORT_LIST_BYTES && isShortList(data);
+			case UNKNOWN -> this.firstIsList && mayBeList(data) && isList(data);
 			case NONE, DESCRIBED -> false;
 		};
 	}
 
-	// As an array of arguments, the only argument of an older caller would become null
-	private boolean isShortList(ByteBuf data) {
+	// Spares most calls a second decoding: the array is short, or has an early null
+	private boolean mayBeList(ByteBuf data) {
+		return data.readableBytes() <= SHORT_LIST_BYTES || data.getByte(data.readerIndex()) == CBOR_ARRAY_OF_ONE
+				|| data.bytesBefore(SHORT_LIST_BYTES, this.json ? (byte) 'n' : CBOR_NULL) >= 0;
+	}
+
+	/**
+	 * Return whether an array is the only argument of an older caller. It is if it has
+	 * too few elements for several arguments, or too many and would become null.
+	 */
+	private boolean isList(ByteBuf data) {
 		try {
-			Object value = this.other.get().map((single) -> single.decode(data.slice())).orElse(null);
-			Object[] items = (value instanceof Collection<?> list) ? list.toArray() : ObjectUtils.toObjectArray(value);
-			// Older HTTP gateways send [null] for an argument that is null
-			return value != null && (items.length == 0 || (items.length == 1 && items[0] == null && !this.json));
+			ValueCodec single = this.other.get().orElseThrow();
+			Object value = single.decode(data.slice());
+			Object list = ObjectUtils.unwrapOptional(value);
+			Object[] items = (list instanceof Collection<?> all) ? all.toArray() : ObjectUtils.toObjectArray(list);
+			// In JSON, older HTTP gateways and CLIs omit the last arguments
+			boolean unusual = items.length < (this.json ? 1 : 2)
+					|| (items.length > this.values.size() && items[0] == null);
+			// Arguments of other types only become elements by conversion
+			return list != null && unusual && (data.readableBytes() <= 2 || isSame(single.encode(value), data));
 		}
 		catch (RuntimeException ex) {
 			return false;
 		}
+	}
+
+	private static boolean isSame(ByteBuf encoded, ByteBuf data) {
+		boolean same = encoded.equals(data);
+		encoded.release();
+		return same;
 	}
 
 	private int read(@Nullable Object decoded, boolean array, @Nullable Object[] arguments) {
@@ -166,7 +214,8 @@ final class ArgumentsCodec {
 		return 1;
 	}
 
-	private static void set(Parameter parameter, @Nullable Object value, @Nullable Object[] arguments) {
+	private void set(Parameter parameter, @Nullable Object sent, @Nullable Object[] arguments) {
+		Object value = (sent != null) ? sent : this.defaults.get(parameter.position());
 		if (value == null && parameter.required()) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
 					"The parameter %s must not be null or missing.".formatted(display(parameter)));

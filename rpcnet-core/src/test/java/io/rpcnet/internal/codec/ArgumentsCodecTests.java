@@ -3,6 +3,7 @@ package io.rpcnet.internal.codec;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 import io.netty.buffer.Unpooled;
@@ -11,6 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.Sort;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -43,6 +48,31 @@ class ArgumentsCodecTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { PayloadCodecs.CBOR, PayloadCodecs.JSON })
+	void listThatIsTooLongForTheArgumentsDoesNotBecomeNull(String format) {
+		List<String> words = Arrays.asList(null, "a long word", "another one");
+		assertThat(read(format, words, ArgumentForm.UNKNOWN)).containsExactly(words, 0);
+		assertThat(read(format, Arrays.asList(null, 5, true), ArgumentForm.UNKNOWN)).containsExactly(null, 5);
+	}
+
+	@Test
+	void listThatIsTooShortForTheArgumentsKeepsItsValue() {
+		for (List<?> list : List.of(List.of(), List.of(List.of()), List.of(List.of("a long word")))) {
+			assertThat(read(Nested.class, PayloadCodecs.CBOR, list, ArgumentForm.UNKNOWN))
+				.containsExactly(Optional.of(list), 0);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { PayloadCodecs.CBOR, PayloadCodecs.JSON })
+	void absentPageableAndSortGetDefaults(String format) {
+		for (List<?> sent : List.of(List.of(), Arrays.asList(null, null))) {
+			assertThat(read(Paged.class, format, sent, ArgumentForm.ARRAY)).containsExactly(PageRequest.of(0, 20),
+					Sort.unsorted());
+		}
+	}
+
+	@ParameterizedTest
 	@EnumSource
 	void randomPayloadIsReadOrRejected(ArgumentForm form) {
 		Random random = new Random(form.ordinal());
@@ -61,8 +91,12 @@ class ArgumentsCodecTests {
 	}
 
 	private static Object[] read(String format, List<?> payload, ArgumentForm form) {
+		return read(New.class, format, payload, form);
+	}
+
+	private static Object[] read(Class<?> contract, String format, List<?> payload, ArgumentForm form) {
 		Object[] arguments = new Object[2];
-		codec(New.class, format).decodeArguments(codec(Old.class, format).encodeArguments(new Object[] { payload }),
+		codec(contract, format).decodeArguments(codec(Old.class, format).encodeArguments(new Object[] { payload }),
 				form, arguments);
 		return arguments;
 	}
@@ -80,6 +114,18 @@ class ArgumentsCodecTests {
 	interface New {
 
 		void find(@Nullable List<String> words, int limit);
+
+	}
+
+	interface Nested {
+
+		void find(Optional<List<List<String>>> words, int limit);
+
+	}
+
+	interface Paged {
+
+		void find(Pageable request, Sort sort);
 
 	}
 
