@@ -6,9 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.MapperFeature;
@@ -32,22 +30,19 @@ public final class ApplicationJackson {
 	private static final String[] PAGE_MODULES = { "org.springframework.data.*$PageModule",
 			"org.springframework.cloud.openfeign.*" };
 
-	private static final int DEFAULT_MAX_PAGE_SIZE = 2000;
-
 	private final BeanFactory beans;
 
 	private final SerializationProperties properties;
 
 	private final List<RpcMapperCustomizer> customizers = new ArrayList<>();
 
-	private final int maxPageSize;
+	private final PageSizes pageSizes;
 
 	public ApplicationJackson(BeanFactory beans) {
 		this.beans = beans;
 		this.properties = beans.getBeanProvider(SerializationProperties.class)
 			.getIfAvailable(() -> new SerializationProperties(null, null));
-		this.maxPageSize = maxPageSize(this.properties.maxPageSize(),
-				beans.getBeanProvider(Environment.class).getIfUnique());
+		this.pageSizes = PageSizes.of(this.properties.maxPageSize(), beans);
 		if (appliesViews()) {
 			List<JacksonModule> modules = moduleBeans();
 			ObjectMapper http = httpMapper();
@@ -58,18 +53,8 @@ public final class ApplicationJackson {
 		beans.getBeanProvider(RpcMapperCustomizer.class).orderedStream().forEach(this.customizers::add);
 	}
 
-	private static int maxPageSize(@Nullable Integer own, @Nullable Environment environment) {
-		if (own != null && own < 1) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.serialization.max-page-size", own,
-					"It must be at least 1.");
-		}
-		return (own != null) ? own
-				: (environment != null) ? environment.getProperty("spring.data.web.pageable.max-page-size",
-						Integer.class, DEFAULT_MAX_PAGE_SIZE) : DEFAULT_MAX_PAGE_SIZE;
-	}
-
-	int maxPageSize() {
-		return this.maxPageSize;
+	PageSizes pageSizes() {
+		return this.pageSizes;
 	}
 
 	public boolean appliesViews() {

@@ -36,9 +36,6 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 
 	static final int INITIAL_CAPACITY = 256;
 
-	/** The attribute with which a reader of requests limits the size of pages. */
-	static final String MAX_PAGE_SIZE = "rpcnet.max-page-size";
-
 	private static final String MODULE_BEAN = "it is supported only by a Jackson module bean. Set "
 			+ "'rpcnet.serialization.apply-modules-and-views' to true, or add the module with an RpcMapperCustomizer";
 
@@ -54,7 +51,7 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	ObjectReader reader(JavaType type, int index) {
 		ObjectReader reader = UnknownFields.reader(this.mapper.readerFor(type), this.names.contract());
 		return this.names.result() ? reader
-				: reader.withView(view(index)).withAttribute(MAX_PAGE_SIZE, this.application.maxPageSize());
+				: reader.withView(view(index)).withAttribute(PageSizes.class, this.application.pageSizes());
 	}
 
 	private @Nullable Class<?> view(int index) {

@@ -31,9 +31,6 @@ final class SpringDataModels {
 	private static final WarningThrottle warnings = new WarningThrottle(
 			LoggerFactory.getLogger(SpringDataModels.class));
 
-	/** As in Spring Data's web support. */
-	private static final int DEFAULT_PAGE_SIZE = 20;
-
 	private SpringDataModels() {
 	}
 
@@ -106,12 +103,13 @@ final class SpringDataModels {
 					false);
 		}
 
-		Pageable toPageable(@Nullable Integer limit) {
-			int requested = (this.size != null) ? this.size : DEFAULT_PAGE_SIZE;
-			if (limit != null && (this.unpaged || requested > limit)) {
-				warnings.warn("A requested page was reduced to {} elements: {}", limit.toString(),
+		Pageable toPageable(@Nullable PageSizes sizes) {
+			int requested = (this.size != null) ? this.size
+					: Objects.requireNonNullElse(sizes, PageSizes.DEFAULT).standard();
+			if (sizes != null && (this.unpaged || requested > sizes.max())) {
+				warnings.warn("A requested page was reduced to {} elements: {}", String.valueOf(sizes.max()),
 						"request smaller pages, or raise 'rpcnet.serialization.max-page-size'");
-				return pageable(this.page, limit, this.sort);
+				return pageable(this.page, sizes.max(), this.sort);
 			}
 			return this.unpaged ? pageable(0, 0, this.sort)
 					: PageRequest.of(this.page, requested, SortOrder.toSort(this.sort));

@@ -88,7 +88,7 @@ final class SpringDataTypes extends ValueSerializerModifier implements Deseriali
 			return type.hasRawClass(PagedModel.class) ? new PagedModel<>(page.toPage()) : page.toPage();
 		}
 		if (model instanceof PageParameters request) {
-			return request.toPageable((Integer) context.getAttribute(JacksonFormat.MAX_PAGE_SIZE));
+			return request.toPageable((PageSizes) context.getAttribute(PageSizes.class));
 		}
 		return (model instanceof SliceModel<?> slice) ? slice.toSlice()
 				: SortOrder.toSort(List.of((SortOrder[]) model));
