@@ -38,6 +38,8 @@ public final class ApplicationJackson {
 
 	private final PageSizes pageSizes;
 
+	private final HiddenFields hidden = new HiddenFields(this);
+
 	public ApplicationJackson(BeanFactory beans) {
 		this.beans = beans;
 		this.properties = beans.getBeanProvider(SerializationProperties.class)
@@ -55,6 +57,10 @@ public final class ApplicationJackson {
 
 	PageSizes pageSizes() {
 		return this.pageSizes;
+	}
+
+	HiddenFields hidden() {
+		return this.hidden;
 	}
 
 	public boolean appliesViews() {

@@ -35,7 +35,7 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 		return new CborPayloadCodec(plain && !application.isCustomized(),
 				new Lazy<>(
 						() -> JacksonPayloadCodec.cbor(plain ? List.of() : JacksonMappers.findModules(), application)),
-				new HiddenFields(application));
+				(application != ApplicationJackson.NONE) ? application.hidden() : new HiddenFields(application));
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 
@@ -18,22 +19,33 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
 
 /**
  * Warns about the fields that an application hides from its HTTP clients, but that are
- * part of its RPC payloads. It compares what the serializers of both mappers report.
+ * part of its RPC payloads, and about those that only RPC callers can set. It compares
+ * what the serializers and deserializers of both mappers report.
  * <p>
- * This takes time and needs beans, so the types are only collected at startup.
+ * This takes time and needs beans, so the types are only collected at startup. A class
+ * that no contract declares, as in an untyped value, is checked after it is first sent.
  */
 final class HiddenFields {
 
@@ -48,6 +60,11 @@ final class HiddenFields {
 
 	private final Set<List<?>> seen = new HashSet<>();
 
+	private final Lazy<ObjectMapper> unconfigured = new Lazy<>(
+			() -> JsonMapper.builder().addModules(JacksonMappers.findModules()).build());
+
+	private volatile @Nullable ObjectMapper checked;
+
 	HiddenFields(ApplicationJackson application) {
 		this.application = application;
 	}
@@ -59,20 +76,44 @@ final class HiddenFields {
 	 */
 	void add(ContractMethod method, @Nullable JsonViews views) {
 		BiConsumer<Type, @Nullable Class<?>> add = (type, view) -> this.waiting
-			.add(new Payload(method.route(), type, view));
+			.add(new Payload(method.route(), type, view, false));
+		BiConsumer<Type, Integer> addInput = (type, position) -> {
+			add.accept(type, (views != null) ? views.ofParameter(position) : null);
+			if (views != null) {
+				this.waiting.add(new Payload(method.route(), type, null, true));
+			}
+		};
 		if (views != null && method.resultType() != null) {
 			add.accept(method.resultType(), views.ofResult());
 		}
-		method.values()
-			.forEach((value) -> add.accept(value.type(), (views != null) ? views.ofParameter(value.position()) : null));
+		method.values().forEach((value) -> addInput.accept(value.type(), value.position()));
 		if (method.stream() != null) {
-			add.accept(method.stream().type(), (views != null) ? views.ofParameter(method.stream().position()) : null);
+			addInput.accept(method.stream().type(), method.stream().position());
 		}
 		method.errors().forEach((error) -> error.properties().forEach((property) -> add.accept(property.type(), null)));
 	}
 
+	/** Return a writer that reports the classes that it is the first to write. */
+	ObjectWriter observe(ObjectWriter writer, PayloadNames names) {
+		boolean observed = names.isSent() && !names.isBuiltIn() && this.application != ApplicationJackson.NONE;
+		return observed ? writer.withAttribute(Observer.class, new Observer(this, names.route())) : writer;
+	}
+
+	/** Report a class if Jackson creates its serializer for an observed writer. */
+	static void report(SerializationConfig config, JavaType type) {
+		if (config.getAttributes().getAttribute(Observer.class) instanceof Observer observer
+				&& !Contract.isOfFramework(type.getRawClass())) {
+			observer.fields.waiting.add(new Payload(observer.route, type, null, false));
+			ObjectMapper rpc = observer.fields.checked;
+			if (rpc != null) {
+				CompletableFuture.runAsync(() -> observer.fields.check(rpc));
+			}
+		}
+	}
+
 	/** Check the payloads that have been added. */
 	synchronized void check(ObjectMapper rpc) {
+		this.checked = rpc;
 		Lazy<ObjectMapper> http = new Lazy<>(() -> Objects.requireNonNullElseGet(this.application.httpMapper(),
 				() -> this.application.withModuleBeans(rpc)));
 		for (Payload payload = this.waiting.poll(); payload != null; payload = this.waiting.poll()) {
@@ -92,8 +133,8 @@ final class HiddenFields {
 	private void compare(ObjectMapper rpc, ObjectMapper http, Payload payload, JavaType declared,
 			@Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp, int depth) {
 		JavaType type = DeclaredType.innermost(declared);
-		if (depth > MAX_DEPTH
-				|| !this.seen.add(Arrays.asList(type, payload.view(), (inRpc != null) ? inRpc.getMember() : null))) {
+		if (depth > MAX_DEPTH || !this.seen
+			.add(Arrays.asList(type, payload.view(), payload.input(), (inRpc != null) ? inRpc.getMember() : null))) {
 			return;
 		}
 		if (Libraries.contain(type.getRawClass())
@@ -103,23 +144,25 @@ final class HiddenFields {
 				.forEach((content) -> compare(rpc, http, payload, content, null, null, depth + 1));
 			return;
 		}
-		Map<String, BeanProperty> sent = written(
-				rpc.writerWithView(this.application.appliesViews() ? payload.view() : null), type, inRpc);
-		Map<String, BeanProperty> shown = written(http.writerWithView(payload.view()), type, inHttp);
+		Map<String, BeanProperty> sent = payload.input() ? read(rpc, type, inRpc)
+				: written(rpc.writerWithView(this.application.appliesViews() ? payload.view() : null), type, inRpc);
+		Map<String, BeanProperty> shown = payload.input() ? read(http, type, inHttp)
+				: written(http.writerWithView(payload.view()), type, inHttp);
 		List<String> hidden = new ArrayList<>();
 		sent.forEach((name, property) -> {
 			BeanProperty other = shown.get(name);
-			if (other == null || !Objects.equals(other.getAnnotation(JsonSerialize.class),
-					property.getAnnotation(JsonSerialize.class))) {
-				hidden.add(property.getName());
-			}
-			else {
+			if (other != null && conversion(other).equals(conversion(property))) {
 				compare(rpc, http, payload, property.getType(), property, other, depth + 1);
+			}
+			// RpcNet reads more properties than Jackson does by default
+			else if (!payload.input() || read(this.unconfigured.get(), type, null).containsKey(name)) {
+				hidden.add(property.getName());
 			}
 		});
 		if (!hidden.isEmpty() && this.seen.add(List.of(type, hidden))) {
-			logger.warn(
-					"Calls to '{}' include the fields {} of {}, which the application hides or replaces over HTTP. {}",
+			logger.warn(payload.input()
+					? "Callers of '{}' can set the fields {} of {}, which the application ignores or converts over HTTP. {}"
+					: "Calls to '{}' include the fields {} of {}, which the application hides or replaces over HTTP. {}",
 					payload.route(), hidden, type.getRawClass().getName(),
 					this.application.appliesViews()
 							? "Configure RpcNet's mapper in the same way with an RpcMapperCustomizer"
@@ -128,6 +171,30 @@ final class HiddenFields {
 		TypeInspector.subtypes(rpc, type)
 			.filter((subtype) -> !subtype.equals(type))
 			.forEach((subtype) -> compare(rpc, http, payload, subtype, inRpc, inHttp, depth + 1));
+	}
+
+	// A module that sanitizes input replaces the deserializer of strings
+	private static List<?> conversion(BeanProperty property) {
+		return (property instanceof SettableBeanProperty input)
+				? Arrays.asList(input.getAnnotation(JsonDeserialize.class),
+						input.getType().hasRawClass(String.class) ? input.getValueDeserializer().getClass() : null)
+				: Arrays.asList(property.getAnnotation(JsonSerialize.class));
+	}
+
+	/** Return the properties that a mapper reads, by their names in the class. */
+	private static Map<String, BeanProperty> read(ObjectMapper mapper, JavaType type, @Nullable BeanProperty place) {
+		Map<String, BeanProperty> found = new TreeMap<>();
+		DeserializationContext context = mapper._deserializationContext();
+		ValueDeserializer<?> reader = context.findContextualValueDeserializer(type, place);
+		if (((reader.getDelegatee() != null) ? reader.getDelegatee() : reader) instanceof BeanDeserializerBase bean) {
+			for (BeanPropertyDefinition declared : context.introspectBeanDescription(type).findProperties()) {
+				SettableBeanProperty property = bean.findProperty(declared.getFullName());
+				if (property != null && !property.isIgnorable()) {
+					found.put(declared.getInternalName(), property);
+				}
+			}
+		}
+		return found;
 	}
 
 	/** Return the properties that a writer writes, by a name that both mappers share. */
@@ -147,7 +214,10 @@ final class HiddenFields {
 		return found;
 	}
 
-	private record Payload(String route, Type type, @Nullable Class<?> view) {
+	private record Payload(String route, Type type, @Nullable Class<?> view, boolean input) {
+	}
+
+	private record Observer(HiddenFields fields, String route) {
 	}
 
 	private static final class Collector extends JsonObjectFormatVisitor.Base {

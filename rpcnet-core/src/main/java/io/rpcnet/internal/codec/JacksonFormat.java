@@ -40,7 +40,9 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 			+ "'rpcnet.serialization.apply-modules-and-views' to true, or add the module with an RpcMapperCustomizer";
 
 	ObjectWriter writer(JavaType type) {
-		ObjectWriter writer = this.mapper.writer().withView(this.names.result() ? view(0) : null);
+		ObjectWriter writer = this.application.hidden()
+			.observe(this.mapper.writer(), this.names)
+			.withView(this.names.result() ? view(0) : null);
 		// For a polymorphic type, Jackson drops a serializer that it has fetched early
 		return DeclaredType.writer(
 				SealedSerializers.handles(type) ? writer.without(SerializationFeature.EAGER_SERIALIZER_FETCH) : writer,

@@ -40,6 +40,7 @@ final class SubclassWarnings extends ValueSerializerModifier {
 	@Override
 	public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier description,
 			ValueSerializer<?> serializer) {
+		HiddenFields.report(config, description.getType());
 		Class<?> type = serializer.handledType();
 		return (serializer instanceof BeanSerializerBase bean && !type.isRecord() && !Libraries.contain(type))
 				? new Serializer(bean, this) : serializer;

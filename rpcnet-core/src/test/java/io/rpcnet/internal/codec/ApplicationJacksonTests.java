@@ -1,10 +1,13 @@
 package io.rpcnet.internal.codec;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonView;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,12 +16,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.web.config.PageableHandlerMethodArgumentResolverCustomizer;
+import org.springframework.mock.env.MockEnvironment;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import tools.jackson.databind.module.SimpleModule;
 
 import io.rpcnet.RpcContract;
+import io.rpcnet.Timeouts;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
@@ -79,6 +91,65 @@ class ApplicationJacksonTests {
 		assertThat(arguments).containsExactly(new Account("a", true), new Account("b", false));
 	}
 
+	@ParameterizedTest
+	@ValueSource(classes = { ReadOnlyRole.class, OutputRole.class, ConvertedRole.class })
+	void protectedInputIsReported(Class<?> mixin, CapturedOutput output) {
+		this.beans.addBean("mapper",
+				JsonMapper.builder().addMixIn(User.class, mixin).addMixIn(Member.class, mixin).build());
+		codec(Users.class, PayloadCodecs.CBOR);
+		assertThat(output).contains("'Users.save' can set the fields [role] of " + User.class.getName(),
+				"can set the fields [role] of " + Member.class.getName());
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { String.class, Member.class })
+	@SuppressWarnings("unchecked")
+	void deserializerOfTheApplicationIsReported(Class<?> type, CapturedOutput output) {
+		this.beans.addBean("module", new SimpleModule().addDeserializer((Class<Object>) type, new Sanitizer()));
+		codec(Users.class, PayloadCodecs.CBOR);
+		assertThat(output).contains("can set the fields [firstName, role] of " + Member.class.getName());
+	}
+
+	@Test
+	void inputThatIsOnlyRenamedOrUnknownToJacksonIsNotReported(CapturedOutput output) {
+		this.beans.addBean("mapper",
+				JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build());
+		codec(Users.class, PayloadCodecs.CBOR);
+		assertThat(output).doesNotContain("the fields");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { PayloadCodecs.CBOR, PayloadCodecs.JSON })
+	void hiddenFieldInAnUntypedValueIsReportedWhenItIsSent(String format, CapturedOutput output) {
+		this.beans.addBean("module", new SimpleModule().setMixInAnnotation(Customer.class, WithoutHash.class));
+		write(Untyped.class, format);
+		Awaitility.await()
+			.atMost(Timeouts.SOON)
+			.untilAsserted(
+					() -> assertThat(output).containsOnlyOnce("'Untyped.all' include the fields [passwordHash]"));
+	}
+
+	@Test
+	void pageSizesAreThoseOfControllers() {
+		this.beans.addBean("environment",
+				new MockEnvironment().withProperty("spring.data.web.pageable.default-page-size", "5"));
+		this.beans.addBean("limit",
+				(PageableHandlerMethodArgumentResolverCustomizer) (resolver) -> resolver.setMaxPageSize(10));
+		MethodCodec codec = codec(Pages.class, PayloadCodecs.CBOR);
+		Object[] arguments = { null, PageRequest.of(1, 1000) };
+		codec.decodeArguments(codec.encodeArguments(arguments), codec.argumentForm(), arguments);
+		assertThat(arguments).containsExactly(PageRequest.of(0, 5), PageRequest.of(1, 10));
+	}
+
+	@Test
+	void resultIsNotReportedByItsReceiver(CapturedOutput output) {
+		this.beans.addBean("module", new SimpleModule().setMixInAnnotation(Customer.class, WithoutHash.class));
+		List<PayloadCodec> formats = PayloadCodecs.with(List.of(), new ApplicationJackson(this.beans));
+		new MethodCodecs(Contract.of(Latest.class).methods().get(0), formats);
+		((DefaultFormat) formats.get(0)).prepare();
+		assertThat(output).doesNotContain("the fields");
+	}
+
 	private String write(Class<?> contract, String format) {
 		return codec(contract, format).result()
 			.encode(List.of(new Customer("Ada", "5f4d")))
@@ -118,6 +189,73 @@ class ApplicationJacksonTests {
 
 	@RpcContract(name = "rpcnet.Customers")
 	interface BuiltIn extends Customers {
+
+	}
+
+	interface Latest {
+
+		Customer get();
+
+	}
+
+	interface Untyped {
+
+		List<Object> all();
+
+	}
+
+	interface Users {
+
+		void save(User user, List<Member> members);
+
+	}
+
+	record Member(String firstName, String role) {
+	}
+
+	public static class User {
+
+		public String role;
+
+		private final List<String> groups = new ArrayList<>();
+
+		public List<String> getGroups() {
+			return this.groups;
+		}
+
+	}
+
+	abstract static class ReadOnlyRole {
+
+		@JsonProperty(access = JsonProperty.Access.READ_ONLY)
+		String role;
+
+	}
+
+	@JsonIgnoreProperties(value = "role", allowGetters = true)
+	interface OutputRole {
+
+	}
+
+	abstract static class ConvertedRole {
+
+		@JsonDeserialize(using = Sanitizer.class)
+		String role;
+
+	}
+
+	public static class Sanitizer extends ValueDeserializer<Object> {
+
+		@Override
+		public Object deserialize(JsonParser parser, DeserializationContext context) {
+			return null;
+		}
+
+	}
+
+	interface Pages {
+
+		void find(Pageable first, Pageable second);
 
 	}
 
