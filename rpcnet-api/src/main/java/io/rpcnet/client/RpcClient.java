@@ -27,7 +27,8 @@ import org.springframework.beans.factory.annotation.Value;
  * constructor explicitly and annotate its parameter.
  * <p>
  * If a test replaces the client bean of the contract, for example with
- * {@code @MockitoBean}, the replacement is injected.
+ * {@code @MockitoBean} or {@code @MockitoSpyBean}, the replacement is injected, whatever
+ * the tags.
  *
  * @since 0.1.0
  */

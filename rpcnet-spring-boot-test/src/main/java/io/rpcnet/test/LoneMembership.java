@@ -73,7 +73,8 @@ final class LoneMembership implements ClusterMembership, ClosedMembership, OwnNo
 			.map(NodeContract::version)
 			.toList();
 		return versions.isEmpty()
-				? "No service in this test exports '%s'. Mock its client with @MockitoBean.".formatted(contract)
+				? "No service in this test exports '%s'. Mock its client with @MockitoBean. If the application implements the contract, that replaces the service instead: use @MockitoSpyBean."
+					.formatted(contract)
 				: "The service in this test exports '%s' in version %s, but the client calls version %d."
 					.formatted(contract, versions, version);
 	}

@@ -96,7 +96,9 @@ class AutoConfigureRpcTestTests {
 	void whenNothingExportsTheContractThenSaysAtOnceWhatToDo(@Autowired Parcels parcels,
 			@Autowired NewOrders newOrders) {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> parcels.send("o-1").block())
-			.withMessage("No service in this test exports 'shop.Parcels'. Mock its client with @MockitoBean.");
+			.withMessageStartingWith(
+					"No service in this test exports 'shop.Parcels'. Mock its client with @MockitoBean.")
+			.withMessageContaining("@MockitoSpyBean");
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> newOrders.find("o-1").block())
 			.withMessageContaining("in version [1]")
 			.withMessageContaining("calls version 2");

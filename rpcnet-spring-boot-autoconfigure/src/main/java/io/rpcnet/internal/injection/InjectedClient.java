@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -50,8 +51,10 @@ public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans
 		Map<String, String> tags = tags();
 		// There is no bean for an injection point outside the declared classes of beans
 		boolean bean = registered && (tags.isEmpty() || !this.beans.isFactoryBean(name));
-		return this.taggedClients.checkCaching(bean ? this.beans.getBean(name) : create(contract, tags), contract,
-				tags);
+		Object client = bean ? this.beans.getBean(name) : create(contract, tags);
+		// Post-processing has created a second spy, but the test stubs that of the bean
+		boolean spied = registered && AopProxyUtils.ultimateTargetClass(client).getName().contains("$MockitoMock$");
+		return spied ? this.beans.getBean(name) : this.taggedClients.checkCaching(client, contract, tags);
 	}
 
 	static boolean mayBeContract(Class<?> type) {

@@ -8,6 +8,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -22,12 +23,30 @@ class MockedRpcClientTests {
 	@MockitoBean
 	private Clock mock;
 
+	@MockitoSpyBean
+	private Alarm spy;
+
 	@Autowired
 	private Caller caller;
 
 	@Test
 	void mockIsInjectedInPlaceOfEveryClient() {
 		assertThat(this.caller).isEqualTo(new Caller(this.mock, this.mock, this.mock));
+	}
+
+	@Test
+	void spyIsInjectedDespiteTags(@Autowired Sleeper sleeper) {
+		assertThat(sleeper.alarm()).isSameAs(this.spy);
+	}
+
+	interface Alarm {
+
+		void ring();
+
+	}
+
+	record Sleeper(@RpcClient(tags = "zone=a") Alarm alarm) {
+
 	}
 
 	interface Clock {
@@ -41,8 +60,8 @@ class MockedRpcClientTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportRpcClients(types = Clock.class)
-	@Import(Caller.class)
+	@ImportRpcClients(types = { Clock.class, Alarm.class })
+	@Import({ Caller.class, Sleeper.class })
 	@ImportAutoConfiguration({ SslAutoConfiguration.class, TransportAutoConfiguration.class,
 			RpcClientAutoConfiguration.class })
 	static class Application {
