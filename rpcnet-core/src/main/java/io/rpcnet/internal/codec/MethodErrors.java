@@ -19,6 +19,7 @@ import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
 import io.rpcnet.InternalRpcException;
+import io.rpcnet.InternalRpcException.EncodedDetails;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.DeclaredError;
@@ -79,7 +80,7 @@ public final class MethodErrors {
 	}
 
 	/**
-	 * Convert an exception of a handler. Runs its getters, which may throw.
+	 * Convert an exception of a handler. Runs its getters.
 	 * @return the failure to send, or null if the method does not declare the exception
 	 */
 	public @Nullable RpcException encode(Throwable thrown) {
@@ -94,8 +95,7 @@ public final class MethodErrors {
 	}
 
 	/**
-	 * Convert an exception that the method does not declare. Runs its getters, which may
-	 * throw.
+	 * Convert an exception that the method does not declare. Runs its getters.
 	 * @return the failure to send, or null unless the exception is an unchecked business
 	 * error
 	 */
@@ -106,10 +106,31 @@ public final class MethodErrors {
 				? encode(this.undeclared.computeIfAbsent(annotated, DeclaredError::withoutConstructors), thrown) : null;
 	}
 
+	/** Serialize the details of an exception, so that their lazy parts are loaded. */
+	public void load(Throwable thrown) {
+		try {
+			if (encode(thrown) == null && encodeUndeclared(thrown) == null && thrown instanceof RpcException known) {
+				this.details.json(known);
+			}
+		}
+		catch (RuntimeException ex) {
+			// Reported when the error is sent
+		}
+	}
+
 	private RpcException encode(DeclaredError error, Throwable thrown) {
 		return InternalRpcException.with(
 				new RpcException(error.status(), message(thrown, error.type()), error.type(), false, null, thrown),
-				this.details.encoded(json(error, thrown)), true);
+				details(error, thrown), true);
+	}
+
+	private EncodedDetails details(DeclaredError error, Throwable thrown) {
+		try {
+			return this.details.encoded(json(error, thrown));
+		}
+		catch (RuntimeException ex) {
+			return new FailedDetails(ex);
+		}
 	}
 
 	/** Return whether the method declares an error type. */
@@ -226,6 +247,21 @@ public final class MethodErrors {
 			}
 		}
 		return values;
+	}
+
+	/** Fails when the error is sent, which is then sent without details. */
+	private record FailedDetails(RuntimeException cause) implements EncodedDetails {
+
+		@Override
+		public String json() {
+			throw this.cause;
+		}
+
+		@Override
+		public Object read(Class<?> type) {
+			throw new IllegalArgumentException("Cannot serialize the details of the error.", this.cause);
+		}
+
 	}
 
 }

@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.call.WrappedFailures;
 
 /**
- * Invokes a blocking handler, and serializes its result, within a {@link HandlerScope}.
+ * Invokes a blocking handler, and serializes its result or error, within a
+ * {@link HandlerScope}.
  */
 final class ScopedHandler {
 
@@ -26,7 +28,7 @@ final class ScopedHandler {
 	@SuppressWarnings("try")
 	static @Nullable Object invoke(ServerCall call, @Nullable Object[] arguments, HandlerScope scope) {
 		try (RpcContext.Scope open = scope.open()) {
-			Object result = call.serviceMethod().invoke(arguments);
+			Object result = invokeHandler(call.serviceMethod(), arguments);
 			Object value = valueOf(result);
 			ValueCodec codec = call.codec().result();
 			if (value == null || codec == null || value instanceof ByteBuf || call.isOneWay() || call.isAbandoned()) {
@@ -38,6 +40,21 @@ final class ScopedHandler {
 			}
 			data.release();
 			return result;
+		}
+	}
+
+	private static @Nullable Object invokeHandler(ServiceMethod method, @Nullable Object[] arguments) {
+		try {
+			Object result = method.invoke(arguments);
+			if (result instanceof CompletableFuture<?> future
+					&& future.toCompletableFuture().isCompletedExceptionally()) {
+				future.whenComplete((value, failure) -> method.errors().load(WrappedFailures.unwrap(failure)));
+			}
+			return result;
+		}
+		catch (RuntimeException ex) {
+			method.errors().load(WrappedFailures.unwrap(ex));
+			throw ex;
 		}
 	}
 

@@ -168,6 +168,14 @@ class BusinessErrorTests {
 	}
 
 	@Test
+	void errorWhoseGetterThrowsArrivesWithoutDetails(CapturedOutput output) {
+		RpcException failure = failure(() -> stock.fail("broken"));
+		assertThat(failure.type()).isEqualTo("shop/broken");
+		assertThat(failure.details(Object.class)).isNull();
+		assertThat(output).contains("'shop/broken' of 'errors.Stock.fail' is sent without its details");
+	}
+
+	@Test
 	void broadcastReportsTheErrorAsAnRpcException() {
 		NodeAnswer<Void> answer = caller.getBean(RpcBroadcast.class)
 			.call(Stock.class,
@@ -251,6 +259,15 @@ class BusinessErrorTests {
 
 	}
 
+	@RpcError(type = "shop/broken")
+	static class BrokenException extends RuntimeException {
+
+		String getItem() {
+			throw new IllegalStateException("Not loaded");
+		}
+
+	}
+
 	record Offer(String item, BigDecimal price) {
 
 	}
@@ -274,7 +291,7 @@ class BusinessErrorTests {
 		@RpcMethod(oneway = true)
 		void report(String item) throws ClosedException;
 
-		void fail(String kind) throws UnknownItemException, RetiredItemException;
+		void fail(String kind) throws UnknownItemException, RetiredItemException, BrokenException;
 
 	}
 
@@ -335,6 +352,7 @@ class BusinessErrorTests {
 			Offer offer = new Offer("mate", PRICE);
 			throw switch (kind) {
 				case "unknown" -> new UnknownItemException();
+				case "broken" -> new BrokenException();
 				case "retired" -> new RetiredItemException();
 				case "subclass" -> new UnknownItemException() {
 				};
