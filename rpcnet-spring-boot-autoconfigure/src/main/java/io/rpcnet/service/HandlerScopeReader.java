@@ -1,7 +1,11 @@
 package io.rpcnet.service;
 
+import java.lang.reflect.AnnotatedElement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,9 +13,12 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.server.HandlerScope;
 
 /**
@@ -32,8 +39,9 @@ record HandlerScopeReader(ListableBeanFactory beans) {
 	/** Return the scope of blocking handlers, or null if they have none. */
 	@Nullable HandlerScope read(HandlerProperties properties, List<Contract> contracts) {
 		Boolean open = properties.openEntityManager();
+		List<ContractMethod> methods = contracts.stream().flatMap((contract) -> contract.methods().stream()).toList();
 		if (open == null && (hasBean(IN_VIEW + "Interceptor") || hasBean(IN_VIEW + "Filter"))) {
-			warnAboutEntities(contracts);
+			warnAboutEntities(methods);
 		}
 		if (open == null || !open) {
 			return null;
@@ -44,6 +52,7 @@ record HandlerScopeReader(ListableBeanFactory beans) {
 			throw new InvalidConfigurationPropertyValueException(PROPERTY, true,
 					"It needs a single or primary EntityManagerFactory bean, as from spring-boot-starter-data-jpa.");
 		}
+		methods.forEach(HandlerScopeReader::warnIfLate);
 		return scope;
 	}
 
@@ -56,8 +65,29 @@ record HandlerScopeReader(ListableBeanFactory beans) {
 		}
 	}
 
-	private static void warnAboutEntities(List<Contract> contracts) {
-		List<String> entities = PayloadCodecs.classesIn(contracts)
+	private static void warnIfLate(ContractMethod method) {
+		if (method.result().style() != ResultStyle.PLAIN
+				&& PayloadCodecs.classesIn(Stream.ofNullable(method.resultType()))
+					.anyMatch(HandlerScopeReader::isLazy)) {
+			logger
+				.warn("'{}' returns entities with lazy associations, but '{}' does not cover streams and asynchronous results. "
+						+ "Calls will fail unless the handler loads the associations. Return a plain value or a List, or records",
+						method.route(), PROPERTY);
+		}
+	}
+
+	private static boolean isLazy(Class<?> type) {
+		List<AnnotatedElement> members = new ArrayList<>(List.of(type.getMethods()));
+		ReflectionUtils.doWithFields(type, members::add);
+		return members.stream()
+			.filter((member) -> !member.isAnnotationPresent(JsonIgnore.class))
+			.flatMap((member) -> MergedAnnotations.from(member).stream())
+			.anyMatch((annotation) -> annotation.getValue("fetch").map(String::valueOf).orElse("").equals("LAZY"));
+	}
+
+	private static void warnAboutEntities(List<ContractMethod> methods) {
+		List<String> entities = PayloadCodecs
+			.classesIn(methods.stream().flatMap((method) -> method.payloadTypes().stream()))
 			.filter((type) -> MergedAnnotations.from(type).isPresent(ENTITY))
 			.map(Class::getName)
 			.distinct()

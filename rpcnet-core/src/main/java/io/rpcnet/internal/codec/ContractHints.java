@@ -62,7 +62,7 @@ public final class ContractHints {
 
 	/** Register the proxies of a contract's projections, and the models of its pages. */
 	public static void registerSpringData(Contract contract, RuntimeHints hints) {
-		PayloadCodecs.classesIn(List.of(contract))
+		PayloadCodecs.classesIn(contract.methods().stream().flatMap((method) -> method.payloadTypes().stream()))
 			.filter(Projections::isProjection)
 			.forEach(hints.proxies()::registerJdkProxy);
 		if (PayloadModule.SPRING_DATA_PRESENT) {

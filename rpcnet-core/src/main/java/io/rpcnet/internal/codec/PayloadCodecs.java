@@ -23,7 +23,6 @@ import tools.jackson.databind.exc.MismatchedInputException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.PayloadCodec;
-import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
@@ -134,16 +133,12 @@ public final class PayloadCodecs {
 	}
 
 	/**
-	 * Return the classes that the CBOR and JSON payloads of contracts contain, at any
+	 * Return the classes that the CBOR and JSON payloads of some types contain, at any
 	 * depth.
 	 */
-	public static Stream<Class<?>> classesIn(List<Contract> contracts) {
+	public static Stream<Class<?>> classesIn(Stream<Type> types) {
 		TypeInspector inspector = new TypeInspector(jsonMapper());
-		return contracts.stream()
-			.flatMap((contract) -> contract.methods().stream())
-			.flatMap((method) -> method.payloadTypes().stream())
-			.distinct()
-			.flatMap(inspector::classesIn);
+		return types.distinct().flatMap(inspector::classesIn);
 	}
 
 	/**

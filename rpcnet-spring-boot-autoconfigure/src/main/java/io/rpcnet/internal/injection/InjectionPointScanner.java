@@ -2,6 +2,8 @@ package io.rpcnet.internal.injection;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
@@ -111,10 +114,21 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	private static void scan(Class<?> type, List<Class<?>> found) {
 		ReflectionUtils.doWithFields(type, (field) -> found.add(contract(ResolvableType.forField(field, type))),
 				InjectionPointScanner::isAnnotated);
+		ReflectionUtils.doWithFields(type, InjectionPointScanner::warnIfStatic);
+		ReflectionUtils.doWithMethods(type, InjectionPointScanner::warnIfStatic);
 		// A @Bean method counts only if its conditions have matched
 		ReflectionUtils.doWithMethods(type, (method) -> scan(method, type, found),
 				(method) -> !method.isAnnotationPresent(Bean.class));
 		Stream.of(type.getDeclaredConstructors()).forEach((constructor) -> scan(constructor, type, found));
+	}
+
+	private static <M extends Member & AnnotatedElement> void warnIfStatic(M member) {
+		if (Modifier.isStatic(member.getModifiers()) && isAnnotated(member)
+				&& !member.isAnnotationPresent(Bean.class)) {
+			LoggerFactory.getLogger(InjectionPointScanner.class)
+				.warn("@RpcClient injects nothing into {}.{}, because it is static. Remove 'static'",
+						member.getDeclaringClass().getName(), member.getName());
+		}
 	}
 
 	private static void scan(Executable executable, Class<?> owner, List<Class<?>> found) {

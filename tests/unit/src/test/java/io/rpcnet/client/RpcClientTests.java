@@ -124,6 +124,13 @@ class RpcClientTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
+	void whenFieldIsStaticThenWarns(CapturedOutput output) {
+		this.contextRunner.withUserConfiguration(ByStaticField.class, ByField.class)
+			.run((context) -> assertThat(output).containsOnlyOnce("injects nothing").contains("ByStaticField.greeter"));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
 	void whenClientsWithDifferentTagsShareACacheThenWarns(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(Caching.class, ByField.class, ByOwnAnnotation.class).run((context) -> {
 			context.getBean(Caching.class).tagged.getObject();
@@ -426,6 +433,13 @@ class RpcClientTests {
 	}
 
 	record AsList(@RpcClient List<Greeter> greeters) {
+
+	}
+
+	static class ByStaticField {
+
+		@RpcClient
+		static Greeter greeter;
 
 	}
 
