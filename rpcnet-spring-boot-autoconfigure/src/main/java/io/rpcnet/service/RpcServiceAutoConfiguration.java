@@ -154,14 +154,15 @@ public final class RpcServiceAutoConfiguration {
 			ObjectProvider<ClusterMembership> membership, NodeProperties node, ObjectProvider<AccessRules> rules,
 			ObjectProvider<CallGate> gate, ObjectProvider<RefusedCallListener> refusals,
 			ObjectProvider<RouteForwarder> forwarder, Environment environment, ConfigurableListableBeanFactory beans,
-			Callers callers, HandlerProperties handlers, @Qualifier("rpcHandlerScheduler") Scheduler scheduler) {
+			Callers callers, ApplicationContext messages, HandlerProperties handlers,
+			@Qualifier("rpcHandlerScheduler") Scheduler scheduler) {
 		rules.ifAvailable(routes::protect);
 		routes.validateArguments(beans);
 		HandlerSettings settings = HandlerSettings.read(environment, routes);
 		routes.apply(InterruptPolicy.read(handlers, settings, beans, routes, HandlerSchedulers.isVirtual(scheduler)),
 				new HandlerLimits(settings), handlers.earlyRejection());
 		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
-				new FailureMapper(mappers.orderedStream().toList()),
+				new FailureMapper(mappers.orderedStream().toList(), messages),
 				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),
 				CallGateResolver.resolve(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
 				refusals.orderedStream().toList(), forwarder.getIfAvailable(), new NodeLabel(membership, node), callers,

@@ -1,6 +1,9 @@
 package io.rpcnet.internal.call;
 
+import java.util.Locale;
+
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -31,8 +34,8 @@ public final class ResponseStatuses {
 	}
 
 	/** Return the failure for the caller, or null if the exception has no 4xx status. */
-	public static @Nullable RpcException map(Throwable failure) {
-		return WEB_PRESENT ? Web.map(failure) : null;
+	public static @Nullable RpcException map(Throwable failure, MessageSource messages) {
+		return WEB_PRESENT ? new Web(messages).map(failure) : null;
 	}
 
 	/** Return whether this node or another one has mapped a failure from a 4xx status. */
@@ -40,10 +43,15 @@ public final class ResponseStatuses {
 		return failure instanceof RpcException known && StringUtils.startsWithIgnoreCase(known.type(), TYPE);
 	}
 
-	private static final class Web {
+	/** Return the 4xx status from which a failure was mapped, or 0. */
+	public static int code(RpcException failure) {
+		return failure.type().matches(TYPE + "4\\d\\d") ? Integer.parseInt(failure.type().substring(TYPE.length())) : 0;
+	}
+
+	private record Web(MessageSource messages) {
 
 		// Spring MVC and WebFlux also look at the causes
-		private static @Nullable RpcException map(Throwable failure) {
+		private @Nullable RpcException map(Throwable failure) {
 			Throwable cause = failure;
 			for (int i = 0; i < MAX_CAUSES && cause != null; i++, cause = cause.getCause()) {
 				if (cause instanceof ErrorResponseException response) {
@@ -59,7 +67,7 @@ public final class ResponseStatuses {
 			return null;
 		}
 
-		private static @Nullable RpcException map(HttpStatusCode code, @Nullable String reason, Throwable failure) {
+		private @Nullable RpcException map(HttpStatusCode code, @Nullable String reason, Throwable failure) {
 			if (!code.is4xxClientError()) {
 				return null;
 			}
@@ -72,8 +80,10 @@ public final class ResponseStatuses {
 			};
 			String phrase = (code instanceof HttpStatus known) ? known.getReasonPhrase()
 					: "HTTP status " + code.value();
-			return new RpcException(status, (reason != null && !reason.isBlank()) ? reason : phrase,
-					TYPE + code.value(), false, null, failure);
+			String message = StringUtils.hasText(reason)
+					? this.messages.getMessage(reason, null, reason, Locale.getDefault()) : null;
+			return new RpcException(status, (message != null) ? message : phrase, TYPE + code.value(), false, null,
+					failure);
 		}
 
 	}

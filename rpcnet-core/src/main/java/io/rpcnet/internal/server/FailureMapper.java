@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.springframework.context.MessageSource;
 import reactor.core.Exceptions;
 
 import io.rpcnet.RpcException;
@@ -28,7 +29,7 @@ import io.rpcnet.service.RpcExceptionMapper;
  * Maps the failure of a call to what the caller receives, and logs the details that it
  * does not receive.
  */
-public record FailureMapper(List<RpcExceptionMapper> mappers) {
+public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource messages) {
 
 	private static final Logger logger = LoggerFactory.getLogger(FailureMapper.class);
 
@@ -74,12 +75,12 @@ public record FailureMapper(List<RpcExceptionMapper> mappers) {
 				&& WireErrors.origin(known.getCause()) == FailureOrigin.UNDECLARED_ERROR;
 	}
 
-	private static @Nullable RpcException mapAnnotated(Throwable failure, ServiceMethod called) {
+	private @Nullable RpcException mapAnnotated(Throwable failure, ServiceMethod called) {
 		if (MethodErrors.isRebuilt(failure)) {
 			return null;
 		}
 		RpcException error = called.errors().encodeUndeclared(failure);
-		return (error != null) ? error : ResponseStatuses.map(failure);
+		return (error != null) ? error : ResponseStatuses.map(failure, this.messages);
 	}
 
 	private static RpcException own(RpcException thrown) {

@@ -4,6 +4,7 @@ import java.util.function.Function;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -32,6 +33,8 @@ record CallFailures(String requestId, boolean idempotent) implements Function<Th
 			case UNAVAILABLE, CANCELLED, RESOURCE_EXHAUSTED ->
 				replace(failure, this.idempotent ? RpcStatus.UNAVAILABLE : RpcStatus.ABORTED);
 			case NOT_FOUND -> failure;
+			case INVALID_ARGUMENT ->
+				ResponseStatuses.isMapped(failure) ? failure : replace(failure, RpcStatus.INTERNAL);
 			case DEADLINE_EXCEEDED, ABORTED -> replace(failure, failure.status());
 			default -> replace(failure, RpcStatus.INTERNAL);
 		};

@@ -103,7 +103,7 @@ final class Problems {
 			return rejection.httpStatus();
 		}
 		return switch (failure.status()) {
-			case INVALID_ARGUMENT -> failure.isBusinessError() ? HttpStatus.CONFLICT : HttpStatus.BAD_REQUEST;
+			case INVALID_ARGUMENT -> HttpFailures.ofInvalidArgument(failure);
 			case UNAUTHENTICATED -> HttpStatus.UNAUTHORIZED;
 			case PERMISSION_DENIED -> HttpStatus.FORBIDDEN;
 			case NOT_FOUND, UNIMPLEMENTED -> HttpStatus.NOT_FOUND;

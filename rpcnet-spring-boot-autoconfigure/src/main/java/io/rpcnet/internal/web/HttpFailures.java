@@ -21,6 +21,7 @@ import org.springframework.web.util.UriUtils;
 import io.rpcnet.InternalRpcException;
 import io.rpcnet.RpcError;
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.WrappedFailures;
 import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.contract.DeclaredError;
@@ -123,7 +124,7 @@ public record HttpFailures(boolean relaying) {
 		// A handler of this application may refuse the user itself
 		boolean ofUser = this.relaying || failure.requestId() == null;
 		return switch (failure.status()) {
-			case INVALID_ARGUMENT -> failure.isBusinessError() ? HttpStatus.CONFLICT : HttpStatus.BAD_REQUEST;
+			case INVALID_ARGUMENT -> ofInvalidArgument(failure);
 			case NOT_FOUND -> HttpStatus.NOT_FOUND;
 			case UNAUTHENTICATED -> ofUser ? HttpStatus.UNAUTHORIZED : HttpStatus.INTERNAL_SERVER_ERROR;
 			case PERMISSION_DENIED -> ofUser ? HttpStatus.FORBIDDEN : HttpStatus.INTERNAL_SERVER_ERROR;
@@ -132,6 +133,14 @@ public record HttpFailures(boolean relaying) {
 			case ABORTED -> HttpStatus.BAD_GATEWAY;
 			case INTERNAL -> HttpStatus.INTERNAL_SERVER_ERROR;
 		};
+	}
+
+	/** Return the HTTP status of a failure with {@code INVALID_ARGUMENT}. */
+	public static HttpStatus ofInvalidArgument(RpcException failure) {
+		int code = ResponseStatuses.code(failure);
+		// These have their own RPC statuses, and rules that a type must not bypass
+		HttpStatus thrown = (code != 401 && code != 403 && code != 429) ? HttpStatus.resolve(code) : null;
+		return (thrown != null) ? thrown : failure.isBusinessError() ? HttpStatus.CONFLICT : HttpStatus.BAD_REQUEST;
 	}
 
 	/**

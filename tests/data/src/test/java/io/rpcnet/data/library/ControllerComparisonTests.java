@@ -148,7 +148,8 @@ class ControllerComparisonTests {
 			"409, 409, INVALID_ARGUMENT, Declared", "429, 429, RESOURCE_EXHAUSTED, Declared",
 			"annotated, 403, PERMISSION_DENIED, Overdue", "subclass, 403, PERMISSION_DENIED, Overdue",
 			"wrapped, 403, PERMISSION_DENIED, Overdue", "problem, 410, INVALID_ARGUMENT, Gone",
-			"503, 503, INTERNAL, The handler .*", "client, 500, INTERNAL, The handler .*" })
+			"key, 409, INVALID_ARGUMENT, Lent", "503, 503, INTERNAL, The handler .*",
+			"client, 500, INTERNAL, The handler .*" })
 	void errorsCorrespond(String how, int code, RpcStatus status, String message) throws Exception {
 		assertThat(post(node, "/fail?how=" + how, "").statusCode()).isEqualTo(code);
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> library.fail(how))
@@ -157,9 +158,30 @@ class ControllerComparisonTests {
 			.returns(false, RpcException::isRetryable);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "400, 400", "409, 409", "422, 422", "499, 400" })
+	void statusIsKeptOverHttp(String how, int code) throws Exception {
+		String body = "{'how':'%s'}".formatted(how);
+		assertThat(List.of(post(node, RPC + "fail", body), post(node, RPC + "failInNestedCall", body),
+				post(node, "/nested?how=" + how, "")))
+			.extracting(HttpResponse::statusCode)
+			.containsOnly(code);
+	}
+
+	@Test
+	void businessErrorHasItsLazyCollection() {
+		assertThatExceptionOfType(Library.ReservedException.class).isThrownBy(() -> library.reserve(1))
+			.returns(List.of("tea"), Library.ReservedException::getTopics);
+	}
+
+	@Test
+	void startupNamesAStreamOfLazyEntities(CapturedOutput output) {
+		assertThat(output).containsOnlyOnce("returns entities with lazy").contains("'library.Library.stream' returns");
+	}
+
 	@Test
 	void whenNothingIsSetThenStartupNamesTheDifferences(CapturedOutput output) throws Exception {
-		assertThat(output).doesNotContain("open-entity-manager", "hides or replaces");
+		assertThat(output).doesNotContain("use the entities", "hides or replaces");
 		try (ConfigurableApplicationContext plain = nodes.start(LibraryApplication.class)) {
 			assertThat(output).containsOnlyOnce("RPC contracts use the entities [" + Book.class.getName());
 			Awaitility.await()

@@ -1,5 +1,6 @@
 package io.rpcnet.data.library;
 
+import java.util.List;
 import java.util.Optional;
 
 import com.fasterxml.jackson.annotation.JsonView;
@@ -9,8 +10,10 @@ import jakarta.validation.constraints.Positive;
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Slice;
+import reactor.core.publisher.Flux;
 
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcError;
 
 /**
  * The contract that {@link LibraryController} also serves over REST.
@@ -35,6 +38,14 @@ interface Library {
 
 	void fail(String how);
 
+	void failInNestedCall(String how);
+
+	void reserve(long id) throws ReservedException;
+
+	Flux<Book> stream();
+
+	Flux<Title> streamTitles();
+
 	interface Summary {
 
 	}
@@ -46,6 +57,21 @@ interface Library {
 	}
 
 	record Refund(@Positive int cents) {
+	}
+
+	@RpcError(type = "library/reserved")
+	class ReservedException extends Exception {
+
+		private final List<String> topics;
+
+		ReservedException(List<String> topics) {
+			this.topics = topics;
+		}
+
+		List<String> getTopics() {
+			return this.topics;
+		}
+
 	}
 
 }

@@ -8,6 +8,7 @@ import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Slice;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -16,8 +17,10 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Flux;
 
 import io.rpcnet.RpcService;
+import io.rpcnet.client.RpcClient;
 
 /**
  * A controller that has become a service without any other change.
@@ -28,7 +31,10 @@ class LibraryController implements Library {
 
 	private final Books books;
 
-	LibraryController(Books books) {
+	private final Library self;
+
+	LibraryController(Books books, @RpcClient Library self) {
+		this.self = self;
 		this.books = books;
 		books.saveAll(List.of(new Book(1, "Assam"), new Book(2, "Ceylon"), new Book(3, "Bancha")));
 	}
@@ -84,10 +90,32 @@ class LibraryController implements Library {
 			};
 			case "wrapped" -> new IllegalStateException("secret", new OverdueException());
 			case "problem" -> new ErrorResponseException(HttpStatus.GONE, new IllegalStateException("secret"));
+			case "key" -> new ResponseStatusException(HttpStatus.CONFLICT, "library.lent");
 			case "client" -> new HttpClientErrorException(HttpStatus.NOT_FOUND);
-			default -> new ResponseStatusException(HttpStatus.valueOf(Integer.parseInt(how)), "Declared",
+			default -> new ResponseStatusException(HttpStatusCode.valueOf(Integer.parseInt(how)), "Declared",
 					new IllegalStateException("secret"));
 		};
+	}
+
+	@Override
+	@PostMapping("/nested")
+	public void failInNestedCall(@RequestParam String how) {
+		this.self.fail(how);
+	}
+
+	@Override
+	public void reserve(long id) throws ReservedException {
+		throw new ReservedException(book(id).getTopics());
+	}
+
+	@Override
+	public Flux<Book> stream() {
+		return Flux.empty();
+	}
+
+	@Override
+	public Flux<Title> streamTitles() {
+		return Flux.empty();
 	}
 
 	@ResponseStatus(code = HttpStatus.FORBIDDEN, reason = "Overdue")
