@@ -38,8 +38,6 @@ final class ArgumentsCodec {
 
 	private static final byte CBOR_ARRAY_OF_ONE = (byte) 0x81;
 
-	private static final byte CBOR_NULL = (byte) 0xF6;
-
 	/** What stands for an absent argument of Spring Data, which is optional. */
 	private static final Map<String, Object> EMPTY_FORMS = Map.of("org.springframework.data.domain.Pageable", Map.of(),
 			"org.springframework.data.domain.PageRequest", Map.of(), "org.springframework.data.domain.Sort", List.of());
@@ -170,15 +168,15 @@ final class ArgumentsCodec {
 		};
 	}
 
-	// Spares most calls a second decoding: the array is short, or has an early null
-	private boolean mayBeList(ByteBuf data) {
-		return data.readableBytes() <= SHORT_LIST_BYTES || data.getByte(data.readerIndex()) == CBOR_ARRAY_OF_ONE
-				|| data.bytesBefore(SHORT_LIST_BYTES, this.json ? (byte) 'n' : CBOR_NULL) >= 0;
+	// Spares most calls a second decoding: the array is short, or has one element
+	private static boolean mayBeList(ByteBuf data) {
+		return data.readableBytes() <= SHORT_LIST_BYTES || data.getByte(data.readerIndex()) == CBOR_ARRAY_OF_ONE;
 	}
 
 	/**
 	 * Return whether an array is the only argument of an older caller. It is if it has
-	 * too few elements for several arguments, or too many and would become null.
+	 * too few elements for several arguments. One with more elements may come from a
+	 * caller that has more parameters.
 	 */
 	private boolean isList(ByteBuf data) {
 		try {
@@ -187,10 +185,9 @@ final class ArgumentsCodec {
 			Object list = ObjectUtils.unwrapOptional(value);
 			Object[] items = (list instanceof Collection<?> all) ? all.toArray() : ObjectUtils.toObjectArray(list);
 			// In JSON, older HTTP gateways and CLIs omit the last arguments
-			boolean unusual = items.length < (this.json ? 1 : 2)
-					|| (items.length > this.values.size() && items[0] == null);
+			boolean tooShort = items.length < (this.json ? 1 : 2);
 			// Arguments of other types only become elements by conversion
-			return list != null && unusual && (data.readableBytes() <= 2 || isSame(single.encode(value), data));
+			return list != null && tooShort && (data.readableBytes() <= 2 || isSame(single.encode(value), data));
 		}
 		catch (RuntimeException ex) {
 			return false;

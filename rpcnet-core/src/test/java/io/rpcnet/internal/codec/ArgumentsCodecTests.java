@@ -49,9 +49,8 @@ class ArgumentsCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { PayloadCodecs.CBOR, PayloadCodecs.JSON })
-	void listThatIsTooLongForTheArgumentsDoesNotBecomeNull(String format) {
-		List<String> words = Arrays.asList(null, "a long word", "another one");
-		assertThat(read(format, words, ArgumentForm.UNKNOWN)).containsExactly(words, 0);
+	void olderCallerWithMoreParametersMayPassNullForTheList(String format) {
+		assertThat(read(format, Arrays.asList(null, "5", "6"), ArgumentForm.UNKNOWN)).containsExactly(null, 5);
 		assertThat(read(format, Arrays.asList(null, 5, true), ArgumentForm.UNKNOWN)).containsExactly(null, 5);
 	}
 
