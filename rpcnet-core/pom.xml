@@ -222,6 +222,7 @@
 								<include>**/RawPeer*</include>
 								<include>**/TestListener*</include>
 								<include>**/TestMember*</include>
+								<include>**/TestNameServer*</include>
 							</includes>
 						</configuration>
 					</execution>

@@ -69,11 +69,12 @@ public final class AddressResolver implements AutoCloseable {
 			return List.of(InetAddress.getAllByName(host));
 		}
 		catch (UnknownHostException ex) {
-			List<InetAddress> found = this.uncached.find(host);
-			if (found.isEmpty()) {
-				throw new IllegalArgumentException("Host '%s' is unknown".formatted(host), ex);
+			try {
+				return this.uncached.find(host);
 			}
-			return found;
+			catch (UnknownHostException again) {
+				throw new IllegalArgumentException("Host '%s' is unknown: %s".formatted(host, again.getMessage()), ex);
+			}
 		}
 	}
 

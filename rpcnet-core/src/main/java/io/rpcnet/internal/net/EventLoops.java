@@ -3,6 +3,7 @@ package io.rpcnet.internal.net;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.resolver.dns.DnsServerAddressStreamProviders;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocalThread;
@@ -177,6 +179,16 @@ public class EventLoops implements Suspendable, AutoCloseable {
 		}
 		return Mono.fromCallable(() -> new InetSocketAddress(InetAddress.getByName(host), port))
 			.subscribeOn(Schedulers.boundedElastic());
+	}
+
+	/**
+	 * Look up the current addresses of a name. Blocks.
+	 * @return the addresses, at least one
+	 */
+	public List<InetAddress> resolveAll(String host) throws UnknownHostException {
+		return areInMemory() ? List.of(InetAddress.getLoopbackAddress())
+				: new UncachedNameResolver(this.group.next(), DnsServerAddressStreamProviders::platformDefault)
+					.find(host);
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.net;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -10,56 +11,64 @@ import java.util.function.Supplier;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDatagramChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.resolver.HostsFileEntriesProvider;
 import io.netty.resolver.dns.DnsNameResolver;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
+import io.netty.resolver.dns.DnsServerAddressStream;
 import io.netty.resolver.dns.DnsServerAddressStreamProvider;
 import io.netty.resolver.dns.NoopDnsCache;
 import io.netty.resolver.dns.NoopDnsCnameCache;
 import io.netty.util.concurrent.Future;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import io.rpcnet.internal.log.Printable;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Resolves names without the JVM's cache, which keeps an unknown name for ten seconds. A
- * new node is often joined within that time.
+ * Resolves names without the JVM's cache, which keeps addresses for 30 seconds and an
+ * unknown name for ten. Nodes often come and go within that time.
  *
  * @param eventLoop receives the answers of the name servers
  * @param servers returns the name servers to ask
  */
 public record UncachedNameResolver(EventLoop eventLoop, Supplier<DnsServerAddressStreamProvider> servers) {
 
-	private static final Logger logger = LoggerFactory.getLogger(UncachedNameResolver.class);
-
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	/** Bounds the wait for an event loop that is shut down during the lookup. */
+	private static final Duration LONGEST_LOOKUP = Duration.ofSeconds(30);
 
 	/**
 	 * Resolve all addresses of a host, from the hosts file or a name server. Blocks.
-	 * @return the addresses, empty if the host is unknown
+	 * @return the addresses, at least one
+	 * @throws UnknownHostException with the reason as its message
 	 */
-	List<InetAddress> find(String host) {
+	public List<InetAddress> find(String host) throws UnknownHostException {
 		HostsFileEntriesProvider file = HostsFileEntriesProvider.parser().parseSilently();
 		List<InetAddress> own = entries(file, host.toLowerCase(Locale.ROOT));
 		return own.isEmpty() ? ask(host) : own;
 	}
 
-	private List<InetAddress> ask(String host) {
+	private List<InetAddress> ask(String host) throws UnknownHostException {
+		// May read resolv.conf, which Netty would do on the event loop
+		DnsServerAddressStream nameServers = this.servers.get().nameServerAddressStream(host);
 		try (DnsNameResolver resolver = new DnsNameResolverBuilder(this.eventLoop)
 			.datagramChannelType(Epoll.isAvailable() ? EpollDatagramChannel.class : NioDatagramChannel.class)
-			.nameServerProvider(this.servers.get())
+			// A truncated response is requested again over TCP
+			.socketChannelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+			.nameServerProvider((name) -> nameServers.duplicate())
 			.resolveCache(NoopDnsCache.INSTANCE)
 			.cnameCache(NoopDnsCnameCache.INSTANCE)
 			.queryTimeoutMillis(TIMEOUT.toMillis())
 			.build()) {
-			Future<List<InetAddress>> answer = resolver.resolveAll(host).awaitUninterruptibly();
-			if (answer.isSuccess()) {
-				return answer.getNow();
+			Future<List<InetAddress>> answer = resolver.resolveAll(host);
+			if (!answer.awaitUninterruptibly(LONGEST_LOOKUP.toMillis())) {
+				throw new UnknownHostException("The lookup timed out");
 			}
-			logger.debug("DNS lookup of {} failed: {}", Printable.text(host), Printable.text(answer.cause()));
-			return List.of();
+			if (!answer.isSuccess()) {
+				throw new UnknownHostException(NestedExceptionUtils.getMostSpecificCause(answer.cause()).getMessage());
+			}
+			return answer.getNow();
 		}
 	}
 

@@ -2,102 +2,65 @@ package io.rpcnet.internal.net;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Arrays;
+import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollDatagramChannel;
-import io.netty.channel.socket.nio.NioDatagramChannel;
-import io.netty.handler.codec.dns.DatagramDnsQuery;
-import io.netty.handler.codec.dns.DatagramDnsQueryDecoder;
-import io.netty.handler.codec.dns.DatagramDnsResponse;
-import io.netty.handler.codec.dns.DatagramDnsResponseEncoder;
-import io.netty.handler.codec.dns.DefaultDnsRawRecord;
-import io.netty.handler.codec.dns.DnsQuestion;
-import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.handler.codec.dns.DnsResponseCode;
-import io.netty.handler.codec.dns.DnsSection;
-import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests for {@link UncachedNameResolver}, with a name server that learns a name late.
+ * Tests for {@link UncachedNameResolver}.
  */
 class UncachedNameResolverTests {
 
-	private static final byte[] ADDRESS = { 127, 0, 0, 7 };
+	private static final String NAME = "seed.rpcnet.invalid";
 
-	private final EventLoops loops = new EventLoops("names", 1);
-
-	private Channel server;
-
-	private volatile boolean known;
-
-	@BeforeEach
-	void start() {
-		this.server = new Bootstrap().group(this.loops.group())
-			.channel(Epoll.isAvailable() ? EpollDatagramChannel.class : NioDatagramChannel.class)
-			.handler(new ChannelInitializer<>() {
-
-				@Override
-				protected void initChannel(Channel channel) {
-					channel.pipeline()
-						.addLast(new DatagramDnsQueryDecoder(), new DatagramDnsResponseEncoder(), new NameServer());
-				}
-
-			})
-			.bind(InetAddress.getLoopbackAddress(), 0)
-			.syncUninterruptibly()
-			.channel();
-	}
+	private final TestNameServer server = new TestNameServer();
 
 	@AfterEach
 	void stop() {
-		this.loops.close();
+		this.server.close();
 	}
 
 	@Test
 	void nameThatAppearsIsFoundThoughTheJvmKeepsThatItIsUnknown() throws Exception {
-		UncachedNameResolver names = new UncachedNameResolver(this.loops.group().next(),
-				() -> new SingletonDnsServerAddressStreamProvider((InetSocketAddress) this.server.localAddress()));
-		try (AddressResolver resolver = new AddressResolver(names)) {
-			HostAndPort seed = HostAndPort.parse("seed.rpcnet.invalid:7946");
-			assertThatThrownBy(() -> resolver.resolve(seed).get(1, TimeUnit.MINUTES))
-				.hasMessageContaining("seed.rpcnet.invalid");
-			this.known = true;
+		try (AddressResolver resolver = new AddressResolver(this.server.resolver())) {
+			HostAndPort seed = new HostAndPort(NAME, 7946);
+			assertThatThrownBy(() -> resolver.resolve(seed).get(1, TimeUnit.MINUTES)).hasMessageContaining(NAME);
+			this.server.set(NAME, "127.0.0.7");
 			assertThat(resolver.resolve(seed).get(1, TimeUnit.MINUTES))
-				.containsExactly(new InetSocketAddress(InetAddress.getByAddress(ADDRESS), 7946));
+				.containsExactly(new InetSocketAddress("127.0.0.7", 7946));
 		}
 	}
 
-	private final class NameServer extends SimpleChannelInboundHandler<DatagramDnsQuery> {
+	@Test
+	void whenTheResponseIsTruncatedThenAllAddressesAreFoundOverTcp() throws Exception {
+		String[] addresses = IntStream.range(0, 1000)
+			.mapToObj((i) -> "127.1.%d.%d".formatted(i / 250, i % 250 + 1))
+			.toArray(String[]::new);
+		this.server.set(NAME, addresses);
+		assertThat(this.server.resolver().find(NAME)).extracting(InetAddress::getHostAddress)
+			.containsExactlyInAnyOrder(addresses);
+	}
 
-		@Override
-		protected void channelRead0(ChannelHandlerContext context, DatagramDnsQuery query) {
-			DnsQuestion question = query.recordAt(DnsSection.QUESTION);
-			DatagramDnsResponse response = new DatagramDnsResponse(query.recipient(), query.sender(), query.id());
-			response.addRecord(DnsSection.QUESTION, question);
-			if (!UncachedNameResolverTests.this.known) {
-				response.setCode(DnsResponseCode.NXDOMAIN);
-			}
-			else if (question.type().equals(DnsRecordType.A)) {
-				response.addRecord(DnsSection.ANSWER, new DefaultDnsRawRecord(question.name(), DnsRecordType.A, 1,
-						Unpooled.wrappedBuffer(Arrays.copyOf(ADDRESS, ADDRESS.length))));
-			}
-			context.writeAndFlush(response);
-		}
+	@Test
+	void whenTheNameHasNoAddressesThenTheLookupFails() {
+		this.server.set(NAME);
+		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(() -> this.server.resolver().find(NAME));
+	}
 
+	@Test
+	@Tag("whole")
+	void whenTheServerIsUnresponsiveThenTheFailureReportsATimeout() {
+		this.server.stopResponding();
+		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(() -> this.server.resolver().find(NAME))
+			.withMessageContaining("timed out");
 	}
 
 }
