@@ -104,7 +104,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 				this.properties.ssl().verifyHostNames(), (nodes instanceof DirectorNodes directors) ? directors : null,
 				attached);
 		return new NodeConnections(nodes,
-				(address, mimeType, trusted) -> connector.connect(address, mimeType, trusted)
+				(address, fixed, trusted) -> connector.connect(address, fixed, trusted)
 					.doOnNext((socket) -> RpcConnectionFactory.reportUnsent(socket, this.dropped)),
 				() -> shared, this.open, this.monitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE),
 				this.balancing);

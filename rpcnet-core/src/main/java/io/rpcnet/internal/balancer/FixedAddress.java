@@ -3,17 +3,29 @@ package io.rpcnet.internal.balancer;
 import java.util.List;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.net.HostAndPort;
 
 /**
  * The address of a server that exports a contract outside the cluster.
  *
- * @param address the address, as host:port
+ * @param address the address, as host:port, or as dns:host:port for all addresses of a
+ * name
  * @param dataMimeType the payload format that a connection to it announces
+ * @param resolvedFrom the DNS name that the address was found under, or null
  */
-public record FixedAddress(String address, String dataMimeType) {
+public record FixedAddress(String address, String dataMimeType, @Nullable String resolvedFrom) {
+
+	/** Return the name and port of a dns: address, or null for any other text. */
+	public static @Nullable HostAndPort dnsName(String address) {
+		// gRPC's form has three slashes. "dns:7000" has no name: it is a host and a port
+		String text = address.trim();
+		return text.startsWith("dns:") ? HostAndPort.parse(text.replaceFirst("dns:(///)?", "")) : null;
+	}
 
 	/** Return the server as a node that is always up. Only its address is known. */
 	Node toNode() {

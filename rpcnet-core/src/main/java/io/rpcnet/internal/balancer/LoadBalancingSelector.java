@@ -19,6 +19,7 @@ import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
@@ -316,7 +317,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * <p>
 	 * The time limit starts when this node has joined the cluster, or knows that it is
 	 * alone. Unless the limit is below the default, the call also waits for members that
-	 * are connected to for the first time, which takes long on a busy machine.
+	 * are connected to for the first time, which takes long on a busy machine, and for
+	 * DNS caches to return the successor of a server that has just ended.
 	 * @param tags the tags that it must have
 	 * @param refusing the ids of the nodes that have refused the call
 	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
@@ -379,8 +381,13 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	private Mono<Void> untilNoneIsExpected(Supplier<List<Mono<Void>>> coming) {
-		if (waitTime().compareTo(USUAL_WAIT) < 0 || isFixed()) {
+		if (waitTime().compareTo(USUAL_WAIT) < 0) {
 			return Mono.empty();
+		}
+		if (isFixed()) {
+			return Flux.defer(() -> Flux.fromStream(this.connections.names(this)))
+				.flatMap((name) -> Mono.delay(name.staleFor()))
+				.then();
 		}
 		return Mono.defer(() -> {
 			List<Mono<Void>> now = coming.get();
@@ -414,7 +421,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 				.among(directors);
 		}
 		NoNodeDiagnosis missing = new NoNodeDiagnosis(this.contract, waited, tags, this.candidates.obstacle(tags));
-		return isFixed() ? missing.among(this.addresses) : missing.among(this.connections, this::wants);
+		return isFixed() ? missing.among(this.addresses, this.connections.names(this))
+				: missing.among(this.connections, this::wants);
 	}
 
 }

@@ -3,8 +3,10 @@ package io.rpcnet.internal.balancer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,15 +30,19 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 	private static final int MAX_SHOWN = 3;
 
 	/** Explain why none of the fixed addresses can be called. */
-	RpcException among(List<FixedAddress> addresses) {
+	RpcException among(List<FixedAddress> addresses, Stream<DnsServers> names) {
 		List<String> tried = addresses.stream().map(FixedAddress::address).toList();
 		if (!this.tags.isEmpty()) {
 			return unavailable(
 					"No node for '%s' has the tags %s: the contract has fixed addresses, %s, which have no tags."
 						.formatted(this.contract.name(), this.tags.keySet(), tried));
 		}
+		String unresolved = names.map(DnsServers::obstacle)
+			.filter(Objects::nonNull)
+			.map(" "::concat)
+			.collect(Collectors.joining());
 		return unavailable("No connection for '%s' within %d ms: none of its fixed addresses is connected, %s.%s"
-			.formatted(this.contract.name(), this.waited.toMillis(), tried, last()));
+			.formatted(this.contract.name(), this.waited.toMillis(), tried, unresolved + last()));
 	}
 
 	/** Explain why no director can be called. */

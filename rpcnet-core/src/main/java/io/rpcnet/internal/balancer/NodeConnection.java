@@ -342,7 +342,7 @@ public final class NodeConnection {
 			this.backoff.ends();
 			logger.debug("Connection to {} is closed", name());
 			reconnect();
-			this.listener.lost();
+			this.listener.lost(this);
 		}
 	}
 
@@ -524,7 +524,7 @@ public final class NodeConnection {
 		}
 
 		/** The connection was lost. It is opened again unless it is retired. */
-		default void lost() {
+		default void lost(NodeConnection connection) {
 		}
 
 		/** The node might be about to fall silent. */

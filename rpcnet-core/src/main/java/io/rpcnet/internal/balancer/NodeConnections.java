@@ -2,6 +2,8 @@ package io.rpcnet.internal.balancer;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +38,7 @@ import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.net.Suspendable;
 
 /**
@@ -43,7 +46,8 @@ import io.rpcnet.internal.net.Suspendable;
  * <p>
  * They follow membership: a connection is opened as soon as a node exports a contract
  * that is called from here, and retired when the node is gone. Connections to the fixed
- * addresses of a contract stay open as long as the application runs.
+ * addresses of a contract stay open as long as the application runs, or as long as the
+ * name of a {@code dns:} address resolves to them.
  */
 public final class NodeConnections implements ClientConnections, Suspendable, AutoCloseable {
 
@@ -66,6 +70,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private final DirectorSpreader spreader = new DirectorSpreader(this.connections.values());
 
 	private final Map<FixedAddress, NodeConnection> fixed = new ConcurrentHashMap<>();
+
+	private final Map<FixedAddress, DnsServers> names = new ConcurrentHashMap<>();
 
 	/** All open sockets, including those of retired connections. */
 	private final Set<RSocket> sockets = ConcurrentHashMap.newKeySet();
@@ -100,8 +106,9 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	public NodeConnections(@Nullable ClusterMembership membership,
 			BiFunction<String, @Nullable String, Mono<RSocket>> connector, Supplier<EventLoops> loops,
 			OpenConnections open) {
-		this(membership, (address, mimeType, trusted) -> connector.apply(address, mimeType), loops, open,
-				(label) -> NodeMonitor.NONE, Balancing.PLAIN);
+		this(membership,
+				(address, fixed, trusted) -> connector.apply(address, (fixed != null) ? fixed.dataMimeType() : null),
+				loops, open, (label) -> NodeMonitor.NONE, Balancing.PLAIN);
 	}
 
 	/**
@@ -188,7 +195,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 			return;
 		}
 		if (selector.isFixed()) {
-			connectFixed(selector);
+			connectFixed();
 		}
 		else {
 			connectWanted(selector, callable(Objects.requireNonNull(this.seen)));
@@ -208,8 +215,45 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		}
 	}
 
-	private void connectFixed(LoadBalancingSelector selector) {
-		selector.candidates(selector.addresses().stream().map(this::connection).toList());
+	private synchronized void connectFixed() {
+		if (isClosed()) {
+			return;
+		}
+		Set<FixedAddress> unused = new HashSet<>(this.fixed.keySet());
+		this.selectors.stream().filter(LoadBalancingSelector::isFixed).forEach((selector) -> {
+			Map<String, FixedAddress> distinct = new LinkedHashMap<>();
+			selector.addresses()
+				.stream()
+				.flatMap(this::resolved)
+				.forEach((server) -> distinct.putIfAbsent(server.address(), server));
+			distinct.values().forEach(unused::remove);
+			selector.candidates(distinct.values().stream().map(this::connection).toList());
+		});
+		unused.stream().map(this.fixed::remove).filter(Objects::nonNull).forEach((removed) -> {
+			removed.retire();
+			removed.monitor().gone();
+		});
+	}
+
+	private Stream<FixedAddress> resolved(FixedAddress address) {
+		HostAndPort name = FixedAddress.dnsName(address.address());
+		return (name == null) ? Stream.of(address)
+				: this.names
+					.computeIfAbsent(address,
+							(added) -> new DnsServers(name, added.dataMimeType(), this.loops.get(), this::isConnected,
+									this::connectFixed))
+					.servers()
+					.stream();
+	}
+
+	private boolean isConnected(FixedAddress server) {
+		NodeConnection known = this.fixed.get(server);
+		return known != null && known.isUsable();
+	}
+
+	/** Return the servers of each {@code dns:} address of a contract. */
+	Stream<DnsServers> names(LoadBalancingSelector selector) {
+		return selector.addresses().stream().map(this.names::get).filter(Objects::nonNull);
 	}
 
 	/**
@@ -393,16 +437,16 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	private NodeConnection connection(FixedAddress fixedAddress) {
 		return this.fixed.computeIfAbsent(fixedAddress, (added) -> {
-			NodeConnection created = create(added.toNode(), added.dataMimeType());
+			NodeConnection created = create(added.toNode(), added);
 			created.start();
 			return created;
 		});
 	}
 
-	private NodeConnection create(Node node, @Nullable String dataMimeType) {
-		return new NodeConnection(node, (address) -> connect(node, address, dataMimeType),
+	private NodeConnection create(Node node, @Nullable FixedAddress fixedAddress) {
+		return new NodeConnection(node, (address) -> connect(node, address, fixedAddress),
 				this.loops.get().group().next(), this.listener, this.monitors.monitor(node.label()),
-				(dataMimeType != null) ? null : this.directors);
+				(fixedAddress != null) ? null : this.directors);
 	}
 
 	// A node that is excluded from one of its contracts gets the token only for the
@@ -415,11 +459,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 						&& selector.permits(names));
 	}
 
-	private Mono<RSocket> connect(Node node, String address, @Nullable String dataMimeType) {
+	private Mono<RSocket> connect(Node node, String address, @Nullable FixedAddress fixedAddress) {
 		if (this.directors != null) {
 			this.directors.refreshSoon();
 		}
-		return this.connector.connect(address, dataMimeType, (names) -> mayHaveToken(node, names))
+		return this.connector.connect(address, fixedAddress, (names) -> mayHaveToken(node, names))
 			.doOnNext((opened) -> {
 				this.open.opened();
 				this.sockets.add(opened);
@@ -443,7 +487,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		}
 		if (this.fixed.containsValue(ending)) {
 			this.fixed.replaceAll((address, known) -> (known == ending) ? successor.get() : known);
-			this.selectors.stream().filter(LoadBalancingSelector::isFixed).forEach(this::connectFixed);
+			connectFixed();
 			return true;
 		}
 		return false;
@@ -464,7 +508,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		}
 		this.suspended = false;
 		if (!this.closed) {
-			this.selectors.stream().filter(LoadBalancingSelector::isFixed).forEach(this::connectFixed);
+			connectFixed();
 			this.seen = null;
 			refresh();
 		}
@@ -491,6 +535,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		allConnections().forEach(NodeConnection::retire);
 		this.connections.clear();
 		this.fixed.clear();
+		this.names.values().forEach(DnsServers::close);
+		this.names.clear();
 		List<Mono<Void>> closing = this.sockets.stream().map(NodeConnections::close).toList();
 		if (!closing.isEmpty()) {
 			this.loops.get().closeAfter(Mono.when(closing));
@@ -534,7 +580,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		}
 
 		@Override
-		public void lost() {
+		public void lost(NodeConnection connection) {
+			NodeConnections.this.names.values().forEach((name) -> name.ended(connection.node()));
 			// One-way calls may have avoided the other directors
 			NodeConnections.this.countChange();
 			NodeConnections.this.changed.run();
@@ -550,6 +597,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 		@Override
 		public void drains(NodeConnection connection) {
+			NodeConnections.this.names.values().forEach((name) -> name.ended(connection.node()));
 			replace(connection, connection::afterDrain);
 		}
 

@@ -15,10 +15,10 @@ public interface NodeConnector {
 
 	/**
 	 * Open a connection.
-	 * @param fixedMimeType the payload format of a fixed address, or null for other nodes
+	 * @param fixed the fixed address, or null for other nodes
 	 * @param trusted tells by the names in its certificate whether the node may get the
 	 * application's token in SETUP
 	 */
-	Mono<RSocket> connect(String address, @Nullable String fixedMimeType, Predicate<List<String>> trusted);
+	Mono<RSocket> connect(String address, @Nullable FixedAddress fixed, Predicate<List<String>> trusted);
 
 }

@@ -41,6 +41,8 @@ public abstract class PollingMembership implements ClusterMembership, NodeRegist
 
 	private volatile Map<String, Node> nodes = Map.of();
 
+	private volatile long nextLook = System.nanoTime();
+
 	/**
 	 * Look for nodes now and then at intervals.
 	 */
@@ -54,13 +56,22 @@ public abstract class PollingMembership implements ClusterMembership, NodeRegist
 	 */
 	public final void refreshSoon() {
 		if (!this.looking.isDisposed() && this.asked.compareAndSet(false, true)) {
-			Schedulers.boundedElastic().schedule(this::look);
+			Schedulers.boundedElastic()
+				.schedule(this::look, Math.max(0, this.nextLook - System.nanoTime()), TimeUnit.NANOSECONDS);
 		}
 	}
 
+	/** Return how long {@link #refreshSoon()} waits after the last look has begun. */
+	Duration pause() {
+		return Duration.ZERO;
+	}
+
 	private synchronized void look() {
+		this.nextLook = System.nanoTime() + pause().toNanos();
 		this.asked.set(false);
-		refresh();
+		if (!this.looking.isDisposed()) {
+			refresh();
+		}
 	}
 
 	/**

@@ -19,8 +19,8 @@ import io.rpcnet.internal.settings.ConfigurableNames;
  * @param waitForWorker how long a call waits for a node, or null when that is not set
  * @param dataMimeType the payload format
  * @param tags the tags that the node must have
- * @param addresses fixed addresses of the contract, as host:port; empty to follow
- * membership
+ * @param addresses fixed addresses of the contract, as host:port or dns:host:port; empty
+ * to follow membership
  * @param methods the settings of single methods, by the name of the Java method
  * @param token the token of the contract's calls, or null for that of all contracts
  * @param serviceId the service that exports the contract, or null when that is not set
@@ -68,7 +68,7 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 
 	/** Return the fixed addresses of the contract; empty to follow membership. */
 	public List<FixedAddress> fixedAddresses() {
-		return this.addresses.stream().map((address) -> new FixedAddress(address, this.dataMimeType)).toList();
+		return this.addresses.stream().map((address) -> new FixedAddress(address, this.dataMimeType, null)).toList();
 	}
 
 }

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 
 import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.internal.balancer.FixedAddress;
 import io.rpcnet.internal.cluster.NodePropertiesReader;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
@@ -85,8 +88,7 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 						: common.waitForWorker(),
 				(set.dataMimeType() != null) ? format(set.dataMimeType(), path + ".data-mime-type")
 						: common.dataMimeType(),
-				tags(set.tags(), path),
-				addresses(set.addresses(), path + ".addresses").stream().map(HostAndPort::toString).distinct().toList(),
+				tags(set.tags(), path), servers(set.addresses(), path + ".addresses"),
 				methods(name, path + ".methods", methods, RelaxedNameSource.methodKeys(keys), set.methods()),
 				set.token(), set.serviceId(), set.port(), RetryPolicyReader.read(common.retry(), set, path),
 				set.peerIdentities());
@@ -152,18 +154,30 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 		return tags;
 	}
 
+	static List<String> servers(List<String> addresses, String key) {
+		return parse(addresses, key, (text) -> {
+			HostAndPort name = FixedAddress.dnsName(text);
+			return (name != null) ? "dns:" + name : Objects.toString(HostAndPort.parse(text), null);
+		}, "For all addresses of a name, write dns:host:port.").stream().distinct().toList();
+	}
+
 	/**
-	 * Read a list of addresses.
+	 * Read the addresses of directors.
 	 * @param key the property that has them, for messages
 	 * @throws InvalidConfigurationPropertyValueException if one is not {@code host:port}
 	 */
 	public static List<HostAndPort> addresses(List<String> addresses, String key) {
-		List<HostAndPort> read = new ArrayList<>();
+		return parse(addresses, key, HostAndPort::parse, "All addresses of the host are used, without 'dns:'.");
+	}
+
+	private static <T> List<T> parse(List<String> addresses, String key, Function<String, @Nullable T> parser,
+			String advice) {
+		List<T> read = new ArrayList<>();
 		for (String text : addresses) {
-			HostAndPort address = HostAndPort.parse(text);
+			T address = parser.apply(text);
 			if (address == null) {
 				throw new InvalidConfigurationPropertyValueException("%s[%d]".formatted(key, read.size()), text,
-						"Expected host:port, with an IPv6 host in brackets.");
+						"Expected host:port, with an IPv6 host in brackets. " + advice);
 			}
 			read.add(address);
 		}

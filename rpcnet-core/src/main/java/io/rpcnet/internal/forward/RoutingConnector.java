@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.DirectorNodes;
+import io.rpcnet.internal.balancer.FixedAddress;
 import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnector;
 
@@ -24,13 +25,14 @@ public record RoutingConnector(MemberConnector members, boolean verifyHostNames,
 		@Nullable AttachedWorkers attached) implements NodeConnector {
 
 	@Override
-	public Mono<RSocket> connect(String address, @Nullable String fixedMimeType, Predicate<List<String>> trusted) {
+	public Mono<RSocket> connect(String address, @Nullable FixedAddress fixed, Predicate<List<String>> trusted) {
 		Mono<RSocket> worker = (this.attached != null) ? this.attached.connect(address) : null;
 		if (worker != null) {
 			return worker;
 		}
-		if (fixedMimeType != null) {
-			return this.members.factory().connect(address, fixedMimeType, this.verifyHostNames);
+		if (fixed != null) {
+			return this.members.factory()
+				.connect(address, fixed.dataMimeType(), fixed.resolvedFrom(), this.verifyHostNames);
 		}
 		// Members may move to other hosts, so their host names are not verified
 		String host = (this.directors != null && this.verifyHostNames) ? this.directors.host(address) : null;

@@ -98,7 +98,9 @@ public final class TlsFailures {
 		}
 		// The JDK has no special exception for a wrong host name
 		return (message.startsWith("No subject alternative") || message.startsWith("No name matching"))
-				? "has a certificate for another host name, and 'rpcnet.client.ssl.verify-host-names' is true." : null;
+				? "has a certificate for another host name. The name is verified for a 'dns:' address, or if "
+						+ "'rpcnet.client.ssl.verify-host-names' is true."
+				: null;
 	}
 
 	static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {

@@ -222,7 +222,7 @@ class TlsTests {
 	}
 
 	private static Mono<RSocket> verified(String host, TestListener listener, TlsContext tls) {
-		return factory(tls).connect(host + ":" + listener.port(), "application/cbor", true);
+		return factory(tls).connect(host + ":" + listener.port(), "application/cbor", null, true);
 	}
 
 	private static RpcConnectionFactory factory(@Nullable TlsContext tls) {

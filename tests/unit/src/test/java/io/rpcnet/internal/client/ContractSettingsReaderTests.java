@@ -30,11 +30,13 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.internal.balancer.FixedAddress;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link ContractSettingsReader}. An interceptor records the calls and sends
@@ -230,14 +232,36 @@ class ContractSettingsReaderTests {
 				.containsExactly("a:1", "[::1]:2"));
 	}
 
+	@Test
+	void dnsAddressesAreNormalized() {
+		List<String> written = List.of("dns:a:1", " dns:///a:1", "dns:7000", "dns:dns:7000", "dns:[::1]:2");
+		assertThat(ContractSettingsReader.servers(written, "addresses")).containsExactly("dns:a:1", "dns:7000",
+				"dns:dns:7000", "dns:[::1]:2");
+	}
+
+	@Test
+	void hostMayBeNamedDns() {
+		assertThat(FixedAddress.dnsName("dns:7000")).isNull();
+		assertThat(FixedAddress.dnsName("dns:dns:7000")).hasToString("dns:7000");
+	}
+
+	@Test
+	void whenADirectorHasTheDnsPrefixThenTheMessageSaysToOmitIt() {
+		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class)
+			.isThrownBy(() -> ContractSettingsReader.addresses(List.of("dns:a:1"), "rpcnet.client.directors"))
+			.withMessageContainingAll("rpcnet.client.directors[0]", "without 'dns:'");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "timeout, 0s, zero", "wait-for-worker, -1s, zero", "methods.countAll.timeout, 0s, zero",
 			"tags.zone, 'a b', spaces", "methods.count.tags.zone, 'a=b', equals signs",
 			"data-mime-type, application/xml, 'application/cbor, application/json, application/protobuf'",
 			"data-mime-type, application/json;charset=latin1, UTF-8", "addresses[0], nowhere, host:port",
-			"addresses[0], ::1:80, host:port", "retry.max-attempts, 0, 1 or more",
-			"retry.budget-percent, 101, from 0 to 100", "retry.backoff, 0s, zero", "attempt-timeout, -1s, zero",
-			"methods.annotated.retry.max-attempts, 0, 1 or more", "methods.count.attempt-timeout, 1s, not idempotent" })
+			"addresses[0], ::1:80, host:port", "addresses[0], dns:orders, dns:host:port",
+			"addresses[0], dns://server/orders:1, dns:host:port", "addresses[0], dns:///7000, dns:host:port",
+			"retry.max-attempts, 0, 1 or more", "retry.budget-percent, 101, from 0 to 100", "retry.backoff, 0s, zero",
+			"attempt-timeout, -1s, zero", "methods.annotated.retry.max-attempts, 0, 1 or more",
+			"methods.count.attempt-timeout, 1s, not idempotent" })
 	void whenAValueIsImpossibleThenStartFailsWithItsFullKey(String key, String value, String reason) {
 		this.contextRunner.withPropertyValues("%s.%s=%s".formatted(COUNT, key, value))
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
