@@ -1,11 +1,11 @@
 package io.rpcnet.internal.balancer;
 
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.netty.util.NetUtil;
@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
 
-import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.EventLoops;
@@ -29,9 +28,7 @@ final class DnsServers extends PollingMembership {
 
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 
-	/**
-	 * How long a cache may hide the successor of a server: the TTL of kubeadm's CoreDNS.
-	 */
+	/** How long a DNS cache may hide the successor of a server. */
 	private static final Duration STALE = Duration.ofSeconds(30);
 
 	private final WarningThrottle warnings = new WarningThrottle(LoggerFactory.getLogger(DnsServers.class));
@@ -42,17 +39,17 @@ final class DnsServers extends PollingMembership {
 
 	private final EventLoops loops;
 
-	private final Predicate<FixedAddress> connected;
+	private final Supplier<Set<String>> connected;
 
 	private final Runnable changed;
 
-	private volatile Set<FixedAddress> servers = Set.of();
+	private volatile Set<String> addresses = Set.of();
 
 	private volatile @Nullable String obstacle;
 
 	private volatile long staleUntil = System.nanoTime();
 
-	DnsServers(HostAndPort name, String dataMimeType, EventLoops loops, Predicate<FixedAddress> connected,
+	DnsServers(HostAndPort name, String dataMimeType, EventLoops loops, Supplier<Set<String>> connected,
 			Runnable changed) {
 		this.name = name;
 		this.dataMimeType = dataMimeType;
@@ -66,7 +63,7 @@ final class DnsServers extends PollingMembership {
 	@Override
 	protected void refresh() {
 		try {
-			update(this.loops.resolveAll(this.name.host()).stream().map(this::server).collect(Collectors.toSet()));
+			update();
 			this.obstacle = null;
 		}
 		catch (UnknownHostException | RuntimeException ex) {
@@ -74,24 +71,22 @@ final class DnsServers extends PollingMembership {
 			this.obstacle = "The host name '%s' cannot be resolved: %s.".formatted(this.name.host(), reason);
 			this.warnings.warn("Cannot resolve dns:{}, so its last known addresses are kept: {}", this.name, reason);
 		}
-		if (this.servers.stream().noneMatch(this.connected)) {
+		if (Collections.disjoint(this.addresses, this.connected.get())) {
 			refreshSoon();
 		}
 	}
 
-	private FixedAddress server(InetAddress address) {
-		// Certificates and SNI have names without the dot of an absolute name
-		return new FixedAddress(new HostAndPort(NetUtil.toAddressString(address), this.name.port()).toString(),
-				this.dataMimeType, StringUtils.trimTrailingCharacter(this.name.host(), '.'));
-	}
-
-	private void update(Set<FixedAddress> found) {
+	private void update() throws UnknownHostException {
+		Set<String> found = new HashSet<>();
+		this.loops.resolveAll(this.name.host())
+			.forEach((ip) -> found.add(NetUtil.toSocketAddressString(NetUtil.toAddressString(ip), this.name.port())));
+		Set<String> usable = this.connected.get();
 		// A stale response may list only servers that are gone
-		Set<FixedAddress> next = found.stream().anyMatch(this.connected) ? found
-				: Stream.concat(found.stream(), this.servers.stream().filter(this.connected))
-					.collect(Collectors.toSet());
-		if (!next.equals(this.servers)) {
-			this.servers = next;
+		if (Collections.disjoint(found, usable)) {
+			this.addresses.stream().filter(usable::contains).forEach(found::add);
+		}
+		if (!found.equals(this.addresses)) {
+			this.addresses = found;
 			this.changed.run();
 		}
 	}
@@ -101,11 +96,9 @@ final class DnsServers extends PollingMembership {
 		return PAUSE;
 	}
 
-	/**
-	 * Look up the name soon, if it has the address of a server that drains or is lost.
-	 */
-	void ended(Node server) {
-		if (this.servers.stream().anyMatch((known) -> known.address().equals(server.rpcAddress()))) {
+	/** Look up the name soon if one of its servers drains or is lost. */
+	void ended(NodeConnection connection) {
+		if (this.addresses.contains(connection.node().id())) {
 			this.staleUntil = System.nanoTime() + STALE.toNanos();
 			refreshSoon();
 		}
@@ -116,8 +109,10 @@ final class DnsServers extends PollingMembership {
 		return Duration.ofNanos(Math.max(0, this.staleUntil - System.nanoTime()));
 	}
 
-	Set<FixedAddress> servers() {
-		return this.servers;
+	Stream<FixedAddress> servers() {
+		// Certificates and SNI have names without the dot of an absolute name
+		String host = StringUtils.trimTrailingCharacter(this.name.host(), '.');
+		return this.addresses.stream().map((address) -> new FixedAddress(address, this.dataMimeType, host));
 	}
 
 	/** Return why the last lookup has not succeeded, or null. */

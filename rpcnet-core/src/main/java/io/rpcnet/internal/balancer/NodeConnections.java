@@ -237,18 +237,22 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	private Stream<FixedAddress> resolved(FixedAddress address) {
 		HostAndPort name = FixedAddress.dnsName(address.address());
-		return (name == null) ? Stream.of(address)
-				: this.names
-					.computeIfAbsent(address,
-							(added) -> new DnsServers(name, added.dataMimeType(), this.loops.get(), this::isConnected,
-									this::connectFixed))
-					.servers()
-					.stream();
+		if (name == null) {
+			return Stream.of(address);
+		}
+		return this.names
+			.computeIfAbsent(address,
+					(added) -> new DnsServers(name, added.dataMimeType(), this.loops.get(), this::connectedFixed,
+							this::connectFixed))
+			.servers();
 	}
 
-	private boolean isConnected(FixedAddress server) {
-		NodeConnection known = this.fixed.get(server);
-		return known != null && known.isUsable();
+	private Set<String> connectedFixed() {
+		return this.fixed.values()
+			.stream()
+			.filter(NodeConnection::isUsable)
+			.map((connection) -> connection.node().id())
+			.collect(Collectors.toSet());
 	}
 
 	/** Return the servers of each {@code dns:} address of a contract. */
@@ -581,7 +585,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 		@Override
 		public void lost(NodeConnection connection) {
-			NodeConnections.this.names.values().forEach((name) -> name.ended(connection.node()));
+			NodeConnections.this.names.values().forEach((name) -> name.ended(connection));
 			// One-way calls may have avoided the other directors
 			NodeConnections.this.countChange();
 			NodeConnections.this.changed.run();
@@ -597,7 +601,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 		@Override
 		public void drains(NodeConnection connection) {
-			NodeConnections.this.names.values().forEach((name) -> name.ended(connection.node()));
+			NodeConnections.this.names.values().forEach((name) -> name.ended(connection));
 			replace(connection, connection::afterDrain);
 		}
 

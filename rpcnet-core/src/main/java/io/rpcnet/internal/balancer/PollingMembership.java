@@ -48,7 +48,7 @@ public abstract class PollingMembership implements ClusterMembership, NodeRegist
 	 */
 	protected final void begin(Duration interval) {
 		this.looking.update(Schedulers.boundedElastic()
-			.schedulePeriodically(this::look, 0, interval.toMillis(), TimeUnit.MILLISECONDS));
+			.schedulePeriodically(this::refreshSoon, 0, interval.toMillis(), TimeUnit.MILLISECONDS));
 	}
 
 	/**

@@ -1,0 +1,46 @@
+package io.rpcnet.internal.balancer;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.junit.jupiter.api.Test;
+
+import static io.rpcnet.Timeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests for {@link PollingMembership}.
+ */
+class PollingMembershipTests {
+
+	private static final Duration PAUSE = Duration.ofMillis(50);
+
+	private final AtomicInteger lookups = new AtomicInteger();
+
+	@Test
+	void periodicAndRequestedLookupsShareOneRateLimit() {
+		long began = System.nanoTime();
+		try (Eager membership = new Eager()) {
+			membership.begin(Duration.ofMillis(10));
+			await().atMost(SOON).until(() -> this.lookups.get() > 10);
+		}
+		assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(PAUSE.multipliedBy(10));
+	}
+
+	private final class Eager extends PollingMembership {
+
+		@Override
+		protected void refresh() {
+			PollingMembershipTests.this.lookups.incrementAndGet();
+			refreshSoon();
+		}
+
+		@Override
+		Duration pause() {
+			return PAUSE;
+		}
+
+	}
+
+}
