@@ -39,13 +39,13 @@ import org.springframework.util.unit.DataSize;
  * 'wait-for-worker', 'data-mime-type', 'attempt-timeout', 'retry.*' and 'token.*'
  * override the 'rpcnet.client.*' properties of the same name. The key 'tags.*' sets the
  * tags that a called node must have. The key 'addresses' restricts calls to a fixed list
- * of 'host:port', and cannot be combined with tags. The key 'peer-identities' restricts
- * calls to nodes whose certificate has one of the listed names. With Spring Cloud
- * discovery, 'service-id' names the service that exports the contract, and 'port' (7945
- * by default) is the RPC port of instances without 'rpcnet.port' in their metadata. The
- * key 'methods' is a map keyed by method name whose entries support 'timeout' (which
- * covers a whole stream), 'tags.*', 'attempt-timeout', 'retry.max-attempts' and
- * 'retry.backoff'.
+ * of 'host:port', or of 'dns:host:port' for all addresses of a name, and cannot be
+ * combined with tags. The key 'peer-identities' restricts calls to nodes whose
+ * certificate has one of the listed names. With Spring Cloud discovery, 'service-id'
+ * names the service that exports the contract, and 'port' (7945 by default) is the RPC
+ * port of instances without 'rpcnet.port' in their metadata. The key 'methods' is a map
+ * keyed by method name whose entries support 'timeout' (which covers a whole stream),
+ * 'tags.*', 'attempt-timeout', 'retry.max-attempts' and 'retry.backoff'.
  * @param token Source of the token that authenticates this application to members of the
  * cluster.
  * @param discovery Service discovery mechanism of typed clients: 'gossip' uses the
@@ -191,6 +191,7 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * entry. By default, any certificate from a trusted CA is accepted.
 	 * @param verifyHostNames Whether to verify that the certificate of a director, or of
 	 * a server at a fixed address, is valid for the host name in the configured address.
+	 * The name of a 'dns:' address is always verified.
 	 */
 	public record Ssl(@Nullable Boolean enabled, @Nullable String bundle, @DefaultValue List<String> peerIdentities,
 			boolean verifyHostNames) {
@@ -278,8 +279,9 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * @param tags Tags that a called node must have, as a map from tag name to value. An
 	 * individual call can override them.
 	 * @param addresses Fixed addresses of the servers of this contract, as a list of
-	 * 'host:port'. The servers do not have to be members of the cluster. If set, no other
-	 * nodes are called. Cannot be combined with tags.
+	 * 'host:port', or of 'dns:host:port' for all addresses of a name, which is resolved
+	 * again as servers change. The servers do not have to be members of the cluster. If
+	 * set, no other nodes are called. Cannot be combined with tags.
 	 * @param methods Client properties for individual methods, keyed by method name. Each
 	 * entry supports 'timeout', 'tags.*', 'retry.*' and 'attempt-timeout'. Case and
 	 * dashes in names are ignored.
