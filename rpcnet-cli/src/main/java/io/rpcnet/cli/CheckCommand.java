@@ -102,23 +102,21 @@ final class CheckCommand {
 		List<Json> clusters = views.get(1);
 		questions(views, calls, asked, answered).forEach(this::print);
 		ClusterQuestions.sharedContracts(clusters).forEach((note) -> this.session.terminal().say("! " + note));
-		if (nodes.stream().anyMatch(MissingViews::isClientWithoutListener)) {
-			this.session.terminal().say("! Clients without an RPC listener cannot be checked. Add --skip-clients.");
-		}
 		List<String> refusing = ClusterQuestions.refusing(nodes);
 		if (!refusing.isEmpty()) {
 			this.session.terminal()
 				.say(("! Access to %s through this node was denied, so the results do not cover all nodes. You need "
-						+ "the 'rpcnet:read' permission on each node. If this node is not a director, choose one with --to.")
+						+ "the 'rpcnet:read' permission on each node. Use this node's own certificate, or choose a director with --to.")
 					.formatted(String.join(", ", refusing)));
 		}
 	}
 
-	// A client without an RPC listener can never be queried
+	// A member without an RPC listener only makes calls, and can never be queried
 	private List<Json> selected(List<Json> entries) {
 		boolean skip = this.session.line().has("--skip-clients");
 		return entries.stream()
 			.filter((entry) -> !(skip && entry.at("node").at("role").text().equals("client")))
+			.filter((entry) -> !MissingViews.hasNoListener(entry))
 			.toList();
 	}
 

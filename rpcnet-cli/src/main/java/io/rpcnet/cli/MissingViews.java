@@ -44,20 +44,15 @@ final class MissingViews {
 		return sentences;
 	}
 
-	static boolean isClientWithoutListener(Json entry) {
-		return entry.at("node").at("role").text().equals("client") && entry.at("view").isNull()
-				&& entry.at("status").text().isEmpty();
+	static boolean hasNoListener(Json entry) {
+		return entry.at("view").isNull() && entry.at("status").text().isEmpty();
 	}
 
 	private static String reason(String status) {
 		if (CallFailedException.isRefusal(status)) {
 			return "access denied";
 		}
-		return switch (status) {
-			case "" -> "no RPC listener";
-			case "UNIMPLEMENTED" -> "older RpcNet version";
-			default -> "no response";
-		};
+		return status.equals("UNIMPLEMENTED") ? "older RpcNet version" : "no response";
 	}
 
 }

@@ -217,15 +217,15 @@ class ClusterCommandsTests {
 	}
 
 	@Test
-	void clientWithoutListenerIsUnknownUnlessClientsAreSkipped() {
+	void memberWithoutListenerIsNotChecked() {
 		try (StubCluster asked = new StubCluster((route, argument) -> switch (route) {
 			case "rpcnet.Health.health" -> "{}";
 			case "rpcnet.Node.views" -> """
-					[{"node": {"label": "worker-1"}, "view": {}}, {"node": {"label": "web", "role": "client"}}]""";
+					[{"node": {"label": "worker-1"}, "view": {}}, {"node": {"label": "web", "role": "client"}},
+					{"node": {"label": "batch", "role": "peer"}}]""";
 			default -> null;
 		})) {
-			assertThat(asked.run("check").out()).contains("Not checked (no RPC listener): web");
-			assertThat(asked.run("check").err()).contains("Add --skip-clients");
+			assertThat(asked.run("check").status()).isZero();
 			assertThat(asked.run("check", "--skip-clients").status()).isZero();
 		}
 	}
