@@ -2,7 +2,9 @@ package io.rpcnet.internal.security;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -94,7 +96,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 
 	// Development mode accepts tokens without being asked to, so they show no intention
 	private void warnOfNoRule(@Nullable String tokens) {
-		String reason = !this.settings.identities().isEmpty() ? "'rpcnet.security.identities' is set"
+		String reason = privilegedNames().findAny().isPresent() ? "'rpcnet.security.identities' is set"
 				: (tokens != null && !tokens.equals(TokenDecoders.DEVELOPMENT))
 						? "tokens from " + tokens + " are verified" : null;
 		if (reason != null) {
@@ -109,9 +111,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 			.stream()
 			.flatMap((certificate) -> certificate.alternativeNames().stream())
 			.toList();
-		List<String> shared = this.settings.identities()
-			.keySet()
-			.stream()
+		List<String> shared = privilegedNames()
 			.filter((name) -> own.stream().anyMatch(("DNS:" + name)::equalsIgnoreCase))
 			.toList();
 		if (!shared.isEmpty()) {
@@ -119,6 +119,12 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 					+ "contains. Every node with such a certificate has these permissions. Use a "
 					+ "name that only the caller's certificate contains", SecurityKeys.IDENTITIES, shared);
 		}
+	}
+
+	// Inspecting a node needs no access rule, and members may allow it to each other
+	private Stream<String> privilegedNames() {
+		Map<String, List<String>> identities = this.settings.identities();
+		return identities.keySet().stream().filter((name) -> !List.of("rpcnet:read").equals(identities.get(name)));
 	}
 
 }

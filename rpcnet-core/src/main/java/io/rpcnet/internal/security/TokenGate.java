@@ -13,6 +13,7 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.tls.CertificateNames;
@@ -150,7 +151,12 @@ public final class TokenGate implements CallGate {
 		}
 
 		/** Return the caller whose certificate a director has verified. */
-		private Caller forwarded(String names) {
+		private Caller forwarded(String route, String names) {
+			// Any node may ask for a caller with its own names: the connection proves
+			// them
+			if (Contract.isBuiltIn(route) && names.equals(certificateCaller().certificateNames())) {
+				return certificateCaller();
+			}
 			Settings now = TokenGate.this.settings;
 			if (now != this.forwardedSettings || !names.equals(this.forwardedNames)) {
 				this.forwardedSettings = now;
@@ -206,7 +212,8 @@ public final class TokenGate implements CallGate {
 				if (request.voucher() != null && TokenGate.this.attached) {
 					return admitVouched(route, rule, request.voucher());
 				}
-				return decide(route, rule, (request.caller() != null) ? forwarded(request.caller()) : Caller.NOBODY);
+				return decide(route, rule,
+						(request.caller() != null) ? forwarded(route, request.caller()) : Caller.NOBODY);
 			}
 			TokenCallers verifier = TokenGate.this.tokens;
 			if (verifier == null) {

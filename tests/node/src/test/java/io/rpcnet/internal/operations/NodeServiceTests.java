@@ -45,6 +45,7 @@ class NodeServiceTests {
 	private static final NodesExtension nodes = NodesExtension.withTls()
 		.properties("rpcnet.security.directors=director.example.com",
 				"rpcnet.security.identities.[director.example.com]=*",
+				"rpcnet.security.identities.[worker.example.com]=rpcnet:read",
 				"rpcnet.security.identities.[" + OPERATOR + "]=rpcnet:read,rpcnet:control",
 				"rpcnet.security.identities.[" + READER + "]=rpcnet:read");
 
@@ -74,8 +75,12 @@ class NodeServiceTests {
 	}
 
 	private static ConfigurableApplicationContext client(String certificate) throws Exception {
+		return client(certificate, director);
+	}
+
+	private static ConfigurableApplicationContext client(String certificate, ConfigurableApplicationContext node) {
 		return run(Client.class, certificate, certificate, "--rpcnet.cluster.enabled=false",
-				"--rpcnet.client.directors=" + director.getBean(RpcServer.class).advertisedAddress());
+				"--rpcnet.client.directors=" + node.getBean(RpcServer.class).advertisedAddress());
 	}
 
 	private static ConfigurableApplicationContext run(Class<?> application, String label, String certificate,
@@ -90,6 +95,16 @@ class NodeServiceTests {
 		assertThat(reader.views("node")).extracting((answer) -> answer.at("/view/node/label").asString())
 			.containsExactly("director", "worker-1", "worker-2");
 		assertThat(reader.view("node").at("/node/label").asString()).isEqualTo("director");
+	}
+
+	@Test
+	void workerAnswersForAllOnlyToACallerWithItsOwnNames() {
+		assertThat(client("worker.example.com", worker).getBean(Operations.class).views("node"))
+			.extracting((answer) -> answer.at("/view/node/label").asString())
+			.containsExactly("director", "worker-1", "worker-2");
+		assertThat(client(READER, worker).getBean(Operations.class).views("node"))
+			.extracting((answer) -> answer.path("status").asString())
+			.containsExactly("UNAUTHENTICATED", "", "UNAUTHENTICATED");
 	}
 
 	@Test

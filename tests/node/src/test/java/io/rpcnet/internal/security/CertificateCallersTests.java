@@ -89,6 +89,13 @@ class CertificateCallersTests {
 	}
 
 	@Test
+	void whenOwnCertificateMayOnlyInspectThenDoesNotWarn(CapturedOutput output) throws Exception {
+		start(GuardedApplication.class, this.certificates.node("server"),
+				"--rpcnet.security.identities.[localhost]=rpcnet:read");
+		assertThat(output).doesNotContain("grants permissions to", "'rpcnet.security.identities' is set");
+	}
+
+	@Test
 	@Tag("whole")
 	void withoutAnySettingMethodSecurityKnowsTheCertificate() throws Exception {
 		ConfigurableApplicationContext server = start(GuardedApplication.class, this.certificates.node("server"));
