@@ -12,6 +12,7 @@ alerting:
     - static_configs:
         - targets: ['alertmanager:9093']
 
+# If you run no directors, remove the jobs rpcnet_directors and balancer.
 # tag::jobs[]
 scrape_configs:
   - job_name: rpcnet_directors

@@ -177,7 +177,8 @@ spec:
           expr: |
             sum by (job, instance) (cluster_members{job=~"rpcnet_.*", role!="client"})
             < scalar(count(up{job=~"rpcnet_.*"} == 1 unless on (job, instance)
-              (rpc_connections{side="client"} unless on (job, instance) rpc_connections{side="server"})))
+              (rpc_connections{side="client"} unless on (job, instance) rpc_connections{side="server"})
+              unless on (job, instance) (rpc_connections unless on (job, instance) cluster_members)))
           for: 2m
           labels:
             severity: warning

@@ -90,20 +90,101 @@ tests:
               summary: "No worker serves shop.Payouts"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-contract-has-no-workers
 
-  - name: a cluster has no directors
+  - name: a healthy cluster without directors fires no alert, with a peer, a worker, a client and a server without gossip
     interval: 30s
     input_series:
-      - series: 'up{job="rpcnet_workers", instance="w1"}'
+      - series: 'up{job="rpcnet_service_orders", instance="o1"}'
+        values: '1x240'
+      - series: 'up{job="rpcnet_service_stock", instance="s1"}'
+        values: '1x240'
+      - series: 'up{job="rpcnet_service_web", instance="w1"}'
+        values: '1x240'
+      - series: 'up{job="rpcnet_service_prices", instance="p1"}'
+        values: '1x240'
+      - series: 'rpc_connections{job="rpcnet_service_orders", instance="o1", side="server"}'
+        values: '1x240'
+      - series: 'rpc_connections{job="rpcnet_service_stock", instance="s1", side="server"}'
+        values: '1x240'
+      - series: 'rpc_connections{job="rpcnet_service_prices", instance="p1", side="server"}'
+        values: '1x240'
+      - series: 'rpc_connections{job="rpcnet_service_orders", instance="o1", side="client"}'
+        values: '1x240'
+      - series: 'rpc_connections{job="rpcnet_service_web", instance="w1", side="client"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_orders", instance="o1", role="peer", state="up"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_orders", instance="o1", role="worker", state="up"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_orders", instance="o1", role="client", state="up"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_stock", instance="s1", role="peer", state="up"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_stock", instance="s1", role="worker", state="up"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_stock", instance="s1", role="client", state="up"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_web", instance="w1", role="peer", state="up"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_web", instance="w1", role="worker", state="up"}'
+        values: '1x240'
+      - series: 'cluster_members{job="rpcnet_service_web", instance="w1", role="client", state="up"}'
+        values: '1x240'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_orders", instance="o1"}'
+        values: '2x240'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_stock", instance="s1"}'
+        values: '2x240'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_web", instance="w1"}'
+        values: '2x240'
+      - series: 'cluster_contract_workers{job="rpcnet_service_orders", instance="o1", service="shop.Stock"}'
+        values: '1x240'
+      - series: 'cluster_partitioned{job="rpcnet_service_orders", instance="o1"}'
+        values: '0x240'
+      - series: 'rpc_requests_total{job="rpcnet_service_orders", instance="o1", side="client"}'
+        values: '0+100x240'
+      - series: 'rpc_requests_total{job="rpcnet_service_stock", instance="s1", side="server"}'
+        values: '0+100x240'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS[2h])
+        eval_time: 2h
+        exp_samples: []
+
+  - name: services without directors do not see each other, beside a server without gossip
+    interval: 30s
+    input_series:
+      - series: 'up{job="rpcnet_service_orders", instance="o1"}'
         values: '1x40'
+      - series: 'rpc_connections{job="rpcnet_service_orders", instance="o1", side="server"}'
+        values: '1x40'
+      - series: 'up{job="rpcnet_service_stock", instance="s1"}'
+        values: '1x40'
+      - series: 'rpc_connections{job="rpcnet_service_stock", instance="s1", side="server"}'
+        values: '1x40'
+      - series: 'up{job="rpcnet_service_prices", instance="p1"}'
+        values: '1x40'
+      - series: 'rpc_connections{job="rpcnet_service_prices", instance="p1", side="server"}'
+        values: '1x40'
+      - series: 'cluster_members{job="rpcnet_service_orders", instance="o1", role="peer", state="up"}'
+        values: '1x40'
+      - series: 'cluster_members{job="rpcnet_service_stock", instance="s1", role="peer", state="up"}'
+        values: '2x40'
     alert_rule_test:
-      - alertname: LowWorkerCount
-        eval_time: 8m
+      - alertname: ClusterSplit
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { job: rpcnet_service_orders, instance: o1, severity: warning }
+            exp_annotations:
+              summary: "o1 sees only 1 cluster members, but more nodes are running"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#nodes-do-not-find-each-other
 
   - name: all directors have disappeared from service discovery
     interval: 30s
     input_series:
       - series: 'up{job="rpcnet_directors", instance="d1"}'
         values: '1x4 stale'
+      - series: 'up{job="rpcnet_service_orders", instance="o1"}'
+        values: '1x240'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_orders", instance="o1"}'
+        values: '3x240'
     alert_rule_test:
       - alertname: LowWorkerCount
         eval_time: 2h
