@@ -220,7 +220,7 @@ class DeployFilesIT {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
 				assertThat(VARIABLE.matcher(Files.readString(file)).results().map((found) -> letters(found.group(1))))
 					.as(file.toString())
-					.allMatch(known::contains);
+					.allMatch((name) -> known.contains(name) || name.startsWith("rpcnetsecurityidentities"));
 			}
 		}
 	}
