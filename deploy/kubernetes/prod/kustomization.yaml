@@ -14,6 +14,7 @@ resources:
 # components:
 #   - ../components/keda      # or adapter: also scale by request rate
 #   - ../components/outside   # external callers
+#   - ../components/callers   # a separate CA for external callers
 #   - ../components/http      # calls over HTTP
 #   - ../components/external-secrets # or secrets-store: certificates from a secret store, without cert-manager
 images:
