@@ -19,6 +19,10 @@ replacements:
         options: { delimiter: "-", index: 0 }
       - select: { kind: Certificate, name: application }
         fieldPaths: [spec.dnsNames.0, metadata.name]
+      - select: { kind: Service, name: application }
+        fieldPaths:
+          - spec.selector.[app.kubernetes.io/name]
+          - metadata.name
       - select: { kind: PodDisruptionBudget, name: application }
         fieldPaths:
           - spec.selector.matchLabels.[app.kubernetes.io/name]
