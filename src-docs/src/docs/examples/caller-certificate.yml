@@ -1,10 +1,10 @@
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
-  name: caller
+  name: till
   namespace: rpcnet
 spec:
-  secretName: caller
-  dnsNames: [caller]
+  secretName: till
+  dnsNames: [till]
   issuerRef:
-    name: rpcnet-ca
+    name: rpcnet-callers

@@ -13,5 +13,5 @@ patches:
             containers:
               - name: node
                 env:
-                  - name: SPRING_APPLICATION_JSON # lets 'rpcnet check' on a director see this service
-                    value: '{"rpcnet.security.identities[rpcnet-director]": "rpcnet:read"}'
+                  - name: SPRING_APPLICATION_JSON # for keys that a variable name cannot express
+                    value: '{"rpcnet.security.identities[web-shop]": "greetings:read"}'

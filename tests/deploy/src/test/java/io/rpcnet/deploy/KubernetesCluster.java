@@ -118,7 +118,7 @@ final class KubernetesCluster implements BeforeAllCallback, TestExecutionExcepti
 	void deploy(String overlay, String commands) throws Exception {
 		if (sh("kubectl get namespaces -l overlay=%s -o name", overlay).isEmpty()) {
 			sh("kubectl delete namespace rpcnet --ignore-not-found\n" + commands);
-			kubectl("apply -f src-docs/src/docs/examples/caller-certificate.yml");
+			kubectl("apply -f %s/caller.yaml", FILES);
 			sh("kubectl label namespace rpcnet overlay=" + overlay);
 		}
 	}

@@ -72,7 +72,7 @@ class KustomizeIT {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dev", "prod", "../../sample-greeter/kubernetes" })
+	@ValueSource(strings = { "cluster", "dev", "prod", "../../sample-greeter/kubernetes" })
 	void overlayHasNothingThatKubernetesDoesNotKnow(String overlay) throws Exception {
 		assertThat(DeployFilesIT.resources(render(KUBERNETES.resolve(overlay)).stream())).hasSizeGreaterThan(1)
 			.allSatisfy((resource) -> DeployFilesIT.requireKnown(resource, resource.getKind()));
@@ -111,6 +111,48 @@ class KustomizeIT {
 		assertThat(DeployFilesIT.certificate(documents.stream(), "greeter"))
 			.containsEntry("secretName", "greeter-certificate")
 			.containsEntry("dnsNames", List.of("greeter", "localhost"));
+	}
+
+	@Test
+	void clusterHasOnlyWhatServicesShare() throws Exception {
+		assertThat(render(KUBERNETES.resolve("cluster")))
+			.extracting(
+					(document) -> document.get("kind") + " " + DeployFilesIT.map(document.get("metadata")).get("name"))
+			.containsExactlyInAnyOrder("Namespace rpcnet", "Service rpcnet-nodes", "Issuer rpcnet-self-signed",
+					"Certificate rpcnet-ca", "Issuer rpcnet-ca", "ConfigMap rpcnet-trust", "NetworkPolicy rpcnet-nodes",
+					"NetworkPolicy rpcnet-clients", "PodMonitor rpcnet", "PrometheusRule rpcnet");
+	}
+
+	@Test
+	void componentsOfAServiceFollowItsName() throws Exception {
+		Path overlay = this.directory.toRealPath();
+		Files.writeString(overlay.resolve("kustomization.yaml"),
+				Files.readString(Path.of("../../src-docs/src/docs/examples/kubernetes-overlay.yml"))
+					.replace("components:",
+							"components:\n  - ../../deploy/kubernetes/components/headless\n"
+									+ "  - ../../deploy/kubernetes/components/callers")
+					.replace("../../deploy/kubernetes", overlay.relativize(KUBERNETES).toString()));
+		List<Map<String, Object>> documents = render(overlay);
+		assertThat(documents.toString()).doesNotContain("application")
+			.contains("clusterIP=None", "RPCNET_SECURITY_IDENTITIES_LOCALHOST");
+		assertOnlyTheRpcPortTrustsCallers(documents, "greeter");
+	}
+
+	@Test
+	void onlyDirectorsTrustExternalCallers() throws Exception {
+		List<Map<String, Object>> documents = renderWith("callers");
+		assertOnlyTheRpcPortTrustsCallers(documents, "rpcnet-director");
+		assertThat(deployment(documents, "rpcnet-worker").toString()).doesNotContain("callers");
+	}
+
+	private static void assertOnlyTheRpcPortTrustsCallers(List<Map<String, Object>> documents, String name) {
+		assertThat(DeployFilesIT.resources(documents.stream()))
+			.allSatisfy((resource) -> DeployFilesIT.requireKnown(resource, resource.getKind()));
+		assertThat(deployment(documents, name).getTemplate().getSpec().getContainers().get(0).getEnv())
+			.extracting((variable) -> variable.getName() + "=" + variable.getValue())
+			.filteredOn((variable) -> variable.contains("_SSL_BUNDLE="))
+			.containsExactlyInAnyOrder("RPCNET_SERVER_SSL_BUNDLE=callers", "RPCNET_CLUSTER_SSL_BUNDLE=node",
+					"RPCNET_CLIENT_SSL_BUNDLE=node");
 	}
 
 	@Test
