@@ -27,8 +27,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Makes 50 {@link SteadyCalls} a second to the directors' Service. It is a separate
- * process, because only the cluster's network namespace has a route to the Service.
+ * Makes 50 {@link SteadyCalls} a second, by default to the directors' Service. It is a
+ * separate process, because only the cluster's network namespace has a route to pods and
+ * Services.
  */
 public final class ExternalCaller implements AutoCloseable {
 
@@ -42,18 +43,23 @@ public final class ExternalCaller implements AutoCloseable {
 
 	private final Path log;
 
+	ExternalCaller(KubernetesCluster cluster, Calls calls) throws Exception {
+		this(cluster, calls, "--rpcnet.client.directors=" + KubernetesCluster.DIRECTORS);
+	}
+
 	/**
 	 * Start the process, and wait until its calls succeed.
+	 * @param discovery the property with which the caller finds its servers
 	 */
-	ExternalCaller(KubernetesCluster cluster, Calls calls) throws Exception {
+	ExternalCaller(KubernetesCluster cluster, Calls calls, String discovery) throws Exception {
 		Path key = cluster.copyOfSecret("caller");
 		this.log = key.resolve("caller.log");
 		String bundle = "--spring.ssl.bundle.pem.caller.";
 		this.process = cluster
 			.command(KubernetesCluster.JAVA, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
 					System.getProperty("java.class.path"), ExternalCaller.class.getName(), calls.name(),
-					"--rpcnet.node.role=client", "--rpcnet.client.directors=" + KubernetesCluster.DIRECTORS,
-					"--rpcnet.client.ssl.bundle=caller", "--rpcnet.client.ssl.verify-host-names=true",
+					"--rpcnet.node.role=client", discovery, "--rpcnet.client.ssl.bundle=caller",
+					"--rpcnet.client.ssl.verify-host-names=true",
 					bundle + "keystore.certificate=file:" + key.resolve("tls.crt"),
 					bundle + "keystore.private-key=file:" + key.resolve("tls.key"),
 					bundle + "truststore.certificate=file:" + key.resolve("ca.crt"))
@@ -124,7 +130,11 @@ public final class ExternalCaller implements AutoCloseable {
 		IDEMPOTENT(CountingClient.class,
 				(client) -> (number) -> client.getBean(CountingClient.WordCount.class).count(SteadyCalls.TEXT)),
 
-		GREETINGS(GreeterClient.class, (client) -> (number) -> client.getBean(Greeter.class).greet("Ada"));
+		GREETINGS(GreeterClient.class, (client) -> (number) -> client.getBean(Greeter.class).greet("Ada")),
+
+		GREETINGS_AND_COUNTS(TwoServicesClient.class,
+				(client) -> (number) -> (number % 2 == 0) ? client.getBean(Greeter.class).greet("Ada")
+						: client.getBean(SteadyCalls.WordCount.class).count(SteadyCalls.TEXT));
 
 		private final Class<?> application;
 
@@ -148,6 +158,13 @@ public final class ExternalCaller implements AutoCloseable {
 	@EnableAutoConfiguration
 	@ImportRpcClients(types = Greeter.class)
 	static class GreeterClient {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@ImportRpcClients(types = { Greeter.class, SteadyCalls.WordCount.class })
+	static class TwoServicesClient {
 
 	}
 
