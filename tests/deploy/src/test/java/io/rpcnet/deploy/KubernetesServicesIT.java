@@ -67,6 +67,35 @@ class KubernetesServicesIT {
 	}
 
 	@Test
+	void headlessServiceIsScaledAndUpdatedWithoutLosingACall() throws Exception {
+		apply("greeter", "sample-greeter", "headless");
+		cluster.awaitPods("greeter", 1);
+		try (ExternalCaller caller = new ExternalCaller(cluster, Calls.GREETINGS,
+				"--rpcnet.client.contracts.[demo.Greeter].addresses=dns:greeter:8080")) {
+			cluster.kubectl("scale deployment/greeter --replicas=2");
+			awaitCallsOnEachGreeter(2);
+			cluster.kubectl("scale deployment/greeter --replicas=1");
+			cluster.awaitPods("greeter", 1);
+			List<String> old = cluster.pods("greeter");
+			cluster.kubectl("rollout restart deployment/greeter");
+			awaitCallsOnEachGreeter(1);
+			assertThat(cluster.pods("greeter")).doesNotContainAnyElementsOf(old);
+			caller.assertNoCallFailed();
+		}
+	}
+
+	private static void awaitCallsOnEachGreeter(int replicas) throws Exception {
+		cluster.awaitPods("greeter", replicas);
+		for (String pod : cluster.pods("greeter")) {
+			cluster.eventually()
+				.untilAsserted(() -> assertThat(cluster
+					.sh("kubectl get --raw /api/v1/namespaces/rpcnet/pods/%s:9090/proxy/actuator/prometheus", pod))
+					.containsPattern("rpc_requests_total\\{.*demo.Greeter")
+					.doesNotContain("cluster_members"));
+		}
+	}
+
+	@Test
 	void externalCallersMayCallButNotGossip() throws Exception {
 		apply("greeter", "sample-greeter", "callers");
 		Path directory = cluster.directory();
