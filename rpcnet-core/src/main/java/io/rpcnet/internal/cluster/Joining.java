@@ -18,8 +18,8 @@ public interface Joining {
 
 	/**
 	 * Return a future for the outcome of joining.
-	 * @return completes when another member is found or no seed answers, whichever is
-	 * first
+	 * @return completes when the members that a seed has listed are known, or no seed
+	 * responds
 	 */
 	CompletionStage<Void> decided();
 

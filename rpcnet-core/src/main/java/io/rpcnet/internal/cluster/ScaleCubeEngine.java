@@ -134,11 +134,14 @@ final class ScaleCubeEngine {
 	}
 
 	/**
-	 * Return a future that completes when another member is found, or none is to be
-	 * expected.
+	 * Return a future that completes when the members that a seed has listed are known,
+	 * or no member is to be expected.
 	 */
 	CompletionStage<Void> decided() {
-		return (this.joiner != null) ? this.joiner.decided() : CompletableFuture.completedFuture(null);
+		ScaleCubeProtocol protocol = this.protocol;
+		return (this.joiner != null && protocol != null)
+				? this.joiner.decided().thenCompose((found) -> protocol.listedMembersKnown().toFuture())
+				: CompletableFuture.completedFuture(null);
 	}
 
 	/**

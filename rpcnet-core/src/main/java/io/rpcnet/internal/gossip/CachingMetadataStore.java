@@ -15,6 +15,7 @@ import io.scalecube.cluster.metadata.MetadataStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.internal.log.Printable;
@@ -83,6 +84,26 @@ final class CachingMetadataStore implements MetadataStore {
 	private Duration jitter() {
 		long most = 2 * SPACING.toMillis() * this.strangers.size();
 		return Duration.ofMillis(ThreadLocalRandom.current().nextLong(most + 1));
+	}
+
+	/**
+	 * Request the metadata of a new member without further delay, because it has
+	 * connected to this node. All members do so when this node joins.
+	 */
+	void expedite(String address) {
+		this.strangers.entrySet()
+			.stream()
+			.filter((stranger) -> stranger.getKey().address().equals(address))
+			.map((stranger) -> stranger.getValue().connected)
+			.toList()
+			.forEach(Sinks.Empty::tryEmitEmpty);
+	}
+
+	/**
+	 * Return a signal for the end of the first requests that are pending now.
+	 */
+	Mono<Void> firstRequests() {
+		return Mono.when(this.strangers.values().stream().map((first) -> first.response.onErrorComplete()).toList());
 	}
 
 	private void ask(Member member) {
@@ -168,12 +189,16 @@ final class CachingMetadataStore implements MetadataStore {
 	 */
 	private final class FirstRequest {
 
+		private final Sinks.Empty<Void> connected = Sinks.empty();
+
 		private final Mono<ByteBuffer> response;
 
 		private boolean outdated;
 
 		private FirstRequest(Member member) {
 			this.response = Mono.delay(jitter(), CachingMetadataStore.this.engine)
+				.then()
+				.or(this.connected.asMono())
 				.then(Mono.defer(() -> send(member)))
 				.retry(1)
 				.doOnNext((metadata) -> refreshIfOutdated(member))

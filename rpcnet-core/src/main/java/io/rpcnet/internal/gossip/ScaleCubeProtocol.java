@@ -242,16 +242,30 @@ public final class ScaleCubeProtocol {
 		this.rounds.repeat(task);
 	}
 
+	/**
+	 * Return a signal for when each member that is listed so far has sent its metadata,
+	 * or has failed to.
+	 */
+	public Mono<Void> listedMembersKnown() {
+		return Mono.defer(this.metadata::firstRequests).subscribeOn(this.engine).onErrorComplete();
+	}
+
 	private void received(Message message) {
+		String qualifier = message.qualifier();
+		boolean memberList = MembershipProtocolImpl.SYNC_ACK.equals(qualifier);
 		// A member that cannot hear this node has removed it, but keeps sending it SYNC
-		if (!MembershipProtocolImpl.SYNC.equals(message.qualifier())) {
+		if (!MembershipProtocolImpl.SYNC.equals(qualifier)) {
 			this.liveness.recordMessage(message.sender());
 		}
-		if (FailureDetectorImpl.PING_ACK.equals(message.qualifier())) {
+		if (FailureDetectorImpl.PING_ACK.equals(qualifier)) {
 			this.liveness.recordResponse(message.sender());
 		}
-		if (MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier()) && this.rounds.current() < this.settled) {
+		if (memberList && this.rounds.current() < this.settled) {
 			this.throttle.remember(message);
+		}
+		if (memberList || MetadataStoreImpl.GET_METADATA_REQ.equals(qualifier)) {
+			// After the engine has handled the message
+			Rounds.unlessClosed(() -> this.engine.schedule(() -> this.metadata.expedite(message.sender())));
 		}
 	}
 

@@ -91,6 +91,15 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	void newMemberKnowsAllOthersBeforeItsCallsStopWaiting(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		SimulatedMember member = cluster.join();
+		assertThat(report("A new member knows all others", cluster.await("the join", member::hasJoined)))
+			.isLessThanOrEqualTo(Duration.ofSeconds(2));
+		assertThat(member.view()).hasSize(MEMBERS + 1);
+	}
+
+	@Simulation
 	void changeRightAfterJoiningReachesAllMembers(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.ALL_SEEDS);
 		for (int millis : new int[] { 0, 10, 50, 100, 200, 400 }) {

@@ -87,6 +87,11 @@ final class SimulatedMember {
 		return this.membership.nodes().all();
 	}
 
+	/** Return whether calls no longer wait for this member to join. */
+	boolean hasJoined() {
+		return this.membership.decided().toCompletableFuture().isDone();
+	}
+
 	long suspicions() {
 		return this.membership.suspicions();
 	}
