@@ -332,9 +332,10 @@ class ScaleCubeMembershipTests {
 	void whenPortIsTakenAndAnyWillDoThenTakesAFreeOne() {
 		TestMember a = start("a");
 		InetSocketAddress taken = new InetSocketAddress("127.0.0.1", a.port());
-		ScaleCubeEngine engine = new ScaleCubeEngine(new MembershipSettings(taken, true, null, null, List.of(),
-				List::of, (bound) -> List.of(), ClusterProperties.Startup.LAZY, Duration.ofSeconds(30), "rpcnet", null),
-				new NodeCodec());
+		ScaleCubeEngine engine = new ScaleCubeEngine(
+				new MembershipSettings(taken, true, null, null, List.of(), List::of, (bound) -> List.of(),
+						ClusterProperties.Startup.LAZY, Duration.ofSeconds(30), "rpcnet", null),
+				new NodeCodec(), (known) -> new GossipTransport(new GossipCodec(), null, known));
 		assertThat(engine.port()).isPositive().isNotEqualTo(a.port());
 		engine.close();
 	}
