@@ -97,9 +97,8 @@ final class HandlerPool implements Scheduler {
 			}
 			admitted = this.queue.offer(task, now);
 			this.stalled.check();
-			// The thread is this one, so the task cannot run before it has been counted
-			if (lent != null && lent.isCurrent() && this.queue.peek() == task && handOver(task)) {
-				this.queue.start();
+			if (lent != null) {
+				startOnLentThread();
 			}
 			chosen = (this.queue.isShort() && EventLoops.deferToEndOfRead(this.wakeOne)) ? null : chooseThread();
 		}
@@ -122,8 +121,20 @@ final class HandlerPool implements Scheduler {
 		return task.lent != null && task.lent.offer(() -> runOnLentThread(task));
 	}
 
+	// Saves waking a thread of the pool that would only hand the task over
+	private void startOnLentThread() {
+		PoolTask next = this.disposed ? null : this.queue.peek();
+		if (next != null && handOver(next)) {
+			this.queue.start();
+		}
+	}
+
 	private void runOnLentThread(PoolTask task) {
-		long started = System.nanoTime();
+		long started;
+		// Waits until the thread that has handed the task over has also counted it
+		synchronized (this) {
+			started = System.nanoTime();
+		}
 		runSafely(task::run);
 		long now = System.nanoTime();
 		List<PoolTask.Sheddable> late = new ArrayList<>();
@@ -134,6 +145,7 @@ final class HandlerPool implements Scheduler {
 		PoolThread chosen;
 		synchronized (this) {
 			this.queue.release(task);
+			startOnLentThread();
 			chosen = this.disposed ? null : chooseThread();
 		}
 		wake(chosen);

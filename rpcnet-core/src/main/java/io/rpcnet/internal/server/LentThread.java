@@ -93,7 +93,7 @@ public final class LentThread {
 		return this.reserved;
 	}
 
-	boolean isCurrent() {
+	private boolean isCurrent() {
 		return Thread.currentThread() == this.thread;
 	}
 
