@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
@@ -47,6 +48,8 @@ final class CachingMetadataStore implements MetadataStore {
 
 	private final Scheduler engine;
 
+	private final Predicate<Member> left;
+
 	private final Consumer<MembershipEvent> listener;
 
 	private final WarningThrottle warnings = new WarningThrottle(logger);
@@ -60,11 +63,15 @@ final class CachingMetadataStore implements MetadataStore {
 	 * Create a store.
 	 * @param store stores the metadata, and requests it without retries
 	 * @param engine the thread of the engine
+	 * @param left tests whether a new member has left again, so that its request must
+	 * fail
 	 * @param listener receives changes of members
 	 */
-	CachingMetadataStore(MetadataStore store, Scheduler engine, Consumer<MembershipEvent> listener) {
+	CachingMetadataStore(MetadataStore store, Scheduler engine, Predicate<Member> left,
+			Consumer<MembershipEvent> listener) {
 		this.store = store;
 		this.engine = engine;
+		this.left = left;
 		this.listener = listener;
 	}
 
@@ -201,8 +208,11 @@ final class CachingMetadataStore implements MetadataStore {
 				.or(this.connected.asMono())
 				.then(Mono.defer(() -> send(member)))
 				.retry(1)
-				.doOnNext((metadata) -> refreshIfOutdated(member))
+				.onErrorComplete((ex) -> CachingMetadataStore.this.left.test(member))
 				.doOnError((ex) -> warn(member, ex))
+				.filter((metadata) -> !CachingMetadataStore.this.left.test(member))
+				.single()
+				.doOnNext((metadata) -> refreshIfOutdated(member))
 				.doOnTerminate(() -> CachingMetadataStore.this.strangers.remove(member))
 				.cache();
 		}

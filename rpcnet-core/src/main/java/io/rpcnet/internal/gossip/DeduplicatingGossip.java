@@ -1,5 +1,8 @@
 package io.rpcnet.internal.gossip;
 
+import java.util.function.Predicate;
+
+import io.scalecube.cluster.Member;
 import io.scalecube.cluster.gossip.GossipProtocol;
 import io.scalecube.cluster.transport.api.Message;
 import reactor.core.publisher.Flux;
@@ -13,9 +16,11 @@ import reactor.core.publisher.Mono;
  * @param gossip the engine's gossip protocol
  * @param throttle remembers the records that are being gossiped
  * @param timer runs the periods of the gossip protocol
+ * @param left tests whether a node has left before it could join; gossip about it is only
+ * passed on
  */
-record DeduplicatingGossip(GossipProtocol gossip, GossipThrottle throttle,
-		GossipTimer timer) implements GossipProtocol {
+record DeduplicatingGossip(GossipProtocol gossip, GossipThrottle throttle, GossipTimer timer,
+		Predicate<Member> left) implements GossipProtocol {
 
 	@Override
 	public void start() {
@@ -32,7 +37,7 @@ record DeduplicatingGossip(GossipProtocol gossip, GossipThrottle throttle,
 		return this.gossip.listen().doOnNext((message) -> {
 			this.throttle.remember(message);
 			this.timer.wake();
-		});
+		}).filter((message) -> MembershipRecords.of(message).members().stream().noneMatch(this.left));
 	}
 
 	@Override

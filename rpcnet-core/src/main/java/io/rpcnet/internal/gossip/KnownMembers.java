@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A member never changes its address. Its incarnation rises by one each time that it
  * changes or refutes a suspicion; a record with a much higher one could have the member
  * removed, as the member could not refute it. A stranger, which is a node that has not
- * joined yet, is only accepted as alive: the engine then asks it directly, and only a
- * limited number at a time. Repetitions within a second are dropped.
+ * joined yet, is not accepted as suspected. If it is alive, the engine asks it directly,
+ * and only a limited number at a time. If it is leaving, it no longer joins. Repetitions
+ * within a second are dropped.
  * <p>
  * Thread-safe.
  */
@@ -126,6 +127,15 @@ public final class KnownMembers {
 	}
 
 	/**
+	 * Return whether a node has left before it could join. The engine's member list must
+	 * not get such a record, because it would keep it for good.
+	 */
+	synchronized boolean hasLeft(Member member) {
+		KnownNode stranger = this.strangers.get(member.id());
+		return stranger != null && stranger.left;
+	}
+
+	/**
 	 * Accept a record and remember what it says, or reject it.
 	 * @return the reason for the rejection, which may be {@link #UNREPORTED}, or null if
 	 * the record is accepted
@@ -167,8 +177,7 @@ public final class KnownMembers {
 		forgetStrangers(now);
 		KnownNode stranger = this.strangers.get(member.id());
 		if (stranger == null) {
-			if (status != MemberStatus.ALIVE) {
-				// The engine would never forget a node that leaves without having joined
+			if (status == MemberStatus.SUSPECT) {
 				return UNREPORTED;
 			}
 			if (this.strangers.size() >= MAX_STRANGERS || this.members.size() + this.strangers.size() >= MAX_NODES) {
@@ -180,9 +189,10 @@ public final class KnownMembers {
 		else if (!stranger.address.equals(member.address())) {
 			return stranger.otherAddress();
 		}
-		else if (!stranger.refresh(now) && !stranger.isNews(status, incarnation)) {
+		else if (stranger.left || (!stranger.refresh(now) && !stranger.isNews(status, incarnation))) {
 			return UNREPORTED;
 		}
+		stranger.left = status == MemberStatus.LEAVING;
 		return stranger.isNews(status, incarnation) ? stranger.update(status, incarnation, now) : null;
 	}
 
@@ -217,6 +227,8 @@ public final class KnownMembers {
 		private int incarnation;
 
 		private boolean suspected;
+
+		private boolean left;
 
 		private long heard;
 

@@ -117,7 +117,7 @@ public final class ScaleCubeProtocol {
 		this.gossip = gossip(config);
 		this.store = new MetadataStoreImpl(this.self, new SenderTransport(transport, "sc/metadata/"), config.metadata(),
 				config, stretched);
-		this.metadata = new CachingMetadataStore(this.store, stretched, this::changed);
+		this.metadata = new CachingMetadataStore(this.store, stretched, knownMembers::hasLeft, this::changed);
 		this.membership = new MembershipProtocolImpl(this.self, new SenderTransport(transport, "sc/membership/"),
 				this.detector, this.gossip, this.metadata, config,
 				new FixedDelayScheduler(this.engine, this::expire, this::nextSync));
@@ -137,8 +137,10 @@ public final class ScaleCubeProtocol {
 	private GossipProtocol gossip(ClusterConfig config) {
 		GossipTimer timer = new GossipTimer(this.engine);
 		Transport throttled = new SenderTransport(this.transport, "sc/gossip/", this.throttle::tryAcquire);
-		return new DeduplicatingGossip(new GossipProtocolImpl(this.self, throttled, changes(), config.gossipConfig(),
-				new FixedDelayScheduler(this.engine, this.engine::schedule, timer)), this.throttle, timer);
+		return new DeduplicatingGossip(
+				new GossipProtocolImpl(this.self, throttled, changes(), config.gossipConfig(),
+						new FixedDelayScheduler(this.engine, this.engine::schedule, timer)),
+				this.throttle, timer, this.knownMembers::hasLeft);
 	}
 
 	// A leaving member gets no probes and no gossip, or all members would suspect it

@@ -173,7 +173,10 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 				&& !this.knownMembers.has(this.gossiper)) {
 			return KnownMembers.UNREPORTED;
 		}
-		return this.knownMembers.admit(this.subject, this.status, this.incarnation);
+		String objection = this.knownMembers.admit(this.subject, this.status, this.incarnation);
+		// A gossip about such a node is still to be passed on
+		return (objection == null && this.gossiper == null && this.knownMembers.hasLeft(this.subject))
+				? KnownMembers.UNREPORTED : objection;
 	}
 
 	private void reject(String objected) {

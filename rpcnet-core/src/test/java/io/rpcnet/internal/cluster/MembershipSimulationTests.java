@@ -115,6 +115,19 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	void memberThatLeavesRightAfterJoiningHasNotFailed(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		for (int millis = 0; millis < 1200; millis += 100) {
+			SimulatedMember member = cluster.join();
+			cluster.pass(Duration.ofMillis(millis));
+			cluster.leave(member);
+			cluster.pass(Duration.ofSeconds(1));
+		}
+		cluster.pass(AFTERMATH);
+		assertThat(cluster.awaitEqualViews()).isZero();
+	}
+
+	@Simulation
 	void rollingUpdateRemovesNoLiveMember(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.ALL_SEEDS);
 		for (SimulatedMember member : cluster.members().subList(0, Math.min(MEMBERS, 60))) {

@@ -39,7 +39,8 @@ class CachingMetadataStoreTests {
 
 	private final List<MembershipEvent> changes = new ArrayList<>();
 
-	private final CachingMetadataStore metadata = new CachingMetadataStore(this.store, this.clock, this.changes::add);
+	private final CachingMetadataStore metadata = new CachingMetadataStore(this.store, this.clock, (any) -> false,
+			this.changes::add);
 
 	private final List<ByteBuffer> answers = new ArrayList<>();
 

@@ -36,7 +36,7 @@ class DeduplicatingGossipTests {
 	private final GossipThrottle throttle = new GossipThrottle(this.rounds, new KnownMembers());
 
 	private final DeduplicatingGossip gossip = new DeduplicatingGossip(new EngineGossip(), this.throttle,
-			new GossipTimer(Schedulers.immediate()));
+			new GossipTimer(Schedulers.immediate()), (any) -> false);
 
 	@BeforeEach
 	void listen() {

@@ -39,8 +39,15 @@ class KnownMembersTests {
 	}
 
 	@Test
-	void strangerCannotLeaveOrBeSuspected() {
-		assertThat(objection(other, MemberStatus.LEAVING, 5)).isEmpty();
+	void strangerThatLeavesNoLongerJoins() {
+		assertThat(objection(other, MemberStatus.LEAVING, 1)).isNull();
+		pass(Duration.ofSeconds(1));
+		assertThat(objection(other, MemberStatus.ALIVE, 0)).isEmpty();
+		assertThat(this.knownMembers.hasLeft(other)).isTrue();
+	}
+
+	@Test
+	void strangerCannotBeSuspected() {
 		assertThat(objection(other, MemberStatus.SUSPECT, 5)).isEmpty();
 		assertThat(this.knownMembers.has("other")).isFalse();
 	}

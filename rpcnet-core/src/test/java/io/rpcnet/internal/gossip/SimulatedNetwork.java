@@ -29,8 +29,8 @@ import io.rpcnet.internal.simulation.VirtualTime;
 
 /**
  * A network in virtual time, with the real codec and the real validation of records. Each
- * link keeps the order of its messages, and delays them by one to four milliseconds.
- * Connections, TLS and the rate limit are not simulated.
+ * link takes up to 200 ms to open, keeps the order of its messages, and delays them by
+ * one to four milliseconds. TLS and the rate limit are not simulated.
  */
 public final class SimulatedNetwork {
 
@@ -38,6 +38,8 @@ public final class SimulatedNetwork {
 	public static final HostAndPort ALL_MEMBERS = new HostAndPort("members", 7946);
 
 	private static final ByteBufAllocator ALLOCATOR = new UnpooledByteBufAllocator(false, true);
+
+	private static final Duration MAX_HANDSHAKE = Duration.ofMillis(200);
 
 	private final GossipCodec codec = new GossipCodec();
 
@@ -107,12 +109,18 @@ public final class SimulatedNetwork {
 		ByteBuf frame = this.codec.encode(message, ALLOCATOR).skipBytes(GossipCodec.LENGTH_SIZE);
 		this.fingerprint = 31 * this.fingerprint + VirtualTime.nanos() + address.hashCode() + frame.readableBytes();
 		long micros = 1000 + Math.floorMod(7919L * sender.address.hashCode() * address.hashCode(), 3001);
-		receiver.process.schedule(() -> receiver.receive(frame), 1000 * micros);
+		long opens = sender.links.computeIfAbsent(receiver,
+				(key) -> VirtualTime.nanos() + VirtualTime.random().nextLong(MAX_HANDSHAKE.toNanos()));
+		receiver.process.schedule(() -> receiver.receive(frame),
+				Math.max(0, opens - VirtualTime.nanos()) + 1000 * micros);
 	}
 
 	private final class Endpoint implements GossipNetwork {
 
 		private final Sinks.Many<Message> messages = Sinks.many().multicast().directBestEffort();
+
+		// The time at which the link to each receiver is open
+		private final Map<Endpoint, Long> links = new HashMap<>();
 
 		private final VirtualTime.Process process;
 
