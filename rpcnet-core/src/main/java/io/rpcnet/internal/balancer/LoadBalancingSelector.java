@@ -316,9 +316,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * Choose a node, and wait for one if there is none.
 	 * <p>
 	 * The time limit starts when this node has joined the cluster, or knows that it is
-	 * alone. Unless the limit is below the default, the call also waits for members that
-	 * are connected to for the first time, which takes long on a busy machine, and for
-	 * DNS caches to return the successor of a server that has just ended.
+	 * alone. Unless the limit is below the default, the call also waits for members and
+	 * servers of dns: addresses that are connected to for the first time, which takes
+	 * long on a busy machine, and for DNS caches to return the successor of a server that
+	 * has just ended.
 	 * @param tags the tags that it must have
 	 * @param refusing the ids of the nodes that have refused the call
 	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
@@ -384,14 +385,15 @@ public final class LoadBalancingSelector implements NodeSelector {
 		if (waitTime().compareTo(USUAL_WAIT) < 0) {
 			return Mono.empty();
 		}
-		if (isFixed()) {
-			return Flux.defer(() -> Flux.fromStream(this.connections.names(this)))
-				.flatMap((name) -> Mono.delay(name.staleFor()))
-				.then();
-		}
+		return isFixed() ? Flux.defer(() -> Flux.fromStream(this.connections.names(this)))
+			.flatMap((name) -> Mono.delay(name.staleFor()).then(untilAnswered(coming)))
+			.then() : untilAnswered(coming);
+	}
+
+	private static Mono<Void> untilAnswered(Supplier<List<Mono<Void>>> coming) {
 		return Mono.defer(() -> {
 			List<Mono<Void>> now = coming.get();
-			return now.isEmpty() ? Mono.empty() : Mono.when(now).then(untilNoneIsExpected(coming));
+			return now.isEmpty() ? Mono.empty() : Mono.when(now).then(untilAnswered(coming));
 		});
 	}
 

@@ -1,7 +1,9 @@
 package io.rpcnet.internal.balancer;
 
 import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -249,6 +251,21 @@ class DnsServersTests {
 			.untilAsserted(() -> assertThat(output)
 				.contains(TWO + ":" + this.port + " has a certificate for another host name"));
 		awaitCalled(ONE);
+	}
+
+	@Test
+	@Tag("whole")
+	void callWaitsUntilTheFirstConnectionIsOpenOrHasFailed() throws Exception {
+		try (ServerSocket unresponsive = new ServerSocket(0, 5, InetAddress.getByName(ONE))) {
+			this.nodes.properties("rpcnet.server.ssl.enabled=true");
+			this.port = unresponsive.getLocalPort();
+			this.dns.set(NAME, ONE);
+			client("dns:" + NAME, this.nodes.certificate("client"));
+			await().atMost(SOON).until(() -> connections().equals(addresses(ONE)));
+			assertThatExceptionOfType(RpcException.class).isThrownBy(this::call)
+				.withMessageContaining("No connection for")
+				.withMessageNotContaining("still being opened");
+		}
 	}
 
 	private void servers(String... addresses) {
