@@ -60,7 +60,7 @@ public final class RequestHeadReader {
 	 */
 	RequestHead read(String method, RequestPath path, @Nullable String query, SocketAddress peer, long contentLength,
 			Function<String, List<String>> values, @Nullable Observation observation) {
-		Function<String, @Nullable String> headers = values.andThen(CollectionUtils::firstElement);
+		Function<String, @Nullable String> headers = (name) -> CollectionUtils.firstElement(values.apply(name));
 		return new RequestHead(method, path.contextPath().value(), segments(path), query, peer, contentLength,
 				headers.apply(HttpHeaders.CONTENT_TYPE), headers.apply(HttpHeaders.CONTENT_ENCODING),
 				headers.apply(RequestHead.TIMEOUT_HEADER), token(headers.apply(HttpHeaders.AUTHORIZATION)),
