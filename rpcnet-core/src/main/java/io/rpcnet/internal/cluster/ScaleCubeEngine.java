@@ -101,7 +101,7 @@ final class ScaleCubeEngine {
 			List<HostAndPort> neighbours = this.settings.neighbours().apply(this.bound);
 			List<HostAndPort> seeds = this.settings.seeds().isEmpty() ? neighbours : this.settings.seeds();
 			this.joiner = new SeedJoiner(seeds, this.settings.earlier(), lost, this.transport, this.bound, view,
-					this.knownMembers, protocol.syncMessage());
+					this.knownMembers, protocol::syncMessage);
 			protocol.inEachRound(this.joiner::sendSync);
 		}
 		catch (IOException | RuntimeException ex) {

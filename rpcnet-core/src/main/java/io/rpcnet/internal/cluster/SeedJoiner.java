@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.scalecube.cluster.transport.api.Message;
@@ -69,7 +70,7 @@ final class SeedJoiner {
 
 	private final KnownMembers knownMembers;
 
-	private final Message sync;
+	private final Supplier<Message> sync;
 
 	private final SeedStates states;
 
@@ -92,10 +93,10 @@ final class SeedJoiner {
 	 * the same way
 	 * @param bound the address of this node's listener, which never gets a SYNC
 	 * @param view the nodes that are already known
-	 * @param sync the SYNC message
+	 * @param sync returns the SYNC message
 	 */
 	SeedJoiner(List<HostAndPort> seeds, EarlierMembers earlier, EarlierMembers lost, GossipNetwork transport,
-			InetSocketAddress bound, ClusterView view, KnownMembers knownMembers, Message sync) {
+			InetSocketAddress bound, ClusterView view, KnownMembers knownMembers, Supplier<Message> sync) {
 		this.seeds = seeds;
 		this.earlier = earlier;
 		this.lost = lost;
@@ -237,7 +238,7 @@ final class SeedJoiner {
 		if (!this.pending.add(target)) {
 			return;
 		}
-		this.transport.send(target, this.sync)
+		this.transport.send(target, this.sync.get())
 			.doFinally((signal) -> this.pending.remove(target))
 			.doOnSuccess((sent) -> this.states.syncSent(target))
 			.subscribe(null,

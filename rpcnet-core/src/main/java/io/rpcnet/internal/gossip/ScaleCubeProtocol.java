@@ -56,9 +56,16 @@ public final class ScaleCubeProtocol {
 	/** For each doubling above this many members, SYNC waits one more interval. */
 	private static final int SMALL_CLUSTER = 32;
 
+	/**
+	 * Marks the SYNC of a member that the cluster has known for some time, so that a new
+	 * node does not gossip it. With a headless service, all members send one to a new
+	 * pod.
+	 */
+	private static final String ESTABLISHED = "established";
+
 	private final GossipNetwork transport;
 
-	private final GossipCodec codec;
+	private final Message sync;
 
 	private final KnownMembers knownMembers;
 
@@ -98,14 +105,15 @@ public final class ScaleCubeProtocol {
 	 * codec
 	 * @param listener receives membership events on the thread of the engine, which it
 	 * must not block
+	 * @throws IOException never, as the SYNC message is well-formed
 	 */
 	public ScaleCubeProtocol(GossipNetwork transport, GossipCodec codec, KnownMembers knownMembers,
-			ClusterConfig config, Consumer<MembershipEvent> listener) {
+			ClusterConfig config, Consumer<MembershipEvent> listener) throws IOException {
 		this.transport = transport;
-		this.codec = codec;
 		this.knownMembers = knownMembers;
 		this.self = new Member(UUID.randomUUID().toString(), null, transport.address(),
 				config.membershipConfig().namespace());
+		this.sync = codec.sync(this.self);
 		this.engine = transport.scheduler();
 		this.rounds = new Rounds(this.engine);
 		this.liveness = new LivenessTracker(this.rounds);
@@ -216,8 +224,7 @@ public final class ScaleCubeProtocol {
 
 	// The engine adds a removed member again when its SYNC_ACK arrives
 	private void sync(Member other) {
-		Mono.fromCallable(this::syncMessage)
-			.flatMap((message) -> this.transport.send(other.address(), message))
+		this.transport.send(other.address(), syncMessage())
 			.subscribe(null, (ex) -> logger.debug("Cannot request the member list from {}: {}", other.address(),
 					Printable.text(ex.getMessage())));
 	}
@@ -262,7 +269,7 @@ public final class ScaleCubeProtocol {
 		if (FailureDetectorImpl.PING_ACK.equals(qualifier)) {
 			this.liveness.recordResponse(message.sender());
 		}
-		if (memberList && this.rounds.current() < this.settled) {
+		if (isNew() && (memberList || message.header(ESTABLISHED) != null)) {
 			this.throttle.remember(message);
 		}
 		if (memberList || MetadataStoreImpl.GET_METADATA_REQ.equals(qualifier)) {
@@ -274,10 +281,13 @@ public final class ScaleCubeProtocol {
 	/**
 	 * Return a SYNC message. Its receiver responds with a SYNC_ACK that lists all
 	 * members.
-	 * @throws IOException never, as the message is well-formed
 	 */
-	public Message syncMessage() throws IOException {
-		return this.codec.sync(this.self);
+	public Message syncMessage() {
+		return isNew() ? this.sync : Message.with(this.sync).header(ESTABLISHED, "true").build();
+	}
+
+	private boolean isNew() {
+		return this.rounds.current() < this.settled;
 	}
 
 	/**
