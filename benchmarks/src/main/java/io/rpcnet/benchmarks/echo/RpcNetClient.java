@@ -45,7 +45,8 @@ public final class RpcNetClient implements EchoClient {
 						"--rpcnet.client.wait-for-worker=30s"));
 		if (this.observing.isGuarded()) {
 			settings.add("--benchmarks.member=127.0.0.1:" + port);
-			settings.addAll(certificates.token().ofClient());
+			settings.addAll(this.observing.relaysTokens() ? List.of("--rpcnet.client.token.relay=true")
+					: certificates.token().ofClient());
 		}
 		else {
 			settings.add("--rpcnet.client.contracts.[benchmarks.Echo].addresses=127.0.0.1:" + port);

@@ -22,6 +22,9 @@ public enum Observing {
 	/** Meters and the access log, and a rule that asks for a token. */
 	METERS_AND_TOKEN(List.of(Observing.TRACERS)),
 
+	/** The same rule, with the token of a user in each call. */
+	METERS_AND_USER_TOKENS(List.of(Observing.TRACERS)),
+
 	/** All that there is. */
 	ALL(List.of("--management.tracing.sampling.probability=0", "--management.tracing.export.enabled=false"));
 
@@ -53,7 +56,11 @@ public enum Observing {
 	}
 
 	public boolean isGuarded() {
-		return this == METERS_AND_TOKEN || this == ALL;
+		return this == METERS_AND_TOKEN || this == ALL || relaysTokens();
+	}
+
+	public boolean relaysTokens() {
+		return this == METERS_AND_USER_TOKENS;
 	}
 
 }

@@ -20,6 +20,7 @@ import io.rpcnet.benchmarks.echo.GrpcServer;
 import io.rpcnet.benchmarks.echo.Payload;
 import io.rpcnet.benchmarks.echo.RpcNetBlockingClient;
 import io.rpcnet.benchmarks.echo.RpcNetClient;
+import io.rpcnet.benchmarks.echo.RpcNetRelayingClient;
 import io.rpcnet.benchmarks.echo.RpcNetServer;
 import io.rpcnet.benchmarks.echo.SpringClient;
 import io.rpcnet.benchmarks.echo.SpringServer;
@@ -54,6 +55,9 @@ enum Contender {
 
 	RPCNET_TOKEN("rpcnet-token", () -> new RpcNetServer(Observing.METERS_AND_TOKEN),
 			() -> new RpcNetClient(Observing.METERS_AND_TOKEN), EnumSet.of(Payload.RECORD)),
+
+	RPCNET_RELAYED("rpcnet-relayed", () -> new RpcNetServer(Observing.METERS_AND_USER_TOKENS),
+			RpcNetRelayingClient::new, EnumSet.of(Payload.RECORD)),
 
 	RPCNET_ALL("rpcnet-all", () -> new RpcNetServer(Observing.ALL), () -> new RpcNetClient(Observing.ALL),
 			EnumSet.of(Payload.RECORD)),
