@@ -102,6 +102,12 @@ final class CheckCommand {
 		List<Json> clusters = views.get(1);
 		questions(views, calls, asked, answered).forEach(this::print);
 		ClusterQuestions.sharedContracts(clusters).forEach((note) -> this.session.terminal().say("! " + note));
+		if (clusters.size() == 1 && isOutsideCluster(clusters.get(0))) {
+			this.session.terminal()
+				.say(("! Only %s at %s was checked: it is not a member of a cluster, so it cannot query other nodes. "
+						+ "If the service has more instances, run 'rpcnet check' for each.")
+					.formatted(clusters.get(0).at("node").at("label").text(), node.connection().address()));
+		}
 		List<String> refusing = ClusterQuestions.refusing(nodes);
 		if (!refusing.isEmpty()) {
 			this.session.terminal()
@@ -109,6 +115,11 @@ final class CheckCommand {
 						+ "the 'rpcnet:read' permission on each node. Use this node's own certificate, or choose a director with --to.")
 					.formatted(String.join(", ", refusing)));
 		}
+	}
+
+	// A member lists at least itself
+	private static boolean isOutsideCluster(Json cluster) {
+		return !cluster.at("view").isNull() && cluster.at("view").at("members").items().isEmpty();
 	}
 
 	// A member without an RPC listener only makes calls, and can never be queried

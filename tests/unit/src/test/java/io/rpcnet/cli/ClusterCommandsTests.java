@@ -217,6 +217,14 @@ class ClusterCommandsTests {
 	}
 
 	@Test
+	void whenNodeIsAMemberThenCheckDoesNotReportASingleNode() {
+		try (StubCluster alone = new StubCluster((route, argument) -> """
+				[{"node": {"label": "worker-1"}, "view": {"members": [{"label": "worker-1"}]}}]""")) {
+			assertThat(alone.run("check").err()).isEmpty();
+		}
+	}
+
+	@Test
 	void memberWithoutListenerIsNotChecked() {
 		try (StubCluster asked = new StubCluster((route, argument) -> switch (route) {
 			case "rpcnet.Health.health" -> "{}";

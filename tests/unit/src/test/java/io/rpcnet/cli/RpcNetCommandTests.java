@@ -185,6 +185,13 @@ class RpcNetCommandTests {
 	}
 
 	@Test
+	void whenNodeRunsWithoutGossipThenCheckReportsThatItSawOnlyThatNode() {
+		CommandRun check = run("check");
+		assertThat(check.err()).startsWith("! Only application at 127.0.0.1:").contains("not a member of a cluster");
+		assertThat(check.status()).isZero();
+	}
+
+	@Test
 	void describesMethods() {
 		assertThat(run("describe", "shop.Stock").out()).contains("watch(", ") -> stream of Level");
 		assertThat(run("describe", "shop.Stock.count").out())
