@@ -25,6 +25,12 @@ record Target(List<Address> addresses, @Nullable Tls tls, @Nullable String token
 		Trace trace) {
 
 	Node connect(Address address) {
+		if (address.host().startsWith("dns:")) {
+			throw new CallFailedException("UNAVAILABLE",
+					"The CLI does not support the prefix of '%s'.".formatted(address.host()),
+					"Use '%s' for one of the name's servers. To check all of them, run the command for each IP address."
+						.formatted(address.host().replaceFirst("dns:(///)?", "")));
+		}
 		return new Node(Connection.open(address, this.tls, this.token, this.timeout, this.trace), this.timeout);
 	}
 

@@ -14,6 +14,8 @@ import io.rsocket.exceptions.CustomRSocketException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.rpcnet.cli.json.JsonReader;
 
@@ -222,6 +224,15 @@ class ClusterCommandsTests {
 				[{"node": {"label": "worker-1"}, "view": {"members": [{"label": "worker-1"}]}}]""")) {
 			assertThat(alone.run("check").err()).isEmpty();
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "dns:localhost:7945", "dns:///localhost:7945" })
+	void whenAddressHasTheDnsPrefixThenAdviceNamesThePlainAddress(String address) {
+		CommandRun run = CommandRun.of("describe", "--plain", "--to", address);
+		assertThat(run.status()).isEqualTo(1);
+		assertThat(run.err()).contains("does not support the prefix of '%s'".formatted(address),
+				"Use 'localhost:7945'");
 	}
 
 	@Test
