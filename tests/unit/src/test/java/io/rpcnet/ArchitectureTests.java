@@ -41,8 +41,9 @@ class ArchitectureTests {
 	 * The packages below {@code io.rpcnet.internal}, from the highest layer to the
 	 * lowest. Each uses only packages of lower layers.
 	 */
-	private static final List<Set<String>> LAYERS = List.of(Set.of("injection", "condition", "http"),
-			Set.of("proxy", "web", "page"), Set.of("forward", "operations"), Set.of("client", "server", "cloud"),
+	private static final List<Set<String>> LAYERS = List.of(Set.of("injection", "condition", "http.adapter"),
+			Set.of("http"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
+			Set.of("forward", "operations"), Set.of("client", "server", "cloud"),
 			Set.of("balancer", "export", "observability"), Set.of("readiness", "schema"),
 			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
 			Set.of("codec", "net", "security"), Set.of("call", "tls", "jwt"),

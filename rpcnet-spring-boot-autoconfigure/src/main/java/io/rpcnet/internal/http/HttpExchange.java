@@ -12,7 +12,7 @@ import io.rpcnet.internal.server.LentThread;
 /**
  * An HTTP request and its response, on either web stack. No method blocks.
  */
-interface HttpExchange {
+public interface HttpExchange {
 
 	RequestHead head();
 

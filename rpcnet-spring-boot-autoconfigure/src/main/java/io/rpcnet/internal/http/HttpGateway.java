@@ -7,16 +7,20 @@ import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.http.catalog.CallPath;
+import io.rpcnet.internal.http.catalog.HttpRejection;
+import io.rpcnet.internal.http.catalog.HttpSettings;
+import io.rpcnet.internal.http.catalog.OfferedContracts;
+import io.rpcnet.internal.http.openapi.OpenApiDocuments;
 import io.rpcnet.internal.server.HttpAcceptor;
 
 /**
- * Handles the requests under the base path, on either web stack.
- * {@link ServletGatewayAdapter} or {@link ReactiveGatewayMapping} passes each request
- * here, and an {@link HttpCall} turns it into a call. Thread-safe.
+ * Handles the requests under the base path, on either web stack. The adapter of the stack
+ * passes each request here, and an {@link HttpCall} turns it into a call. Thread-safe.
  */
 public final class HttpGateway {
 
-	static final List<String> DOCUMENT = List.of("openapi.json");
+	public static final List<String> DOCUMENT = List.of("openapi.json");
 
 	private final HttpCall.Parts parts;
 
@@ -37,7 +41,7 @@ public final class HttpGateway {
 	 * Respond to a request.
 	 * @return completes when the response is written. Cancelling it cancels the call
 	 */
-	Mono<Void> handle(HttpExchange exchange) {
+	public Mono<Void> handle(HttpExchange exchange) {
 		HttpResponder responder = new HttpResponder(exchange, this.parts);
 		return responder.complete(Mono.defer(() -> route(exchange, responder)));
 	}

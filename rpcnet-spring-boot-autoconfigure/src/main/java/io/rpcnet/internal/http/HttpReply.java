@@ -20,11 +20,11 @@ import reactor.core.publisher.Mono;
  * @param partWritten must be run after each of these parts, or else no more follow; null
  * if this is not an event stream
  */
-record HttpReply(HttpStatus status, Map<String, String> headers, byte[] body, @Nullable Flux<byte[]> rest,
+public record HttpReply(HttpStatus status, Map<String, String> headers, byte[] body, @Nullable Flux<byte[]> rest,
 		@Nullable Runnable partWritten) {
 
 	/** Large bodies are written in slices of this size, so that progress is visible. */
-	static final int SLICE = 64 * 1024;
+	public static final int SLICE = 64 * 1024;
 
 	private static final byte[] NONE = {};
 
@@ -46,11 +46,11 @@ record HttpReply(HttpStatus status, Map<String, String> headers, byte[] body, @N
 			.header("X-Accel-Buffering", "no");
 	}
 
-	boolean isEventStream() {
+	public boolean isEventStream() {
 		return this.partWritten != null;
 	}
 
-	void confirmPart() {
+	public void confirmPart() {
 		if (this.partWritten != null) {
 			this.partWritten.run();
 		}
@@ -62,7 +62,7 @@ record HttpReply(HttpStatus status, Map<String, String> headers, byte[] body, @N
 	}
 
 	/** Close the connection after this response, if it is an HTTP/1 connection. */
-	HttpReply closing() {
+	public HttpReply closing() {
 		return header(HttpHeaders.CONNECTION, "close");
 	}
 

@@ -12,6 +12,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.WireErrors;

@@ -13,6 +13,8 @@ import io.rpcnet.http.HttpProperties;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.http.catalog.HttpSettings;
+import io.rpcnet.internal.http.catalog.OfferedContracts;
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.server.RouteTable;

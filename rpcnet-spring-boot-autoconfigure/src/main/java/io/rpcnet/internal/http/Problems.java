@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.web.HttpFailures;

@@ -13,6 +13,8 @@ import reactor.core.publisher.Sinks;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.frame.PayloadMemory;
+import io.rpcnet.internal.http.catalog.HttpRejection;
+import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**

@@ -12,6 +12,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.util.StringUtils;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.TraceParent;
 
@@ -34,9 +35,9 @@ import io.rpcnet.internal.wire.TraceParent;
  * @param ambiguousHeader a mapped header that has different values, or null
  * @param chunked whether it has a {@code Transfer-Encoding}
  */
-record RequestHead(String method, String contextPath, List<String> segments, @Nullable String query, SocketAddress peer,
-		long contentLength, @Nullable String contentType, @Nullable String contentEncoding, @Nullable String timeout,
-		@Nullable BearerToken token, @Nullable TraceParent trace, Map<String, String> entries,
+public record RequestHead(String method, String contextPath, List<String> segments, @Nullable String query,
+		SocketAddress peer, long contentLength, @Nullable String contentType, @Nullable String contentEncoding,
+		@Nullable String timeout, @Nullable BearerToken token, @Nullable TraceParent trace, Map<String, String> entries,
 		@Nullable String ambiguousHeader, boolean chunked) {
 
 	static final String TIMEOUT_HEADER = "Rpcnet-Timeout";

@@ -18,6 +18,7 @@ import org.springframework.http.server.RequestPath;
 import org.springframework.util.CollectionUtils;
 import org.springframework.util.StringUtils;
 
+import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.observability.PropagatedTrace;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.wire.Baggage;
@@ -58,8 +59,8 @@ public final class RequestHeadReader {
 	 * @param values returns the values of a header
 	 * @param observation the observation of the request, or null
 	 */
-	RequestHead read(String method, RequestPath path, @Nullable String query, SocketAddress peer, long contentLength,
-			Function<String, List<String>> values, @Nullable Observation observation) {
+	public RequestHead read(String method, RequestPath path, @Nullable String query, SocketAddress peer,
+			long contentLength, Function<String, List<String>> values, @Nullable Observation observation) {
 		Function<String, @Nullable String> headers = (name) -> CollectionUtils.firstElement(values.apply(name));
 		return new RequestHead(method, path.contextPath().value(), segments(path), query, peer, contentLength,
 				headers.apply(HttpHeaders.CONTENT_TYPE), headers.apply(HttpHeaders.CONTENT_ENCODING),
@@ -94,7 +95,7 @@ public final class RequestHeadReader {
 	}
 
 	// Spring Security matches the same segments, so both see the same contract
-	List<String> segments(RequestPath path) {
+	public List<String> segments(RequestPath path) {
 		List<String> segments = new ArrayList<>();
 		for (PathContainer.Element element : path.pathWithinApplication().elements()) {
 			if (element instanceof PathContainer.PathSegment segment) {

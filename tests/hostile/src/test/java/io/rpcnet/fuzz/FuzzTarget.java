@@ -13,7 +13,7 @@ import io.rpcnet.internal.codec.PayloadFuzzTarget;
 import io.rpcnet.internal.connection.ClientConnectionFuzzTarget;
 import io.rpcnet.internal.connection.ServerConnectionFuzzTarget;
 import io.rpcnet.internal.gossip.GossipFuzzTarget;
-import io.rpcnet.internal.http.NamedArgumentsFuzzTarget;
+import io.rpcnet.internal.http.catalog.NamedArgumentsFuzzTarget;
 import io.rpcnet.internal.wire.CallMetadataFuzzTarget;
 
 /**

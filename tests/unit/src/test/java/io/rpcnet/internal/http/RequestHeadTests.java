@@ -18,6 +18,9 @@ import org.springframework.http.server.RequestPath;
 import org.springframework.util.unit.DataSize;
 
 import io.rpcnet.http.HttpProperties;
+import io.rpcnet.internal.http.catalog.CallPath;
+import io.rpcnet.internal.http.catalog.HttpRejection;
+import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.wire.TraceParent;
 
 import static org.assertj.core.api.Assertions.assertThat;

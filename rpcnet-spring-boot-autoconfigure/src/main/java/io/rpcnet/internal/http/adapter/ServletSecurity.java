@@ -1,0 +1,88 @@
+package io.rpcnet.internal.http.adapter;
+
+import java.security.Principal;
+import java.util.List;
+import java.util.function.Supplier;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.ResolvableType;
+import org.springframework.security.authorization.AuthenticatedAuthorizationManager;
+import org.springframework.security.authorization.AuthorizationManager;
+import org.springframework.security.authorization.AuthorizationManagerFactory;
+import org.springframework.security.authorization.AuthorizationResult;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
+import org.springframework.security.web.access.intercept.RequestAuthorizationContext;
+import org.springframework.security.web.context.RequestAttributeSecurityContextRepository;
+import org.springframework.security.web.context.SecurityContextRepository;
+import org.springframework.util.function.SingletonSupplier;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+
+/**
+ * Connects calls on Spring MVC with Spring Security's filter chain. Needs Spring
+ * Security's web support on the classpath.
+ */
+final class ServletSecurity {
+
+	/** The application's own {@code authenticated()} rule. */
+	private final Supplier<AuthorizationManager<? super RequestAuthorizationContext>> rule;
+
+	private final SecurityContextHolderStrategy holder;
+
+	private final SecurityContextRepository attributes = new RequestAttributeSecurityContextRepository();
+
+	ServletSecurity(BeanFactory beans) {
+		this.rule = SingletonSupplier
+			.<AuthorizationManager<? super RequestAuthorizationContext>>of(() -> findRule(beans))::obtain;
+		this.holder = beans.getBeanProvider(SecurityContextHolderStrategy.class)
+			.getIfUnique(SecurityContextHolder::getContextHolderStrategy);
+	}
+
+	// As authorizeHttpRequests finds it
+	private static AuthorizationManager<? super RequestAuthorizationContext> findRule(BeanFactory beans) {
+		for (Class<?> context : List.of(RequestAuthorizationContext.class, Object.class)) {
+			AuthorizationManagerFactory<? super RequestAuthorizationContext> factory = beans
+				.<AuthorizationManagerFactory<? super RequestAuthorizationContext>>getBeanProvider(
+						ResolvableType.forClassWithGenerics(AuthorizationManagerFactory.class, context))
+				.getIfAvailable();
+			if (factory != null) {
+				return factory.authenticated();
+			}
+		}
+		return AuthenticatedAuthorizationManager.authenticated();
+	}
+
+	/**
+	 * Apply the rule to a user whom the filter chain has identified. With
+	 * {@code permitAll()} for the base path, the chain itself does not.
+	 * @throws RpcException if the user has not met it
+	 */
+	void requireAuthenticated(Principal principal, HttpServletRequest request) {
+		if (!(principal instanceof Authentication user) || !user.isAuthenticated()) {
+			return;
+		}
+		AuthorizationResult result = this.rule.get().authorize(() -> user, new RequestAuthorizationContext(request));
+		if (result != null && !result.isGranted()) {
+			throw new RpcException(RpcStatus.UNAUTHENTICATED,
+					"The authentication is incomplete: the application requires more, such as a second factor.");
+		}
+	}
+
+	/**
+	 * Keep the user for the async dispatch, which the chain authorizes again. Custom
+	 * authentication filters often do not, and the response would be lost.
+	 */
+	void keepUser(HttpServletRequest request, HttpServletResponse response) {
+		SecurityContext context = this.holder.getContext();
+		if (context.getAuthentication() != null) {
+			this.attributes.saveContext(context, request, response);
+		}
+	}
+
+}

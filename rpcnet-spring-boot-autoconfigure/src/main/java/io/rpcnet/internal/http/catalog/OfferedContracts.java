@@ -1,0 +1,130 @@
+package io.rpcnet.internal.http.catalog;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.export.Catalog;
+import io.rpcnet.internal.export.CatalogService;
+import io.rpcnet.internal.schema.ContractSchemas;
+import io.rpcnet.internal.server.RouteTable;
+
+/**
+ * The contracts that this node offers over HTTP: its own, and on a director those that it
+ * forwards. Thread-safe.
+ */
+public final class OfferedContracts {
+
+	private final HttpSettings settings;
+
+	/** The versions of each contract of this node, none if it is not offered. */
+	private final SortedMap<String, List<OfferedContract>> own = new TreeMap<>();
+
+	private final @Nullable ForwardedContracts forwarded;
+
+	/**
+	 * Describe the contracts of this node, and log which methods are not offered.
+	 * @param forwarded the contracts of other nodes, or null if this is not a director
+	 */
+	public OfferedContracts(HttpSettings settings, RouteTable routes, ContractSchemas schemas,
+			@Nullable ForwardedContracts forwarded) {
+		this.settings = settings;
+		this.forwarded = forwarded;
+		for (Contract contract : routes.allContracts()) {
+			List<OfferedContract> versions = this.own.computeIfAbsent(contract.name(), (name) -> new ArrayList<>());
+			if (settings.offers(contract.name())) {
+				Catalog.ContractEntry entry = CatalogService.entry(contract,
+						schemas.describe(contract, routes.serviceType(contract)));
+				OfferedContract.logOmitted(entry);
+				versions.add(OfferedContract.of(entry, schemas.mapper()));
+				routes.prepareFormat(contract,
+						settings.properties().lenient() ? PayloadCodecs.JSON : PayloadCodecs.STRICT_JSON);
+			}
+		}
+	}
+
+	/** Return the names of this node's contracts that are offered. */
+	public List<String> ownNames() {
+		return this.own.keySet().stream().filter(this.settings::offers).toList();
+	}
+
+	/** Return the names of all contracts of the application. */
+	public List<String> exportedNames() {
+		return this.own.keySet().stream().filter((name) -> !Contract.isBuiltIn(name)).toList();
+	}
+
+	/** Return whether a contract is offered, as far as the configuration tells. */
+	public boolean mayOffer(String contract) {
+		return (this.own.containsKey(contract) && this.settings.offers(contract)) || isForwarded(contract);
+	}
+
+	/** Return whether this node is a director. */
+	public boolean forwards() {
+		return this.forwarded != null;
+	}
+
+	/** Return whether calls to a contract go to another node, if any has it. */
+	public boolean isForwarded(String contract) {
+		return forwarding(contract) != null;
+	}
+
+	/** Return the forwarded contracts if a contract belongs to them, or else null. */
+	private @Nullable ForwardedContracts forwarding(String contract) {
+		return (this.forwarded != null && !this.own.containsKey(contract) && this.settings.offers(contract)
+				&& this.forwarded.covers(contract)) ? this.forwarded : null;
+	}
+
+	/** Return whether calls to a contract must wait for a worker, or fail over. */
+	public boolean lacksWorker(String contract) {
+		ForwardedContracts others = forwarding(contract);
+		return others != null && !others.isServed(contract);
+	}
+
+	/**
+	 * Find the method that a request calls.
+	 * @param timeout how long to wait for the description of a forwarded contract
+	 * @return the method, or an {@link RpcException}
+	 */
+	public Mono<OfferedMethod> find(CallPath path, Duration timeout) {
+		ForwardedContracts others = forwarding(path.contract());
+		if (others != null) {
+			return others.find(path, timeout);
+		}
+		return Mono.fromSupplier(() -> OfferedContract.find(this.own.getOrDefault(path.contract(), List.of()), path));
+	}
+
+	/**
+	 * Find a forwarded method once the catalogs of new workers are read.
+	 * @return the method or an {@link RpcException}; none if the contract is not
+	 * forwarded
+	 */
+	public Mono<OfferedMethod> findLatest(CallPath path, Duration timeout) {
+		ForwardedContracts others = forwarding(path.contract());
+		return (others != null) ? others.findLatest(path, timeout) : Mono.empty();
+	}
+
+	/**
+	 * Return all contracts that are offered now. A contract is the same object for as
+	 * long as its description does not change.
+	 * @return the contracts, sorted by name, then by version
+	 */
+	public Mono<List<OfferedContract>> all() {
+		Flux<OfferedContract> others = (this.forwarded != null) ? this.forwarded.all(this::isForwarded) : Flux.empty();
+		return Flux.fromIterable(this.own.values())
+			.flatMapIterable(Function.identity())
+			.concatWith(others)
+			.collectSortedList(Comparator.comparing(OfferedContract::name).thenComparing(OfferedContract::version));
+	}
+
+}
