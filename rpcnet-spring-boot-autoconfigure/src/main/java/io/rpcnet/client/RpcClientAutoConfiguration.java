@@ -109,7 +109,7 @@ public final class RpcClientAutoConfiguration {
 	ContractServers rpcContractServers(RpcClientProperties properties, NodeProperties node, ClientSettings settings,
 			Environment environment, ObjectProvider<ServerProperties> server, ObjectProvider<EventLoops> loops) {
 		ClientPropertiesReader reader = new ClientPropertiesReader(properties);
-		return new ContractServersReader().client(settings, !reader.directors(node).isEmpty())
+		return new PeerIdentityPolicyReader().client(settings, !reader.directors(node).isEmpty())
 			.director(environment)
 			.warnIfEmpty(environment)
 			.read(() -> reader.isEncrypted(server.getObject()), () -> loops.getObject().areInMemory());

@@ -52,24 +52,24 @@ import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.CallsView;
 import io.rpcnet.internal.operations.ClusterSnapshot;
+import io.rpcnet.internal.operations.CrossOriginGuard;
 import io.rpcnet.internal.operations.CurrentRequest;
 import io.rpcnet.internal.operations.FailedWorkers;
 import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.NodeSummary;
 import io.rpcnet.internal.operations.NodeViews;
-import io.rpcnet.internal.operations.OtherNodes;
-import io.rpcnet.internal.operations.PageGuard;
+import io.rpcnet.internal.operations.RemoteNodeClient;
 import io.rpcnet.internal.operations.Requester;
 import io.rpcnet.internal.operations.RpcEndpoint;
 import io.rpcnet.internal.operations.RpcReactiveWebEndpoint;
 import io.rpcnet.internal.operations.RpcWebEndpoint;
 import io.rpcnet.internal.operations.SnapshotKeeper;
-import io.rpcnet.internal.page.PageAnswers;
 import io.rpcnet.internal.page.PageRuntimeHints;
 import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
+import io.rpcnet.internal.page.WebUiResponses;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.internal.settings.DevelopmentMode;
@@ -144,9 +144,9 @@ public final class RpcEndpointAutoConfiguration {
 
 	@Bean
 	@Lazy
-	OtherNodes rpcOtherNodes(ObjectProvider<RpcConnectionFactory> connections,
+	RemoteNodeClient rpcOtherNodes(ObjectProvider<RpcConnectionFactory> connections,
 			ObjectProvider<AttachedWorkers> attached) {
-		return new OtherNodes((address) -> connections.getObject().connect(address),
+		return new RemoteNodeClient((address) -> connections.getObject().connect(address),
 				(id) -> Mono.defer(() -> attached.getObject().borrow(id)));
 	}
 
@@ -173,21 +173,21 @@ public final class RpcEndpointAutoConfiguration {
 		private static final Supplier<ObjectMapper> json = SingletonSupplier.of(PayloadCodecs::jsonMapper);
 
 		@Bean
-		PageAnswers rpcPageAnswers(ObjectProvider<NodeReport> report, ObjectProvider<OtherNodes> others,
+		WebUiResponses rpcPageAnswers(ObjectProvider<NodeReport> report, ObjectProvider<RemoteNodeClient> others,
 				ObjectProvider<NodeControl> control, ObjectProvider<WebEndpointsSupplier> endpoints,
 				Environment environment, ObjectProvider<ContractServers> servers) {
 			boolean development = DevelopmentMode.isEnabled(environment);
-			return new PageAnswers(new AllNodes(report::getObject, others::getObject, json),
+			return new WebUiResponses(new AllNodes(report::getObject, others::getObject, json),
 					new WebControl(endpoints, control::getObject), development, servers::getObject);
 		}
 
 		@Bean
-		RpcUiEndpoint rpcUiEndpoint(PageAnswers answers, CorsEndpointProperties cors) {
+		RpcUiEndpoint rpcUiEndpoint(WebUiResponses answers, CorsEndpointProperties cors) {
 			return new RpcUiEndpoint(answers, request(cors)::ofThisThread);
 		}
 
 		private static CurrentRequest request(CorsEndpointProperties cors) {
-			return new CurrentRequest(new PageGuard(cors.toCorsConfiguration()));
+			return new CurrentRequest(new CrossOriginGuard(cors.toCorsConfiguration()));
 		}
 
 		/**
@@ -198,7 +198,7 @@ public final class RpcEndpointAutoConfiguration {
 		static class ReactivePageConfiguration {
 
 			@Bean
-			RpcUiReactiveEndpoint rpcUiReactiveEndpoint(PageAnswers answers, CorsEndpointProperties cors) {
+			RpcUiReactiveEndpoint rpcUiReactiveEndpoint(WebUiResponses answers, CorsEndpointProperties cors) {
 				return new RpcUiReactiveEndpoint(answers, request(cors).ofThisSubscriber());
 			}
 
@@ -246,7 +246,7 @@ public final class RpcEndpointAutoConfiguration {
 
 			@Bean
 			CurrentRequest rpcCurrentRequest(CorsEndpointProperties cors) {
-				return new CurrentRequest(new PageGuard(cors.toCorsConfiguration()));
+				return new CurrentRequest(new CrossOriginGuard(cors.toCorsConfiguration()));
 			}
 
 		}

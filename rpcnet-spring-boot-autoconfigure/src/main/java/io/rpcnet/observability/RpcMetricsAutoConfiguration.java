@@ -20,7 +20,7 @@ import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.observability.MeterCounts;
 import io.rpcnet.internal.observability.MeteredCalls;
 import io.rpcnet.internal.observability.MeteredNodes;
-import io.rpcnet.internal.observability.RefusalMeter;
+import io.rpcnet.internal.observability.RejectionMetrics;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -57,8 +57,8 @@ public final class RpcMetricsAutoConfiguration {
 	}
 
 	@Bean
-	RefusalMeter rpcRefusalMeter(MeterRegistry registry) {
-		return new RefusalMeter(registry);
+	RejectionMetrics rpcRefusalMeter(MeterRegistry registry) {
+		return new RejectionMetrics(registry);
 	}
 
 }

@@ -49,7 +49,7 @@ import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
 import io.rpcnet.internal.operations.NodeService;
-import io.rpcnet.internal.operations.OtherNodes;
+import io.rpcnet.internal.operations.RemoteNodeClient;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.security.AccessRules;
@@ -99,7 +99,8 @@ public final class RpcServiceAutoConfiguration {
 			@Qualifier("rpcHandlerScheduler") Scheduler handlers, ObjectProvider<ClusterReadiness> readiness,
 			ApplicationContext application, ObjectProvider<TlsContexts> tlsContexts, ServerProperties server,
 			ObjectProvider<CallMonitor> monitors, ObjectProvider<RouteForwarder> forwarders,
-			ObjectProvider<NodeReport> report, ObjectProvider<NodeControl> control, ObjectProvider<OtherNodes> others) {
+			ObjectProvider<NodeReport> report, ObjectProvider<NodeControl> control,
+			ObjectProvider<RemoteNodeClient> others) {
 		if (server.ssl().enabled()) {
 			tlsContexts.ifAvailable(TlsContexts::openAhead);
 		}

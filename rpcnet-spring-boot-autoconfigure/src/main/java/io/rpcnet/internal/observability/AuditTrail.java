@@ -51,11 +51,11 @@ public final class AuditTrail implements RefusedCallListener, RefusedPeerListene
 
 	private final AuditQueue queue = new AuditQueue(PATIENCE);
 
-	private final RefusalRateLimiter calls = new RefusalRateLimiter();
+	private final RejectionRateLimiter calls = new RejectionRateLimiter();
 
-	private final RefusalRateLimiter peers = new RefusalRateLimiter();
+	private final RejectionRateLimiter peers = new RejectionRateLimiter();
 
-	private final RefusalRateLimiter actions = new RefusalRateLimiter();
+	private final RejectionRateLimiter actions = new RejectionRateLimiter();
 
 	private volatile boolean running = true;
 

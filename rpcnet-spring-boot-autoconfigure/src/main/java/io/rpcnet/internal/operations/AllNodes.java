@@ -23,7 +23,7 @@ import io.rpcnet.internal.security.Caller;
  * @param others returns what asks the other nodes
  * @param json reads and writes JSON
  */
-public record AllNodes(Supplier<NodeReport> report, Supplier<OtherNodes> others, Supplier<ObjectMapper> json) {
+public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> others, Supplier<ObjectMapper> json) {
 
 	/**
 	 * Ask all nodes how they are, for this node itself.
@@ -58,7 +58,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<OtherNodes> others,
 			.map(this::read));
 	}
 
-	private Answer read(OtherNodes.Answer given) {
+	private Answer read(RemoteNodeClient.Answer given) {
 		Member node = Member.of(given.node());
 		if (given.content() != null) {
 			try {

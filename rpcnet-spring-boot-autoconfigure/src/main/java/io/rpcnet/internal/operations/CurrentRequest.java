@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
  * Finds the sender of the current HTTP request. Actuator passes only the user on to its
  * endpoints.
  */
-public record CurrentRequest(PageGuard guard) {
+public record CurrentRequest(CrossOriginGuard guard) {
 
 	private static final boolean securityPresent = ClassUtils.isPresent(
 			"org.springframework.security.core.context.SecurityContextHolder", CurrentRequest.class.getClassLoader());

@@ -46,7 +46,7 @@ public final class NodeService implements NodeOperations {
 
 	private final Supplier<NodeControl> control;
 
-	private final Supplier<OtherNodes> others;
+	private final Supplier<RemoteNodeClient> others;
 
 	private final AllNodes nodes;
 
@@ -56,7 +56,7 @@ public final class NodeService implements NodeOperations {
 	 * @param control returns its actions
 	 * @param others returns what asks the other nodes
 	 */
-	public NodeService(Supplier<NodeReport> report, Supplier<NodeControl> control, Supplier<OtherNodes> others) {
+	public NodeService(Supplier<NodeReport> report, Supplier<NodeControl> control, Supplier<RemoteNodeClient> others) {
 		this.report = report;
 		this.control = control;
 		this.others = others;

@@ -22,7 +22,7 @@ import io.rpcnet.internal.operations.Requester;
  * @param requester finds the sender of the current thread's request
  */
 @WebEndpoint(id = "rpcnetui", defaultAccess = Access.NONE)
-public record RpcUiEndpoint(PageAnswers answers, Supplier<Requester> requester) {
+public record RpcUiEndpoint(WebUiResponses answers, Supplier<Requester> requester) {
 
 	@ReadOperation(produces = ClusterPage.CONTENT_TYPE)
 	WebEndpointResponse<?> page() {
@@ -46,7 +46,7 @@ public record RpcUiEndpoint(PageAnswers answers, Supplier<Requester> requester) 
 				? new MethodCall(route, (version != null) ? version : 1, Boolean.TRUE.equals(stream), arguments) : null;
 	}
 
-	static WebEndpointResponse<?> response(PageAnswers.Answer answer) {
+	static WebEndpointResponse<?> response(WebUiResponses.Answer answer) {
 		return (answer.contentType() != null)
 				? new WebEndpointResponse<>(answer.body(), answer.status(),
 						MimeTypeUtils.parseMimeType(answer.contentType()))

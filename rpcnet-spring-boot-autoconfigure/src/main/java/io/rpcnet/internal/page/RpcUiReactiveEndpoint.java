@@ -21,7 +21,7 @@ import io.rpcnet.internal.operations.Requester;
  * @param requester finds the sender of the subscriber's request
  */
 @EndpointWebExtension(endpoint = RpcUiEndpoint.class)
-public record RpcUiReactiveEndpoint(PageAnswers answers, Mono<Requester> requester) {
+public record RpcUiReactiveEndpoint(WebUiResponses answers, Mono<Requester> requester) {
 
 	@ReadOperation(produces = ClusterPage.CONTENT_TYPE)
 	Mono<WebEndpointResponse<?>> page() {
@@ -40,7 +40,7 @@ public record RpcUiReactiveEndpoint(PageAnswers answers, Mono<Requester> request
 	}
 
 	// Waits for other nodes, which would block an event loop
-	private Mono<WebEndpointResponse<?>> answer(Function<Requester, PageAnswers.Answer> answer) {
+	private Mono<WebEndpointResponse<?>> answer(Function<Requester, WebUiResponses.Answer> answer) {
 		return this.requester.publishOn(Schedulers.boundedElastic())
 			.map((who) -> RpcUiEndpoint.response(answer.apply(who)));
 	}

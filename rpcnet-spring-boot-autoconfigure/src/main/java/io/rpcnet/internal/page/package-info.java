@@ -1,5 +1,5 @@
 /**
- * Serves the web page that shows the running cluster. Open {@link PageAnswers} first.
+ * Serves the web page that shows the running cluster. Open {@link WebUiResponses} first.
  */
 @NullMarked
 package io.rpcnet.internal.page;

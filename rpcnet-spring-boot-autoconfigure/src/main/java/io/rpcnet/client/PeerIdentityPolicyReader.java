@@ -29,7 +29,7 @@ import io.rpcnet.internal.tls.PeerIdentities;
  * Reads the {@code peer-identities} of contracts, of the client and of the director.
  * Rejects those that could not be enforced.
  */
-final class ContractServersReader {
+final class PeerIdentityPolicyReader {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcClientAutoConfiguration.class);
 
@@ -47,7 +47,7 @@ final class ContractServersReader {
 	 * Read the properties of the client.
 	 * @param throughDirectors whether calls without fixed addresses go to directors
 	 */
-	ContractServersReader client(ClientSettings settings, boolean throughDirectors) {
+	PeerIdentityPolicyReader client(ClientSettings settings, boolean throughDirectors) {
 		settings.contracts().forEach((name, contract) -> {
 			String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + SUFFIX;
 			if (throughDirectors && contract.addresses().isEmpty() && !contract.peerIdentities().isEmpty()) {
@@ -63,7 +63,7 @@ final class ContractServersReader {
 	}
 
 	/** Read the properties of the director. */
-	ContractServersReader director(Environment environment) {
+	PeerIdentityPolicyReader director(Environment environment) {
 		if (!BoundProperties.areSet("rpcnet.director", environment)) {
 			return this;
 		}
@@ -86,7 +86,7 @@ final class ContractServersReader {
 	/**
 	 * Warn about values such as {@code ${NAMES:}} that are empty, and restrict nothing.
 	 */
-	ContractServersReader warnIfEmpty(Environment environment) {
+	PeerIdentityPolicyReader warnIfEmpty(Environment environment) {
 		for (String parent : List.of(ContractSettingsReader.CONTRACTS, DIRECTOR)) {
 			RelaxedNameSource.keys(environment, parent).forEach((name, set) -> {
 				if (set instanceof Map<?, ?> properties && !this.identities.containsKey(RelaxedName.of(name).letters())

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Limits how many refusals of one kind are recorded: up to ten a second, so that refused
  * callers cannot fill the log. Further ones are counted. Thread-safe, and never blocks.
  */
-final class RefusalRateLimiter {
+final class RejectionRateLimiter {
 
 	static final int MOST_A_SECOND = 10;
 

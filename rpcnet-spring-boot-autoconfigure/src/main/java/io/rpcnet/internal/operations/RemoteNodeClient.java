@@ -39,7 +39,7 @@ import io.rpcnet.internal.wire.WireErrors;
  * The connections are not those for calls, and are closed soon after the last question.
  * So looking at a cluster does not change which nodes this one is connected to.
  */
-public final class OtherNodes {
+public final class RemoteNodeClient {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -57,7 +57,7 @@ public final class OtherNodes {
 	 * @param connections connects to the address of a member
 	 * @param attached leases the connection of an attached worker, by its id
 	 */
-	public OtherNodes(Function<String, Mono<RSocket>> connections, Function<String, Mono<RSocket>> attached) {
+	public RemoteNodeClient(Function<String, Mono<RSocket>> connections, Function<String, Mono<RSocket>> attached) {
 		this.connections = new ConnectionCache(connections);
 		this.attached = attached;
 	}

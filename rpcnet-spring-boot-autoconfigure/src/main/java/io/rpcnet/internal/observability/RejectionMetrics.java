@@ -13,7 +13,7 @@ import io.rpcnet.internal.security.RefusedCallListener;
  *
  * @param registry the registry for the meter
  */
-public record RefusalMeter(MeterRegistry registry) implements RefusedCallListener {
+public record RejectionMetrics(MeterRegistry registry) implements RefusedCallListener {
 
 	@Override
 	public void refused(RefusedCall call) {

@@ -14,9 +14,9 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
- * Tests for {@link OtherNodes}.
+ * Tests for {@link RemoteNodeClient}.
  */
-class OtherNodesTests {
+class RemoteNodeClientTests {
 
 	@Test
 	void whenClosingConnectionDoesNotSendThenNewOneIsOpened() {
@@ -25,7 +25,7 @@ class OtherNodesTests {
 			.iterator();
 		Node node = Node.builder("id", "worker").rpcAddress("127.0.0.1:1").build();
 		StepVerifier
-			.withVirtualTime(() -> new OtherNodes((address) -> connections.next(), (id) -> Mono.never()).ask(node,
+			.withVirtualTime(() -> new RemoteNodeClient((address) -> connections.next(), (id) -> Mono.never()).ask(node,
 					"a.B.c", new byte[0], null))
 			.verifyErrorMessage("Node 'worker' cannot be reached at 127.0.0.1:1: refused");
 	}

@@ -23,7 +23,7 @@ import org.springframework.web.util.UriComponentsBuilder;
  * @param cors the origins that may use the actuator, or null for none
  * @see <a href="https://www.w3.org/TR/fetch-metadata/">Fetch Metadata Request Headers</a>
  */
-public record PageGuard(@Nullable CorsConfiguration cors) {
+public record CrossOriginGuard(@Nullable CorsConfiguration cors) {
 
 	// Excludes "same-site": pages on other ports or subdomains may belong to anybody
 	private static final Set<String> TRUSTED_SITES = Set.of("same-origin", "none");

@@ -23,7 +23,7 @@ import io.rpcnet.internal.operations.Requester;
  * What the page and its parts answer. Blocks. The nodes are asked every two seconds at
  * most, however many people look.
  */
-public final class PageAnswers {
+public final class WebUiResponses {
 
 	/** Less than the time after which a page asks again, so that one page sees news. */
 	private static final Duration FRESH = Duration.ofMillis(1900);
@@ -55,7 +55,7 @@ public final class PageAnswers {
 	 * HTTP
 	 * @param development whether browsers on this machine may call methods
 	 */
-	public PageAnswers(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development,
+	public WebUiResponses(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development,
 			Supplier<ContractServers> servers) {
 		this.report = nodes.report();
 		this.nodes = nodes.summaries().cache(FRESH);

@@ -12,9 +12,9 @@ import org.springframework.web.cors.CorsConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link PageGuard}.
+ * Tests for {@link CrossOriginGuard}.
  */
-class PageGuardTests {
+class CrossOriginGuardTests {
 
 	private static final String ADDRESS = "http://node:9090/actuator/rpcnet/drain";
 
@@ -35,7 +35,7 @@ class PageGuardTests {
 			"http://node:9090,,true", "http://other:9090,same-origin,true", "http://node:9090,cross-site,false",
 			"http://other:9090,,false", "null,,false", "'',,false", "http://[,,false" })
 	void browserSaysWhereAPageIsFromElseItsOriginDoes(String origin, String site, boolean allowed) {
-		assertThat(new PageGuard(null).refusal(request(ADDRESS, origin, site)) == null).isEqualTo(allowed);
+		assertThat(new CrossOriginGuard(null).refusal(request(ADDRESS, origin, site)) == null).isEqualTo(allowed);
 	}
 
 	@ParameterizedTest
@@ -47,7 +47,8 @@ class PageGuardTests {
 			"http://my_node:9090,http://other_node:9090,false", "http://[::1]:9090,http://[::1]:9090,true",
 			"http://node:9090,http://node.example.com:9090,false" })
 	void originIsComparedWithTheAddressOfTheRequest(String address, String origin, boolean same) {
-		assertThat(new PageGuard(null).refusal(request(address + "/actuator/rpcnet/drain", origin, null)) == null)
+		assertThat(
+				new CrossOriginGuard(null).refusal(request(address + "/actuator/rpcnet/drain", origin, null)) == null)
 			.isEqualTo(same);
 	}
 
@@ -58,7 +59,7 @@ class PageGuardTests {
 		CorsConfiguration cors = new CorsConfiguration();
 		cors.setAllowedOrigins(List.of("https://ops.example.com"));
 		for (String site : new String[] { "same-origin", null }) {
-			String refusal = new PageGuard(cors).refusal(request(page + "/actuator/rpcnet/drain", page, site));
+			String refusal = new CrossOriginGuard(cors).refusal(request(page + "/actuator/rpcnet/drain", page, site));
 			assertThat(refusal == null).isEqualTo(allowed);
 		}
 	}
@@ -67,7 +68,7 @@ class PageGuardTests {
 	void pagesThatMayUseActuatorMayPost() {
 		CorsConfiguration cors = new CorsConfiguration();
 		cors.setAllowedOrigins(List.of("https://ops.example.com"));
-		PageGuard guard = new PageGuard(cors);
+		CrossOriginGuard guard = new CrossOriginGuard(cors);
 		assertThat(guard.refusal(request(ADDRESS, "https://ops.example.com", "cross-site"))).as("GET alone")
 			.isNotNull();
 		cors.setAllowedMethods(List.of("GET", "POST"));
@@ -79,7 +80,7 @@ class PageGuardTests {
 	@Test
 	void consoleOfCloudFoundryMayPostWithAToken() {
 		String address = "https://shop.example.com/cloudfoundryapplication/rpcnet/drain";
-		PageGuard guard = new PageGuard(null);
+		CrossOriginGuard guard = new CrossOriginGuard(null);
 		assertThat(guard.refusal(request(address, "https://apps.example.com", "same-site"))).isNotNull();
 		assertThat(guard.refusal(MockServerHttpRequest.post(address)
 			.header(HttpHeaders.ORIGIN, "https://apps.example.com")
