@@ -55,7 +55,10 @@ spec:
         - alert: LowWorkerCount
           expr: |
             cluster_healthy_workers{job="rpcnet_directors"} < 3
-            or (absent(cluster_healthy_workers{job="rpcnet_directors"}) and on () count_over_time(up{job="rpcnet_directors"}[1d]))
+            or (
+              absent(cluster_healthy_workers{job="rpcnet_directors"})
+              and on () (count_over_time(up{job="rpcnet_directors"}[1d]) or kube_deployment_spec_replicas{deployment="rpcnet-director"} > 0)
+            )
           for: 1m
           labels:
             severity: critical
@@ -131,6 +134,11 @@ spec:
           expr: |
             sum by (job, instance) (cluster_members{job="rpcnet_directors", role="worker", state="up"})
             - on (job, instance) cluster_healthy_workers > 0
+            or (
+              scalar(max(min_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m])))
+              - max by (job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m])) > 0
+              and sum by (job, instance) (cluster_members{role=~"worker|peer", state="up"}) > on (job, instance) cluster_healthy_workers
+            )
           for: 1m
           labels:
             severity: warning

@@ -194,6 +194,64 @@ tests:
               summary: "No director can be scraped"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#too-few-workers
 
+  - name: the Deployment of the directors has had no pods for more than a day, and is then scaled to zero
+    interval: 1m
+    input_series:
+      - series: 'kube_deployment_spec_replicas{job="kube-state-metrics", deployment="rpcnet-director"}'
+        values: '2x10 0x10'
+    alert_rule_test:
+      - alertname: LowWorkerCount
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { job: rpcnet_directors, severity: critical }
+            exp_annotations:
+              summary: "No director can be scraped"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#too-few-workers
+      - alertname: LowWorkerCount
+        eval_time: 15m
+
+  - name: without directors, one peer cannot reach a worker, one reaches all, and one is cut off from the cluster
+    interval: 30s
+    input_series:
+      - series: 'cluster_members{job="rpcnet_service_orders", instance="o1", role="peer", state="up"}'
+        values: '4x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_orders", instance="o1"}'
+        values: '3x4 2x15'
+      - series: 'cluster_members{job="rpcnet_service_stock", instance="s1", role="peer", state="up"}'
+        values: '4x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_stock", instance="s1"}'
+        values: '3x20'
+      - series: 'cluster_members{job="rpcnet_service_stock", instance="s2", role="peer", state="up"}'
+        values: '1x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_stock", instance="s2"}'
+        values: '1x20'
+    alert_rule_test:
+      - alertname: WorkerUnreachable
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { job: rpcnet_service_orders, instance: o1, severity: warning }
+            exp_annotations:
+              summary: "o1 cannot reach 1 of the workers in its member list"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#calls-are-blocked-but-gossip-works
+
+  - name: no worker is unreachable while a service scales up, beside a peer without contracts and a director with attached workers
+    interval: 30s
+    input_series:
+      - series: 'cluster_members{job="rpcnet_service_orders", instance="o1", role="peer", state="up"}'
+        values: '3+1x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_orders", instance="o1"}'
+        values: '2+1x20'
+      - series: 'cluster_members{job="rpcnet_service_stock", instance="s1", role="peer", state="up"}'
+        values: '4+1x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_stock", instance="s1"}'
+        values: '3+1x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_directors", instance="d1"}'
+        values: '100x20'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[10m])
+        eval_time: 10m
+        exp_samples: []
+
   - name: nobody says how many workers there are
     interval: 30s
     input_series:
