@@ -11,6 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -34,6 +36,8 @@ import io.rpcnet.token.RpcTokenProvider;
  * {@code rpcnet.client.contracts.<name>.token}, or a bean.
  */
 public record TokenSettingsReader(ListableBeanFactory beans) {
+
+	private static final Logger logger = LoggerFactory.getLogger(TokenSettingsReader.class);
 
 	private static final String COMMON = ContractSettingsReader.CLIENT + ".token";
 
@@ -72,8 +76,25 @@ public record TokenSettingsReader(ListableBeanFactory beans) {
 							+ "the properties under '%s' and 'rpcnet.client.contracts.<name>.token'.")
 						.formatted(COMMON));
 		}
+		if (ofAll != null) {
+			warnOfFixedAddresses(contracts);
+		}
 		return (ofAll instanceof CachedToken own) ? new ClientTokens(own, null, ofContracts, withholding)
 				: new ClientTokens(null, ofAll, ofContracts, withholding);
+	}
+
+	private static void warnOfFixedAddresses(Map<String, ContractSettings> contracts) {
+		List<String> keys = contracts.entrySet()
+			.stream()
+			.filter((contract) -> !contract.getValue().addresses().isEmpty() && contract.getValue().token() == null)
+			.map((contract) -> ConfigurableNames.key(ContractSettingsReader.CONTRACTS, contract.getKey()) + ".token")
+			.sorted()
+			.toList();
+		if (!keys.isEmpty()) {
+			logger.warn("Calls to servers in 'addresses' carry no token: the token of '{}' or of an RpcTokenProvider "
+					+ "bean is not sent to them. Set 'file', 'value', 'registration', 'provider' or 'relay' under '{}', "
+					+ "or 'relay=false' there if the servers need no token.", COMMON, String.join("', '", keys));
+		}
 	}
 
 	private @Nullable TokenSource source(RpcClientProperties.@Nullable Token token, String key) {

@@ -171,7 +171,7 @@ class ClientTokenTests {
 
 	@Test
 	@Tag("whole")
-	void serversAtFixedAddressesGetTheirOwnTokenAlone() {
+	void serversAtFixedAddressesGetTheirOwnTokenAlone(CapturedOutput output) {
 		String address = this.server.getBean(RpcServer.class).advertisedAddress();
 		ConfigurableApplicationContext client = startClient("--rpcnet.client.token.value=" + token("shop"),
 				"--rpcnet.client.contracts.[token.Others].addresses=" + address,
@@ -179,6 +179,17 @@ class ClientTokenTests {
 				"--rpcnet.client.contracts.[token.Names].token.value=" + token("till"));
 		assertThat(who(client)).isEqualTo("till");
 		assertThat(client.getBean(Others.class).other().block(MINUTE)).isEqualTo("localhost");
+		assertThat(output).containsOnlyOnce("under 'rpcnet.client.contracts[token.Others].token', or");
+	}
+
+	@Test
+	void whenAContractWithAddressesNeedsNoTokenThenStartupDoesNotReportIt(CapturedOutput output) {
+		String address = this.server.getBean(RpcServer.class).advertisedAddress();
+		startClient("--rpcnet.client.token.value=" + token("shop"),
+				"--rpcnet.client.contracts.[token.Middle].addresses=dns:" + address,
+				"--rpcnet.client.contracts.[token.Names].addresses=" + address,
+				"--rpcnet.client.contracts.[token.Names].token.relay=false");
+		assertThat(output).containsOnlyOnce("under 'rpcnet.client.contracts[token.Middle].token', or");
 	}
 
 	@ParameterizedTest
