@@ -58,15 +58,18 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		ClusterMembership nodes = source.open();
 		if (nodes == null && !this.settings.hasAddresses()) {
 			// There is nothing to connect to, so TLS need not be configured
-			return new NodeConnections(null,
+			NodeConnections none = new NodeConnections(null,
 					(address, mimeType) -> Mono.error(new IllegalStateException("Not a member of a cluster")),
 					this.loops::getObject, this.open);
+			none.discoveryDisabledBy(source.disabledBy());
+			return none;
 		}
 		// Spring destroys beans in reverse order, and the event loops must outlive the
 		// connections
 		EventLoops shared = this.loops.getObject();
 		NodeConnections connections = create(nodes, shared, factory.getObject(), attached.getIfAvailable());
 		connections.restrictTo(servers);
+		connections.discoveryDisabledBy((nodes == null) ? source.disabledBy() : null);
 		attached.ifAvailable((workers) -> connections.reserveIdentities(workers.grants()::covers));
 		if (source.isGossip()) {
 			// Nodes from other sources do not have the ids of members

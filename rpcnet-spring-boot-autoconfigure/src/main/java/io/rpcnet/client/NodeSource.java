@@ -4,7 +4,9 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.balancer.DirectorNodes;
@@ -27,10 +29,11 @@ import io.rpcnet.internal.settings.ConfigurableNames;
  * @param membership provides the members of the cluster
  * @param discovery provides the nodes of Spring Cloud's registry
  * @param imported provides the contracts that are called
+ * @param environment the environment of the application
  */
 record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, ClientSettings settings,
 		ObjectProvider<ClusterMembership> membership, ObjectProvider<NodeDiscovery> discovery,
-		ObjectProvider<ImportedContract> imported) {
+		ObjectProvider<ImportedContract> imported, Environment environment) {
 
 	/** Return whether the nodes are the members of this node's cluster. */
 	boolean isGossip() {
@@ -47,6 +50,15 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 			case STATIC -> null;
 			case SPRING_CLOUD -> this.discovery.getIfAvailable(NodeSource::withoutDiscovery).follow(discovered());
 		};
+	}
+
+	/** Return the property that explains why {@link #open()} returns null, if any. */
+	@Nullable String disabledBy() {
+		if (this.properties.discovery() == RpcClientProperties.Discovery.STATIC) {
+			return "'rpcnet.client.discovery' is 'static'";
+		}
+		return Binder.get(this.environment).bind("rpcnet.cluster.enabled", Boolean.class).orElse(true) ? null
+				: "'rpcnet.cluster.enabled' is false";
 	}
 
 	private List<NodeDiscovery.ServedContract> discovered() {

@@ -143,9 +143,9 @@ public final class RpcClientAutoConfiguration {
 	@Lazy
 	NodeSource rpcNodeSource(RpcClientProperties properties, NodeProperties node, ClientSettings settings,
 			ObjectProvider<ClusterMembership> membership, ObjectProvider<NodeDiscovery> discovery,
-			ObjectProvider<ImportedContract> imported) {
+			ObjectProvider<ImportedContract> imported, Environment environment) {
 		return new NodeSource(properties, new ClientPropertiesReader(properties).directors(node), settings, membership,
-				discovery, imported);
+				discovery, imported, environment);
 	}
 
 	@Bean

@@ -15,6 +15,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.cluster.Joining;
+import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.RelaxedName;
 
 /**
@@ -58,6 +59,12 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 	 */
 	RpcException among(NodeConnections connections, Predicate<Node> exports) {
 		String name = this.contract.name();
+		String disabledBy = connections.discoveryDisabledBy();
+		if (disabledBy != null) {
+			return unavailable(("No node for '%s': the contract has no addresses, and service discovery is disabled "
+					+ "because %s. Set '%s.addresses' to host:port or dns:host:port.")
+				.formatted(name, disabledBy, ConfigurableNames.key("rpcnet.client.contracts", name)));
+		}
 		if (!connections.hasMembership()) {
 			return unavailable(("No node for '%s': this application is not a member of a cluster. Set "
 					+ "'rpcnet.cluster.seeds', or 'rpcnet.dev.enabled' to discover nodes on this machine.")

@@ -89,6 +89,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	private volatile ContractServers servers = ContractServers.unrestricted();
 
+	private volatile @Nullable String discoveryDisabledBy;
+
 	private @Nullable List<Node> seen;
 
 	private volatile boolean suspended;
@@ -172,6 +174,18 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	ContractServers servers() {
 		return this.servers;
+	}
+
+	/**
+	 * Set the property that disables service discovery, for the failure of calls.
+	 * @param cause the property and its value, or null if none disables it
+	 */
+	public void discoveryDisabledBy(@Nullable String cause) {
+		this.discoveryDisabledBy = cause;
+	}
+
+	@Nullable String discoveryDisabledBy() {
+		return this.discoveryDisabledBy;
 	}
 
 	private @Nullable String obstacle(Node member) {

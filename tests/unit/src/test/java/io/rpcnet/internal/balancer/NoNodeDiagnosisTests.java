@@ -153,6 +153,20 @@ class NoNodeDiagnosisTests {
 		}
 	}
 
+	@Test
+	void whenTheClusterIsDisabledThenAsksForAddresses() {
+		assertThat(failure(authority, seed(), "--rpcnet.cluster.enabled=false"))
+			.contains("'rpcnet.cluster.enabled' is false", "'rpcnet.client.contracts[shop.Order].addresses'")
+			.doesNotContain("seeds");
+	}
+
+	@Test
+	void whenDiscoveryIsStaticThenAsksForAddresses() {
+		assertThat(failure(authority, "--rpcnet.client.discovery=static",
+				"--rpcnet.client.contracts.[shop.Stock].addresses=127.0.0.1:" + port("server")))
+			.contains("'rpcnet.client.discovery' is 'static'", "'rpcnet.client.contracts[shop.Order].addresses'");
+	}
+
 	private static String failure(TestCertificates issuer, String... arguments) {
 		List<String> hasty = new ArrayList<>(List.of(arguments));
 		hasty.add("--rpcnet.client.wait-for-worker=100ms");
