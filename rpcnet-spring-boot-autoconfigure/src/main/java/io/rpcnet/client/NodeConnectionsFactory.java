@@ -9,12 +9,12 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.balancer.Balancing;
-import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.balancer.DirectorNodes;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.client.ClientSettings;
@@ -54,7 +54,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 	 */
 	NodeConnections forClients(NodeSource source, ObjectProvider<RpcConnectionFactory> factory,
 			ObjectProvider<AttachedWorkers> attached, ObjectProvider<Reachability> reachability,
-			ContractServers servers) {
+			PeerIdentityPolicy servers) {
 		ClusterMembership nodes = source.open();
 		if (nodes == null && !this.settings.hasAddresses()) {
 			// There is nothing to connect to, so TLS need not be configured

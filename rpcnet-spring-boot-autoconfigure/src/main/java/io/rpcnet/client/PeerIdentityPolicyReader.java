@@ -16,7 +16,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.director.DirectorProperties;
-import io.rpcnet.internal.balancer.ContractServers;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.settings.BoundProperties;
@@ -130,7 +130,7 @@ final class PeerIdentityPolicyReader {
 	 * @param inMemory whether a test connects the clients to the application's own
 	 * services
 	 */
-	ContractServers read(BooleanSupplier encrypted, BooleanSupplier inMemory) {
+	PeerIdentityPolicy read(BooleanSupplier encrypted, BooleanSupplier inMemory) {
 		boolean enforced = !this.keys.isEmpty() && !inMemory.getAsBoolean();
 		if (enforced && !encrypted.getAsBoolean()) {
 			throw new FailureAnalyzedException(
@@ -138,7 +138,7 @@ final class PeerIdentityPolicyReader {
 							this.keys.get(0)),
 					"Set 'rpcnet.client.ssl.enabled' to true, or remove the property.");
 		}
-		return new ContractServers(enforced ? this.identities : Map.of(),
+		return new PeerIdentityPolicy(enforced ? this.identities : Map.of(),
 				this.forwarding ? DIRECTOR : ContractSettingsReader.CONTRACTS);
 	}
 

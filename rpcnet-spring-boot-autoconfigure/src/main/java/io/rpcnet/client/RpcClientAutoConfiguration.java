@@ -29,10 +29,10 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.balancer.Balancing;
-import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.NodeDiscovery;
 import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
@@ -106,7 +106,7 @@ public final class RpcClientAutoConfiguration {
 	// Not lazy, so that a restriction that cannot be enforced prevents startup
 	@Bean
 	@Lazy(false)
-	ContractServers rpcContractServers(RpcClientProperties properties, NodeProperties node, ClientSettings settings,
+	PeerIdentityPolicy rpcContractServers(RpcClientProperties properties, NodeProperties node, ClientSettings settings,
 			Environment environment, ObjectProvider<ServerProperties> server, ObjectProvider<EventLoops> loops) {
 		ClientPropertiesReader reader = new ClientPropertiesReader(properties);
 		return new PeerIdentityPolicyReader().client(settings, !reader.directors(node).isEmpty())
@@ -169,7 +169,7 @@ public final class RpcClientAutoConfiguration {
 	@DependsOn("rpcFutureThreads")
 	NodeConnections rpcNodeConnections(NodeConnectionsFactory factory, NodeSource source,
 			ObjectProvider<RpcConnectionFactory> connections, ObjectProvider<AttachedWorkers> attached,
-			ObjectProvider<Reachability> reachability, ContractServers servers) {
+			ObjectProvider<Reachability> reachability, PeerIdentityPolicy servers) {
 		return factory.forClients(source, connections, attached, reachability, servers);
 	}
 

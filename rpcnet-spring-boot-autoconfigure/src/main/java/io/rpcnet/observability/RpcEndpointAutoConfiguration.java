@@ -39,8 +39,8 @@ import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.balancer.ClientConnections;
-import io.rpcnet.internal.balancer.ContractServers;
 import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.Suspects;
 import io.rpcnet.internal.codec.PayloadCodecs;
@@ -175,7 +175,7 @@ public final class RpcEndpointAutoConfiguration {
 		@Bean
 		WebUiResponses rpcPageAnswers(ObjectProvider<NodeReport> report, ObjectProvider<RemoteNodeClient> others,
 				ObjectProvider<NodeControl> control, ObjectProvider<WebEndpointsSupplier> endpoints,
-				Environment environment, ObjectProvider<ContractServers> servers) {
+				Environment environment, ObjectProvider<PeerIdentityPolicy> servers) {
 			boolean development = DevelopmentMode.isEnabled(environment);
 			return new WebUiResponses(new AllNodes(report::getObject, others::getObject, json),
 					new WebControl(endpoints, control::getObject), development, servers::getObject);

@@ -30,7 +30,7 @@ public final class Attempt {
 	private volatile @Nullable NodeConnection held;
 
 	/** What is told if the node falls silent. */
-	private volatile @Nullable AwaitedAnswer awaited;
+	private volatile @Nullable PendingResponse awaited;
 
 	/** Whether the call has begun on the connection, so that it says something of it. */
 	private boolean begun;
@@ -87,14 +87,14 @@ public final class Attempt {
 
 	// The arguments of the call may take much memory
 	private void forget(NodeConnection used) {
-		AwaitedAnswer ended = this.awaited;
+		PendingResponse ended = this.awaited;
 		if (ended != null) {
 			used.forget(ended);
 		}
 	}
 
 	/** Find out from now on whether the node falls silent before it answers. */
-	public void await(AwaitedAnswer answer) {
+	public void await(PendingResponse answer) {
 		NodeConnection used = this.held;
 		if (used != null) {
 			this.awaited = answer;

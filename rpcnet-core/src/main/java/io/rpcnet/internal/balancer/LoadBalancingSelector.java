@@ -62,7 +62,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	private final List<FixedAddress> addresses;
 
 	/** Null if any node may serve the contract. */
-	private final ContractServers.@Nullable Rule rule;
+	private final PeerIdentityPolicy.@Nullable Rule rule;
 
 	private final AtomicBoolean affinityReported = new AtomicBoolean();
 

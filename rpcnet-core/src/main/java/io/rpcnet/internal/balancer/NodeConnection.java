@@ -73,7 +73,7 @@ public final class NodeConnection {
 	private volatile @Nullable RSocket socket;
 
 	/** Belongs to the socket. */
-	private volatile @Nullable AwaitedAnswers awaited;
+	private volatile @Nullable PendingResponses awaited;
 
 	/** Belongs to the socket. */
 	private volatile @Nullable KnownMethods methods;
@@ -204,7 +204,7 @@ public final class NodeConnection {
 	}
 
 	private void opened(RSocket opened) {
-		this.awaited = new AwaitedAnswers(opened, name(), (this.directors != null) ? this.directors.patience() : null,
+		this.awaited = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.patience() : null,
 				this.listener::doubted);
 		this.methods = new KnownMethods(opened, this.listener::methodsChanged);
 		RpcConnectionFactory.countCalls(opened, this::inFlight);
@@ -409,27 +409,27 @@ public final class NodeConnection {
 
 	/** Return whether the node has fallen silent while calls waited for it. */
 	public boolean isSilent() {
-		AwaitedAnswers current = this.awaited;
+		PendingResponses current = this.awaited;
 		return current != null && current.isSilent();
 	}
 
 	/** Return whether the node is silent, or might be about to fall silent. */
 	public boolean isDoubtful() {
-		AwaitedAnswers current = this.awaited;
+		PendingResponses current = this.awaited;
 		return current != null && current.isDoubtful();
 	}
 
 	/** Watch whether the node falls silent while an attempt waits for its answer. */
-	void await(AwaitedAnswer answer) {
-		AwaitedAnswers current = this.awaited;
+	void await(PendingResponse answer) {
+		PendingResponses current = this.awaited;
 		if (current != null) {
 			current.add(answer);
 		}
 	}
 
 	/** Forget an attempt that has ended. */
-	void forget(AwaitedAnswer ended) {
-		AwaitedAnswers current = this.awaited;
+	void forget(PendingResponse ended) {
+		PendingResponses current = this.awaited;
 		if (current != null) {
 			current.remove(ended);
 		}
@@ -437,7 +437,7 @@ public final class NodeConnection {
 
 	/** Find out whether the node speaks, although no call waits for it. */
 	void probe() {
-		AwaitedAnswers current = this.awaited;
+		PendingResponses current = this.awaited;
 		if (current != null && isUsable()) {
 			current.probe();
 		}

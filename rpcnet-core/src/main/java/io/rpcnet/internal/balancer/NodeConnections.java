@@ -87,7 +87,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	private volatile NodeIdentities identities = NodeIdentities.UNRESERVED;
 
-	private volatile ContractServers servers = ContractServers.unrestricted();
+	private volatile PeerIdentityPolicy servers = PeerIdentityPolicy.unrestricted();
 
 	private volatile @Nullable String discoveryDisabledBy;
 
@@ -168,11 +168,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	/**
 	 * Restrict contracts to some nodes. Call this before the first selector is created.
 	 */
-	public void restrictTo(ContractServers servers) {
+	public void restrictTo(PeerIdentityPolicy servers) {
 		this.servers = servers;
 	}
 
-	ContractServers servers() {
+	PeerIdentityPolicy servers() {
 		return this.servers;
 	}
 

@@ -16,9 +16,9 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.balancer.Attempt;
-import io.rpcnet.internal.balancer.AwaitedAnswer;
 import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeSelector;
+import io.rpcnet.internal.balancer.PendingResponse;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.cluster.AttachedMembers;
@@ -33,7 +33,7 @@ import io.rpcnet.internal.wire.WireErrors;
  * responses. If the attempt fails or its node is unresponsive, a {@link RetryCoordinator}
  * decides whether another attempt follows.
  */
-abstract class AttemptSender implements AwaitedAnswer, CoreSubscriber<Payload> {
+abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload> {
 
 	private final ClientCall call;
 

@@ -29,7 +29,9 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 final class DirectorLink {
 
-	/** A link that is silent for longer has broken: see {@link SilenceWatch}. */
+	/**
+	 * A link that is silent for longer has broken: see {@link UnresponsivePeerDetector}.
+	 */
 	private static final int SILENT_CHECKS = 12;
 
 	private static final int KEEPALIVE_MILLIS = 20_000;
@@ -113,7 +115,7 @@ final class DirectorLink {
 				.put(FrameConnection.class, this.connection)
 				.put(DirectorLink.class, this))
 			.subscribe(null, (failure) -> this.connection.dispose());
-		SilenceWatch.start(this.connection, this::checkSilence);
+		UnresponsivePeerDetector.start(this.connection, this::checkSilence);
 		this.listener.confirmed(this);
 	}
 

@@ -87,7 +87,7 @@ class RequesterRSocket extends RSocketProxy {
 	}
 
 	void watchSilence(RpcConnectionFactory.SilenceListener listener) {
-		SilenceWatch.start(this.connection, listener);
+		UnresponsivePeerDetector.start(this.connection, listener);
 	}
 
 	void onOneWayDropped(BiConsumer<SocketAddress, RpcException> listener) {

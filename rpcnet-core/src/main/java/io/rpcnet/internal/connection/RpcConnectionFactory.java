@@ -46,7 +46,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		Supplier<CallerIntroduction> introduction) {
 
 	/** How long a server has sent nothing when {@link #watchSilence} calls it silent. */
-	public static final Duration SILENCE = SilenceWatch.SILENCE;
+	public static final Duration SILENCE = UnresponsivePeerDetector.SILENCE;
 
 	private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
 

@@ -98,11 +98,11 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 			if (unanswered) {
 				this.client.reportDropped(method, this.request, ex);
 			}
-			Operators.error(actual, ForwardedAnswers.failure(ex, this.request));
+			Operators.error(actual, ForwardedResponses.failure(ex, this.request));
 			return;
 		}
-		results.subscribe((span != null) ? new TracedAnswers(actual, this.request, span)
-				: new ForwardedAnswers(actual, this.request));
+		results.subscribe((span != null) ? new TracedResponses(actual, this.request, span)
+				: new ForwardedResponses(actual, this.request));
 	}
 
 	private Mono<Object> reportingLoss(Mono<Object> oneWay, ClientMethod method) {

@@ -31,16 +31,16 @@ class AttemptTests {
 	@Test
 	void whenAnsweredThenItsConnectionForgetsTheCall() {
 		this.connection.start();
-		WeakReference<AwaitedAnswer> call = answeredCall();
+		WeakReference<PendingResponse> call = answeredCall();
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
 			System.gc();
 			return call.get() == null;
 		});
 	}
 
-	private WeakReference<AwaitedAnswer> answeredCall() {
+	private WeakReference<PendingResponse> answeredCall() {
 		Attempt attempt = new Attempt();
-		AwaitedAnswer call = new Call(attempt);
+		PendingResponse call = new Call(attempt);
 		this.connection.begin();
 		attempt.hold(this.connection);
 		attempt.await(call);
@@ -48,7 +48,7 @@ class AttemptTests {
 		return new WeakReference<>(call);
 	}
 
-	private record Call(Attempt attempt) implements AwaitedAnswer {
+	private record Call(Attempt attempt) implements PendingResponse {
 
 		@Override
 		public boolean isWaiting() {

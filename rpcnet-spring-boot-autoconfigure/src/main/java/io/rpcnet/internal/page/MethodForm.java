@@ -17,7 +17,7 @@ import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.CallResult;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeState;
-import io.rpcnet.internal.balancer.ContractServers;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.AllNodes;
@@ -32,7 +32,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param catalog describes their methods
  * @param servers decides which nodes may serve a contract
  */
-record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<ContractServers> servers) {
+record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPolicy> servers) {
 
 	private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 

@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
-import io.rpcnet.internal.balancer.ContractServers;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.operations.NodeControl;
@@ -56,7 +56,7 @@ public final class WebUiResponses {
 	 * @param development whether browsers on this machine may call methods
 	 */
 	public WebUiResponses(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development,
-			Supplier<ContractServers> servers) {
+			Supplier<PeerIdentityPolicy> servers) {
 		this.report = nodes.report();
 		this.nodes = nodes.summaries().cache(FRESH);
 		this.control = control;

@@ -12,13 +12,13 @@ import io.rpcnet.internal.wire.WireErrors;
 /**
  * Passes the responses to a forwarded request back to its caller.
  */
-class ForwardedAnswers extends PassingSubscriber<Object, Payload> {
+class ForwardedResponses extends PassingSubscriber<Object, Payload> {
 
 	private final ForwardedRequest request;
 
 	// The subscriber of a one-way call gets no payload
 	@SuppressWarnings("unchecked")
-	ForwardedAnswers(CoreSubscriber<?> actual, ForwardedRequest request) {
+	ForwardedResponses(CoreSubscriber<?> actual, ForwardedRequest request) {
 		super((CoreSubscriber<? super Payload>) actual);
 		this.request = request;
 	}

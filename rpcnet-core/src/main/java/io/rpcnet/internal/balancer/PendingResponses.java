@@ -17,9 +17,10 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
  * there are any, the connection is watched. If its node falls silent, they may be sent to
  * other nodes, and new calls avoid it until it speaks again. Thread-safe.
  */
-final class AwaitedAnswers {
+final class PendingResponses {
 
-	private static final Logger logger = LoggerFactory.getLogger(AwaitedAnswers.class);
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.AwaitedAnswers");
 
 	/** The node is silent if it has sent nothing when so many checks have passed. */
 	private static final int PROBES = 7;
@@ -32,7 +33,7 @@ final class AwaitedAnswers {
 
 	private final Runnable doubted;
 
-	private final Set<AwaitedAnswer> waiting = ConcurrentHashMap.newKeySet();
+	private final Set<PendingResponse> waiting = ConcurrentHashMap.newKeySet();
 
 	private final AtomicBoolean watched = new AtomicBoolean();
 
@@ -52,7 +53,7 @@ final class AwaitedAnswers {
 	 * null for as long as the connection allows
 	 * @param doubted is run when the node might be about to fall silent
 	 */
-	AwaitedAnswers(RSocket socket, String node, @Nullable Duration patience, Runnable doubted) {
+	PendingResponses(RSocket socket, String node, @Nullable Duration patience, Runnable doubted) {
 		this.socket = socket;
 		this.node = node;
 		this.patience = patience;
@@ -68,12 +69,12 @@ final class AwaitedAnswers {
 		return this.silent;
 	}
 
-	void add(AwaitedAnswer answer) {
+	void add(PendingResponse answer) {
 		this.waiting.add(answer);
 		watch();
 	}
 
-	void remove(AwaitedAnswer ended) {
+	void remove(PendingResponse ended) {
 		this.waiting.remove(ended);
 	}
 
@@ -107,7 +108,7 @@ final class AwaitedAnswers {
 			return false;
 		}
 		if (silent) {
-			this.waiting.forEach(AwaitedAnswer::nodeIsSilent);
+			this.waiting.forEach(PendingResponse::nodeIsSilent);
 			return true;
 		}
 		if (!this.waiting.isEmpty() || --this.probes > 0) {

@@ -3,7 +3,7 @@ package io.rpcnet.internal.balancer;
 /**
  * An attempt that waits for the answer of a node.
  */
-public interface AwaitedAnswer {
+public interface PendingResponse {
 
 	/** Return whether the attempt is in flight and has no answer yet. */
 	boolean isWaiting();

@@ -18,7 +18,7 @@ import io.rpcnet.internal.frame.FrameConnection;
  * is silent, until it sends anything. The watch counts its own runs, not time: if this
  * process was paused, it first reads what has arrived. Runs on the event loop.
  */
-final class SilenceWatch implements Runnable {
+final class UnresponsivePeerDetector implements Runnable {
 
 	private static final Duration PERIOD = Duration.ofMillis(250);
 
@@ -37,13 +37,13 @@ final class SilenceWatch implements Runnable {
 
 	private int quiet;
 
-	private SilenceWatch(FrameConnection connection, RpcConnectionFactory.SilenceListener listener) {
+	private UnresponsivePeerDetector(FrameConnection connection, RpcConnectionFactory.SilenceListener listener) {
 		this.connection = connection;
 		this.listener = listener;
 	}
 
 	static void start(FrameConnection connection, RpcConnectionFactory.SilenceListener listener) {
-		connection.execute(() -> new SilenceWatch(connection, listener).start());
+		connection.execute(() -> new UnresponsivePeerDetector(connection, listener).start());
 	}
 
 	private void start() {

@@ -23,9 +23,10 @@ import io.rpcnet.internal.tls.PeerIdentities;
  * Decides which nodes may serve each contract, by the {@code peer-identities} of the
  * contract. Warns if a contract without them has more than one owner. Thread-safe.
  */
-public final class ContractServers {
+public final class PeerIdentityPolicy {
 
-	private static final Logger logger = LoggerFactory.getLogger(ContractServers.class);
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.ContractServers");
 
 	/** By the letters of the contract's name. A node must satisfy each of the list. */
 	private final Map<String, List<PeerIdentities>> identities;
@@ -44,14 +45,14 @@ public final class ContractServers {
 	 * @param identities the identities, by the letters of the contract's name
 	 * @param property the parent key of the contracts that messages advise
 	 */
-	public ContractServers(Map<String, List<PeerIdentities>> identities, String property) {
+	public PeerIdentityPolicy(Map<String, List<PeerIdentities>> identities, String property) {
 		this.identities = Map.copyOf(identities);
 		this.property = property;
 	}
 
 	/** Create rules that let any node serve any contract. */
-	static ContractServers unrestricted() {
-		return new ContractServers(Map.of(), "rpcnet.client.contracts");
+	static PeerIdentityPolicy unrestricted() {
+		return new PeerIdentityPolicy(Map.of(), "rpcnet.client.contracts");
 	}
 
 	/** Return the rule of a contract, or null if any node may serve it. */

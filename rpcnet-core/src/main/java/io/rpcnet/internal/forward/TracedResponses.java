@@ -13,13 +13,13 @@ import io.rpcnet.internal.call.ForwardedRequest;
 /**
  * The responses to a forwarded request that is traced. Ends its span with them.
  */
-final class TracedAnswers extends ForwardedAnswers implements Subscription {
+final class TracedResponses extends ForwardedResponses implements Subscription {
 
 	private final CallSpan span;
 
 	private @Nullable Subscription upstream;
 
-	TracedAnswers(CoreSubscriber<?> actual, ForwardedRequest request, CallSpan span) {
+	TracedResponses(CoreSubscriber<?> actual, ForwardedRequest request, CallSpan span) {
 		super(actual, request);
 		this.span = span;
 	}
