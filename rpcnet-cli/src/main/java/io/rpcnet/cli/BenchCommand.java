@@ -10,6 +10,14 @@ import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Frame;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.Callee;
+import io.rpcnet.internal.cli.call.Method;
+import io.rpcnet.internal.cli.call.Payload;
+import io.rpcnet.internal.cli.report.Measurement;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.ShutdownGuard;
+import io.rpcnet.internal.cli.terminal.Terminal;
 
 /**
  * Calls a method at a fixed rate without waiting for responses, and measures each latency

@@ -10,6 +10,12 @@ import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Frame;
 import io.rpcnet.cli.schema.Schema;
+import io.rpcnet.internal.cli.call.Callee;
+import io.rpcnet.internal.cli.call.ChannelInput;
+import io.rpcnet.internal.cli.call.Method;
+import io.rpcnet.internal.cli.call.Payload;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.MisuseException;
 
 /**
  * Calls a method and prints each response on a line.

@@ -6,6 +6,10 @@ import java.util.concurrent.TimeUnit;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.CommandLine;
+import io.rpcnet.internal.cli.terminal.MisuseException;
 
 /**
  * Drains a node, takes it back, or changes its share of the calls.

@@ -10,6 +10,13 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.report.ClusterQuestions;
+import io.rpcnet.internal.cli.report.MissingViews;
+import io.rpcnet.internal.cli.report.Question;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeIds;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.Terminal;
 
 /**
  * Checks a cluster, and names the runbook for each problem. A check that could not see

@@ -16,6 +16,13 @@ import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Trace;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.call.NamedNode;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.Target;
+import io.rpcnet.internal.cli.session.TargetFinder;
+import io.rpcnet.internal.cli.terminal.CommandLine;
+import io.rpcnet.internal.cli.terminal.Terminal;
 
 /**
  * Looks up the names of clusters, nodes, contracts and methods for shell completion.

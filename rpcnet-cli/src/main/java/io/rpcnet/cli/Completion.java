@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.terminal.CommandLine;
+import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.Option;
 
 /**
  * Completes a command line for the scripts of {@code rpcnet completion}, which run the

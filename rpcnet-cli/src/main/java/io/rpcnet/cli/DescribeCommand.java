@@ -8,6 +8,12 @@ import java.util.TreeMap;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.call.ContractDescription;
+import io.rpcnet.internal.cli.call.DrainingWorkers;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.Table;
 
 /**
  * Shows which contracts there are, or what the methods of one take and return.

@@ -9,6 +9,18 @@ import java.util.concurrent.TimeUnit;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.report.CallFigures;
+import io.rpcnet.internal.cli.report.CallFlows;
+import io.rpcnet.internal.cli.report.ClusterQuestions;
+import io.rpcnet.internal.cli.report.EarlierNodes;
+import io.rpcnet.internal.cli.report.NodeCalls;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeIds;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.Table;
+import io.rpcnet.internal.cli.terminal.Terminal;
+import io.rpcnet.internal.cli.terminal.Times;
 
 /**
  * Shows the nodes of a cluster with their calls, once or again and again.

@@ -8,6 +8,9 @@ import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Frame;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.page.CallResult;
+import io.rpcnet.internal.cli.call.Callee;
+import io.rpcnet.internal.cli.call.Payload;
+import io.rpcnet.internal.cli.session.Target;
 
 /**
  * A call from the form of the web UI.

@@ -9,6 +9,14 @@ import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.page.ClusterCatalog;
+import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.session.CurrentTarget;
+import io.rpcnet.internal.cli.session.DevelopmentNodes;
+import io.rpcnet.internal.cli.session.Homes;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeIds;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.MisuseException;
 
 /**
  * What the page shows and calls, over one connection to a node. The cluster is asked

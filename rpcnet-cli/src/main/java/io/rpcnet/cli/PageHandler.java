@@ -12,6 +12,7 @@ import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
+import io.rpcnet.internal.cli.terminal.MisuseException;
 
 /**
  * Handles the requests of browsers for the page and its parts.

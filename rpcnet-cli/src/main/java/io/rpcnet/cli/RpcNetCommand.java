@@ -13,6 +13,11 @@ import java.util.Objects;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.CommandLine;
+import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.StandardOutput;
+import io.rpcnet.internal.cli.terminal.Terminal;
 
 /**
  * The {@code rpcnet} CLI, which inspects a cluster, calls its services and controls its

@@ -10,6 +10,9 @@ import java.util.concurrent.Executors;
 
 import com.sun.net.httpserver.HttpServer;
 
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.MisuseException;
+
 /**
  * Serves the page of the cluster to browsers on this machine, until it is ended.
  */

@@ -15,7 +15,7 @@ class CommandArchitectureTests {
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption((location) -> location.contains("/rpcnet-cli"))
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.importPackages("io.rpcnet.cli");
+		.importPackages("io.rpcnet");
 
 	@Test
 	void needsNothingButTheJdk() {
@@ -24,7 +24,7 @@ class CommandArchitectureTests {
 			.doNotHaveSimpleName("RpcNetJarMode")
 			.should()
 			.onlyDependOnClassesThat()
-			.resideInAnyPackage("java..", "javax..", "com.sun.net.httpserver..", "org.jspecify..", "io.rpcnet.cli..")
+			.resideInAnyPackage("java..", "javax..", "com.sun.net.httpserver..", "org.jspecify..", "io.rpcnet..cli..")
 			.because("each run starts a JVM, and every application has the command on its class path")
 			.check(classes);
 	}

@@ -8,6 +8,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import io.rpcnet.internal.cli.terminal.Terminal;
+
 /**
  * A run of the command inside the test.
  *
@@ -15,14 +17,14 @@ import java.util.List;
  * @param out what it wrote to standard output
  * @param err what it wrote to standard error
  */
-record CommandRun(int status, String out, String err) {
+public record CommandRun(int status, String out, String err) {
 
 	static CommandRun of(String... arguments) {
 		return withInput("", arguments);
 	}
 
 	/** Return a terminal without input, which writes everything to one stream. */
-	static Terminal terminal(OutputStream output) {
+	public static Terminal terminal(OutputStream output) {
 		PrintStream stream = new PrintStream(output, false, StandardCharsets.UTF_8);
 		return new Terminal(InputStream.nullInputStream(), stream, stream);
 	}

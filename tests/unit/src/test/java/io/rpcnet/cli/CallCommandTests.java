@@ -34,6 +34,7 @@ import org.springframework.context.annotation.Import;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.internal.cli.terminal.Terminal;
 import io.rpcnet.transport.RpcServer;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,0 +1,107 @@
+package io.rpcnet.internal.cli.call;
+
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.connection.Address;
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.CallOptions;
+import io.rpcnet.cli.connection.RequestMetadata;
+import io.rpcnet.cli.connection.Trace;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.session.Target;
+
+/**
+ * A method, and a connected node that accepts calls to it.
+ *
+ * @param node the node
+ * @param method the method
+ * @param options the optional metadata of calls
+ */
+public record Callee(Node node, Method method, CallOptions options) implements AutoCloseable {
+
+	/**
+	 * Find a method, as the options of the command line specify.
+	 * @param route the contract and the method
+	 */
+	public static Callee find(Session session, String route) {
+		Map<String, String> entries = HeaderOption.parse(session);
+		CalleeFinder finder = new CalleeFinder(route, session.contractVersion());
+		Target target = session.target();
+		String name = session.line().value("--node");
+		Callee found = (name != null) ? finder.on(NamedNode.connect(target, name), target.trace())
+				: finder.among(target);
+		// The calls of a benchmark must not share an id
+		String requestId = (target.trace().isEnabled() && session.line().command().equals("call"))
+				? HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()) : null;
+		Callee callee = new Callee(found.node, found.method,
+				new CallOptions(entries, found.options.identity(), requestId));
+		if (target.trace().isEnabled()) {
+			callee.describeTo(target.trace());
+		}
+		return callee;
+	}
+
+	/**
+	 * Find a method on the nodes of a cluster.
+	 * @param route the contract and the method
+	 * @param version the version of the contract, or 0 for the newest
+	 */
+	public static Callee find(Target target, String route, int version) {
+		return new CalleeFinder(route, version).among(target);
+	}
+
+	private void describeTo(Trace trace) {
+		trace.log("Node: %s%s", describeNode(),
+				(this.options.identity() != null) ? ", which forwards to " + this.options.identity() : "");
+		trace.log("Route: %s, %s, %s", this.method.route(),
+				(this.method.version() > 0) ? "version " + this.method.version() : "newest version",
+				this.method.interaction());
+		if (!this.options.entries().isEmpty()) {
+			trace.log("Metadata: %s", String.join(", ", this.options.entries().keySet()));
+		}
+		if (this.options.requestId() != null) {
+			trace.log("Request id: %s", this.options.requestId());
+		}
+	}
+
+	private String describeNode() {
+		Address address = this.node.connection().address();
+		try {
+			Json self = this.node.view("node").at("node");
+			return "%s (%s) at %s".formatted(self.at("label").text(), self.at("role").text(), address);
+		}
+		catch (CallFailedException ex) {
+			// The label needs the 'rpcnet:read' permission, but the call does not
+			return address.toString();
+		}
+	}
+
+	/**
+	 * Return whether the node is draining, and therefore rejects calls to the method.
+	 */
+	public boolean isDraining() {
+		return this.node.connection().isDraining() && !this.method.route().startsWith("rpcnet.");
+	}
+
+	/**
+	 * Return the metadata of a call.
+	 * @param timeout the time limit, or null for none
+	 */
+	public byte[] metadata(@Nullable Duration timeout) {
+		return RequestMetadata.ofRequest(this.method.route(), this.method.version(), timeout, this.method.idempotent(),
+				this.options);
+	}
+
+	@Override
+	public void close() {
+		this.node.close();
+	}
+
+}

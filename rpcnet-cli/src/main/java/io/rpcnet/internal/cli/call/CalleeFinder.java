@@ -1,0 +1,183 @@
+package io.rpcnet.internal.cli.call;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.connection.Address;
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.CallOptions;
+import io.rpcnet.cli.connection.Trace;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.Target;
+import io.rpcnet.internal.cli.terminal.MisuseException;
+
+/**
+ * Finds a node that accepts calls to a method.
+ */
+final class CalleeFinder {
+
+	private final String route;
+
+	private final String contract;
+
+	private final int version;
+
+	/**
+	 * Create a finder.
+	 * @param route the contract and the method
+	 * @param version the version of the contract, or 0 for the newest
+	 */
+	CalleeFinder(String route, int version) {
+		int end = route.lastIndexOf('.');
+		if (end <= 0 || end == route.length() - 1) {
+			throw new MisuseException("'%s' is not a valid method name; expected contract.method".formatted(route));
+		}
+		this.route = route;
+		this.contract = route.substring(0, end);
+		this.version = version;
+	}
+
+	/**
+	 * Return the first node of a cluster that has the method and is not draining.
+	 */
+	Callee among(Target target) {
+		CallFailedException reason = null;
+		List<Node> unused = new ArrayList<>();
+		List<Node> withoutContract = new ArrayList<>();
+		try {
+			for (Address address : target.addresses()) {
+				try {
+					Node node = target.connect(address);
+					unused.add(node);
+					Callee callee = describe(node);
+					if (callee == null) {
+						target.trace().log("Skipped %s: it does not have the contract", address);
+						withoutContract.add(node);
+					}
+					else if (callee.isDraining()) {
+						target.trace().log("Skipped %s: it is draining", address);
+						reason = draining(address);
+					}
+					else {
+						unused.remove(unused.size() - 1);
+						return callee;
+					}
+				}
+				catch (CallFailedException ex) {
+					target.trace().skipped(address, ex);
+					reason = (reason != null) ? reason : ex;
+				}
+			}
+			for (Node node : withoutContract) {
+				if (mayFailOver(node)) {
+					unused.remove(node);
+					return new Callee(node, undescribed(), CallOptions.NONE);
+				}
+				reason = (reason != null) ? reason : DrainingWorkers.find(node, this.contract, this.version);
+			}
+		}
+		finally {
+			for (Node node : unused) {
+				node.close();
+			}
+		}
+		throw (reason != null) ? reason : missing("None of the queried nodes has");
+	}
+
+	/**
+	 * Return the method of a node that the user has chosen, even if it is draining.
+	 */
+	Callee on(NamedNode named, Trace trace) {
+		try {
+			if (named.identity() != null && DrainingWorkers.isDraining(named.member())) {
+				throw DrainingWorkers
+					.failure("The attached worker '%s' is draining, so its director forwards no calls to it."
+						.formatted(named.label()));
+			}
+			// Otherwise, the director of an attached worker would respond in its place
+			Callee callee = (named.identity() == null || named.exports(this.contract)) ? describe(named.node()) : null;
+			if (callee == null) {
+				CallFailedException draining = named.forwards(this.contract)
+						? DrainingWorkers.find(named.node(), this.contract, this.version) : null;
+				throw (draining != null) ? draining : missing("Node '%s' does not have".formatted(named.label()));
+			}
+			if (named.forwards(this.contract)) {
+				trace.log("%s is a director, so it forwards the call to a worker", named.label());
+			}
+			return new Callee(callee.node(), callee.method(), new CallOptions(Map.of(), named.identity(), null));
+		}
+		catch (RuntimeException ex) {
+			named.node().close();
+			throw ex;
+		}
+	}
+
+	private @Nullable Callee describe(Node node) {
+		Method method = method(node);
+		return (method != null) ? new Callee(node, method, CallOptions.NONE) : null;
+	}
+
+	/** Return null if the node does not have the contract. */
+	private @Nullable Method method(Node node) {
+		Catalog catalog;
+		try {
+			catalog = Catalog.of(node, this.contract).ofVersion(this.version);
+		}
+		catch (CallFailedException ex) {
+			if (ex.isUnimplemented() || ex.isRefused()) {
+				// The caller may still be permitted to call the method
+				return Method.unknown(this.route, this.version,
+						ex.isRefused() ? "permission to call 'rpcnet.Catalog' is denied (%s)".formatted(ex.getMessage())
+								: "'rpcnet.Catalog' is not available on the node");
+			}
+			throw ex;
+		}
+		Method method = catalog.method(this.route);
+		if (method == null && !catalog.contracts().isEmpty()) {
+			throw new MisuseException("there is no method '%s'; %s has %s".formatted(this.route, this.contract,
+					String.join(", ", new TreeSet<>(Catalog.names(catalog.methods())))));
+		}
+		return (method == null && catalog.forwarded().contains(this.contract)) ? undescribed() : method;
+	}
+
+	private Method undescribed() {
+		return Method.unknown(this.route, this.version,
+				"the director's 'rpcnet.Catalog' has no description of '%s'".formatted(this.contract));
+	}
+
+	/**
+	 * Older directors forward calls to other regions without describing their contracts.
+	 */
+	private static boolean mayFailOver(Node node) {
+		try {
+			return !node.connection().isDraining() && node.view("workers")
+				.at("regions")
+				.items()
+				.stream()
+				.anyMatch((region) -> region.at("connected").isTrue());
+		}
+		catch (CallFailedException ex) {
+			// The missing contract is the more useful error
+			return false;
+		}
+	}
+
+	private CallFailedException draining(Address address) {
+		return new CallFailedException("UNAVAILABLE",
+				"%s is draining, and no other queried node accepts calls to '%s'.".formatted(address, this.contract),
+				"Add another node or a director to --to, or resume the node.");
+	}
+
+	private CallFailedException missing(String subject) {
+		return new CallFailedException("UNIMPLEMENTED",
+				"%s %sthe contract '%s'.".formatted(subject,
+						(this.version > 0) ? "version %d of ".formatted(this.version) : "", this.contract),
+				"Run 'rpcnet describe' to list the contracts. A director has only its own, and those in 'rpcnet.director.forward'. "
+						+ DrainingWorkers.HINT);
+	}
+
+}

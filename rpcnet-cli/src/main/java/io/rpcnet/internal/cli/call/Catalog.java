@@ -1,0 +1,96 @@
+package io.rpcnet.internal.cli.call;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.session.Node;
+
+/**
+ * The contracts that a node describes.
+ *
+ * @param contracts the contracts with their methods, as the node sends them
+ * @param forwarded the names of contracts that the node only forwards calls to
+ */
+public record Catalog(List<Json> contracts, List<String> forwarded) {
+
+	/**
+	 * Ask a node for all contracts.
+	 */
+	public static Catalog all(Node node) {
+		Json response = node.ask("rpcnet.Catalog.services", null);
+		return new Catalog(response.at("contracts").items(),
+				response.at("forwarded").items().stream().map(Json::text).toList());
+	}
+
+	/**
+	 * Ask a node for all versions of one contract.
+	 */
+	public static Catalog of(Node node, String contract) {
+		try {
+			return new Catalog(node.ask("rpcnet.Catalog.contract", Json.of(contract)).at("contracts").items(),
+					List.of());
+		}
+		catch (CallFailedException ex) {
+			if (ex.status().equals("NOT_FOUND")) {
+				return new Catalog(List.of(), List.of());
+			}
+			if (!ex.isUnimplemented()) {
+				throw ex;
+			}
+			// A node of an earlier version
+			Catalog all = all(node);
+			return new Catalog(all.contracts.stream().filter((entry) -> name(entry).equals(contract)).toList(),
+					all.forwarded);
+		}
+	}
+
+	public static String name(Json contract) {
+		return contract.at("name").text();
+	}
+
+	public static List<String> names(List<Json> entries) {
+		return entries.stream().map(Catalog::name).toList();
+	}
+
+	/**
+	 * Return all methods as the node describes them, each with its {@code contract} and
+	 * {@code version}.
+	 */
+	public List<Json> methods() {
+		List<Json> methods = new ArrayList<>();
+		for (Json contract : this.contracts) {
+			for (Json method : contract.at("methods").items()) {
+				methods.add(method.with("contract", name(contract)).with("version", contract.at("version")));
+			}
+		}
+		return methods;
+	}
+
+	/**
+	 * Return the contracts of a version, or all for 0.
+	 */
+	Catalog ofVersion(int version) {
+		return (version == 0) ? this : new Catalog(
+				this.contracts.stream().filter((contract) -> contract.at("version").number() == version).toList(),
+				this.forwarded);
+	}
+
+	/**
+	 * Return the newest version of a method, or null.
+	 */
+	@Nullable Method method(String route) {
+		Method newest = null;
+		for (Json entry : methods()) {
+			if (route.equals(entry.at("contract").text() + "." + name(entry))
+					&& (newest == null || entry.at("version").number() > newest.version())) {
+				newest = Method.of(entry);
+			}
+		}
+		return newest;
+	}
+
+}

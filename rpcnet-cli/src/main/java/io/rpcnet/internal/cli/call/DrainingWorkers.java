@@ -1,0 +1,67 @@
+package io.rpcnet.internal.cli.call;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.session.Node;
+
+/**
+ * Explains a missing contract: a director describes a forwarded contract only while one
+ * of its workers accepts calls.
+ */
+public final class DrainingWorkers {
+
+	/** For callers who may not see the cluster. */
+	public static final String HINT = "A director also lacks a contract while all its workers are draining.";
+
+	private DrainingWorkers() {
+	}
+
+	/**
+	 * Return an error if a node reports that all workers of a contract are draining,
+	 * otherwise null.
+	 * @param name the name of the contract or of one of its methods
+	 * @param version the version of the contract, or 0 for any
+	 */
+	public static @Nullable CallFailedException find(Node node, String name, int version) {
+		List<Json> workers;
+		try {
+			workers = node.view("cluster")
+				.at("members")
+				.items()
+				.stream()
+				.filter((member) -> exports(member, name, version))
+				.toList();
+		}
+		catch (CallFailedException ex) {
+			// The missing contract is the more useful error
+			return null;
+		}
+		if (workers.isEmpty() || !workers.stream().allMatch(DrainingWorkers::isDraining)) {
+			return null;
+		}
+		return failure("All nodes that serve '%s' are draining: %s.".formatted(name,
+				String.join(", ", workers.stream().map((worker) -> worker.at("label").text()).toList())));
+	}
+
+	private static boolean exports(Json member, String name, int version) {
+		List<String> names = List.of(name, name.substring(0, Math.max(0, name.lastIndexOf('.'))));
+		return member.at("contracts")
+			.items()
+			.stream()
+			.anyMatch((contract) -> names.contains(Catalog.name(contract))
+					&& (version == 0 || contract.at("version").number() == version));
+	}
+
+	static boolean isDraining(Json member) {
+		return member.at("state").text().equals("DRAINING");
+	}
+
+	static CallFailedException failure(String message) {
+		return new CallFailedException("UNAVAILABLE", message, "Run 'rpcnet resume NODE' to return a node to service.");
+	}
+
+}

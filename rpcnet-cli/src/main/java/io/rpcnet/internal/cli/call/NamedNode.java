@@ -1,0 +1,165 @@
+package io.rpcnet.internal.cli.call;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.connection.Address;
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeIds;
+import io.rpcnet.internal.cli.session.Target;
+import io.rpcnet.internal.cli.terminal.MisuseException;
+
+/**
+ * The node that {@code --node} names.
+ *
+ * @param node the connection to that node or, for an attached worker, to its director
+ * @param member the node as its cluster describes it
+ * @param identity the identity by which the director selects an attached worker, or null
+ * for a member
+ */
+public record NamedNode(Node node, Json member, @Nullable String identity) {
+
+	/**
+	 * Look up a node by its label or id, and connect to it.
+	 */
+	static NamedNode connect(Target target, String name) {
+		CallFailedException reason = null;
+		Set<String> labels = new TreeSet<>();
+		// A worker attaches to only some directors, and only some addresses may be
+		// reachable
+		for (Address address : target.addresses()) {
+			try {
+				NamedNode found = find(target, address, name, labels);
+				if (found != null) {
+					return found;
+				}
+			}
+			catch (CallFailedException ex) {
+				target.trace().skipped(address, ex);
+				reason = (reason != null) ? reason : ex;
+			}
+		}
+		if (reason != null) {
+			throw !reason.status().equals("PERMISSION_DENIED") ? reason : new CallFailedException(reason.status(),
+					String.valueOf(reason.getMessage()),
+					"--node needs the 'rpcnet:read' permission. Without it, specify the node's address with --to.");
+		}
+		throw new MisuseException(
+				"there is no node '%s' (an attached worker is visible only on its director); available nodes: %s"
+					.formatted(name, String.join(", ", labels)));
+	}
+
+	private static @Nullable NamedNode find(Target target, Address address, String name, Set<String> labels) {
+		Node entry = target.connect(address);
+		NamedNode found = null;
+		try {
+			Json self = entry.view("node").at("node");
+			List<Json> members = members(entry, self);
+			members.forEach((member) -> labels.add(member.at("label").text()));
+			Json member = select(members, name);
+			if (member == null) {
+				return null;
+			}
+			if (id(member).equals(id(self))) {
+				found = new NamedNode(entry, member, null);
+				return found;
+			}
+			if (NodeIds.isAttached(id(member))) {
+				found = new NamedNode(entry, member, identity(member, members));
+				return found;
+			}
+			return new NamedNode(connectDirectly(target, member), member, null);
+		}
+		finally {
+			if (found == null) {
+				entry.close();
+			}
+		}
+	}
+
+	/**
+	 * Return the nodes of a node's cluster, or the node itself if it is not a member.
+	 */
+	public static List<Json> members(Node node) {
+		return members(node, node.view("node").at("node"));
+	}
+
+	private static List<Json> members(Node node, Json self) {
+		List<Json> members = node.view("cluster").at("members").items();
+		return members.isEmpty() ? List.of(self) : members;
+	}
+
+	private static @Nullable Json select(List<Json> members, String name) {
+		List<Json> named = members.stream()
+			.filter((member) -> !name.isEmpty() && (id(member).equals(name) || member.at("label").text().equals(name)))
+			.toList();
+		if (named.size() > 1) {
+			throw new MisuseException("%d nodes have the label '%s'; use one of their ids: %s".formatted(named.size(),
+					name, String.join(", ", named.stream().map(NamedNode::id).toList())));
+		}
+		return named.isEmpty() ? null : named.get(0);
+	}
+
+	private static String identity(Json worker, List<Json> members) {
+		Json identity = worker.at("tags").at("identity");
+		if (identity.isNull()
+				|| members.stream().filter((member) -> member.at("tags").at("identity").equals(identity)).count() > 1) {
+			throw new CallFailedException("INVALID_ARGUMENT",
+					"The attached worker '%s' has no unique 'identity' tag, so its director cannot select it."
+						.formatted(worker.at("label").text()),
+					"Give each attached worker a certificate with a separate name.");
+		}
+		return identity.text();
+	}
+
+	private static Node connectDirectly(Target target, Json member) {
+		String label = member.at("label").text();
+		Address address = Address.parse(member.at("rpcAddress").text());
+		if (address == null) {
+			throw new CallFailedException("UNAVAILABLE", "Node '%s' has no RPC listener.".formatted(label), "");
+		}
+		Node node = null;
+		try {
+			node = target.connect(address);
+			// From outside the cluster's network, the address may lead to another node
+			if (!id(node.view("node").at("node")).equals(id(member))) {
+				throw new CallFailedException("UNAVAILABLE", "Another node responds at %s.".formatted(address), "");
+			}
+			return node;
+		}
+		catch (CallFailedException ex) {
+			if (node != null) {
+				node.close();
+			}
+			throw new CallFailedException(ex.status(),
+					"Node '%s' cannot be called directly. %s".formatted(label, ex.getMessage()),
+					"Specify an address of that node with --to.");
+		}
+	}
+
+	private static String id(Json member) {
+		return member.at("id").text();
+	}
+
+	String label() {
+		return this.member.at("label").text();
+	}
+
+	/**
+	 * Return whether the node is a director that does not serve a contract itself.
+	 */
+	boolean forwards(String contract) {
+		return this.member.at("role").text().equals("director") && !contract.startsWith("rpcnet.")
+				&& !exports(contract);
+	}
+
+	boolean exports(String contract) {
+		return Catalog.names(this.member.at("contracts").items()).contains(contract);
+	}
+
+}

@@ -1,0 +1,86 @@
+package io.rpcnet.internal.cli.report;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * How many calls there were, how many failed, and how long they took.
+ *
+ * @param requests the number of calls
+ * @param failures how many of them failed
+ * @param within how many took at most so many milliseconds
+ * @param measured how many calls {@code within} is about
+ * @param estimated whether {@code measured} may include calls without a latency
+ */
+public record CallFigures(long requests, long failures, Map<Long, Long> within, long measured, boolean estimated) {
+
+	/**
+	 * Add up entries of the view {@code calls}.
+	 */
+	static CallFigures of(List<Json> entries) {
+		long requests = 0;
+		long failures = 0;
+		long measured = 0;
+		Map<Long, Long> within = new HashMap<>();
+		for (Json entry : entries) {
+			requests += entry.at("requests").number();
+			failures += entry.at("failures").number();
+			// Older nodes do not report how many calls have a latency
+			measured += entry.at(entry.at("timed").isNull() ? "requests" : "timed").number();
+			entry.at("within")
+				.fields()
+				.forEach((limit, count) -> within.merge(Json.of(limit).number(), count.number(), Long::sum));
+		}
+		return new CallFigures(requests, failures, within, measured,
+				entries.stream().anyMatch((entry) -> entry.at("timed").isNull()));
+	}
+
+	/**
+	 * Return the figures of the time since earlier ones.
+	 */
+	CallFigures since(CallFigures earlier) {
+		Map<Long, Long> newer = new HashMap<>();
+		this.within.forEach((limit, count) -> newer.put(limit, count - earlier.within.getOrDefault(limit, 0L)));
+		// Some registries count the last minutes alone
+		boolean fallen = newer.values().stream().anyMatch((count) -> count < 0);
+		long requests = Math.max(0, this.requests - earlier.requests);
+		return new CallFigures(requests, Math.max(0, this.failures - earlier.failures), fallen ? this.within : newer,
+				fallen ? this.within.values().stream().max(Comparator.naturalOrder()).orElse(0L)
+						: Math.max(0, this.measured - earlier.measured),
+				this.estimated);
+	}
+
+	/**
+	 * Return the share of failed calls, as {@code 0.5 %}, or nothing without calls.
+	 */
+	public String failed() {
+		if (this.requests == 0) {
+			return "";
+		}
+		double percent = 100.0 * this.failures / this.requests;
+		return String.format(Locale.ROOT, (percent == 0 || percent >= 10) ? "%.0f %%" : "%.1f %%", percent);
+	}
+
+	/**
+	 * Return how long 99 of 100 calls took at most, or nothing without calls.
+	 */
+	public String slowest() {
+		if (this.measured == 0 || this.within.isEmpty()) {
+			return "";
+		}
+		List<Long> limits = this.within.keySet().stream().sorted().toList();
+		for (long limit : limits) {
+			if (this.within.getOrDefault(limit, 0L) >= 0.99 * this.measured) {
+				return "≤ %d ms".formatted(limit);
+			}
+		}
+		// The remaining calls may be streams or rejected calls instead of slow ones
+		return this.estimated ? "" : "> %d ms".formatted(limits.get(limits.size() - 1));
+	}
+
+}

@@ -1,0 +1,236 @@
+package io.rpcnet.internal.cli.report;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.session.NodeIds;
+import io.rpcnet.internal.cli.terminal.Times;
+
+/**
+ * Judges a cluster by the views of its nodes. Problems that several nodes see are told
+ * once.
+ */
+public final class ClusterQuestions {
+
+	/** Differences of clocks below this need no attention. */
+	private static final Duration TOLERANCE = Duration.ofSeconds(2);
+
+	/**
+	 * As nodes do, warn so long before the end of a certificate, or in its last quarter.
+	 */
+	private static final Duration WARNING = Duration.ofDays(30);
+
+	private ClusterQuestions() {
+	}
+
+	public static Question answers(List<Json> nodes) {
+		List<String> problems = new ArrayList<>();
+		for (Json entry : nodes) {
+			String status = entry.at("status").text();
+			if (!status.isEmpty() && !status.equals("UNIMPLEMENTED") && !CallFailedException.isRefusal(status)) {
+				problems.add("%s does not respond: %s".formatted(label(entry), entry.at("failure").text()));
+			}
+		}
+		return new Question("Do all nodes answer?", "Do all nodes respond?", problems, "A node is down");
+	}
+
+	/** Return the labels of the nodes that answer, but show nothing to this caller. */
+	public static List<String> refusing(List<Json> nodes) {
+		return nodes.stream()
+			.filter((entry) -> CallFailedException.isRefusal(entry.at("status").text()))
+			.map(ClusterQuestions::label)
+			.toList();
+	}
+
+	public static Question failed(List<Json> clusters) {
+		return new Question("Are all nodes back that failed in the last ten minutes?",
+				"Have all nodes that failed in the last ten minutes rejoined or been replaced?",
+				problems(clusters, "failed",
+						(node) -> "%s failed at %s".formatted(node.at("label").text(), node.at("time").text())),
+				"A node is down");
+	}
+
+	public static Question unreachable(List<Json> clusters) {
+		return new Question("Can nodes connect to the ones that they call?",
+				"Can all nodes connect to the nodes that they call?",
+				problems(clusters, "unreachable", (node) -> "%s cannot be reached: %s"
+					.formatted(node.at("label").text(), node.at("reason").text())),
+				"Calls are blocked but gossip works");
+	}
+
+	private static List<String> problems(List<Json> nodes, String list, Function<Json, String> description) {
+		Map<String, List<String>> seen = new LinkedHashMap<>();
+		for (Json node : nodes) {
+			for (Json entry : node.at("view").at(list).items()) {
+				seen.computeIfAbsent(description.apply(entry), (key) -> new ArrayList<>()).add(label(node));
+			}
+		}
+		List<String> problems = new ArrayList<>();
+		seen.forEach(
+				(problem, labels) -> problems.add("%s (seen by %s)".formatted(problem, String.join(", ", labels))));
+		return problems;
+	}
+
+	public static Question members(List<Json> clusters) {
+		Map<Integer, List<String>> seen = new LinkedHashMap<>();
+		for (Json node : clusters) {
+			// Each director has its own attached workers, and they see no members
+			int members = (int) node.at("view")
+				.at("members")
+				.items()
+				.stream()
+				.filter((member) -> !NodeIds.isAttached(member.at("id").text()))
+				.count();
+			if (members > 0) {
+				seen.computeIfAbsent(members, (key) -> new ArrayList<>()).add(label(node));
+			}
+		}
+		List<String> problems = new ArrayList<>();
+		if (seen.size() > 1) {
+			seen.forEach(
+					(members, labels) -> problems.add("%d members: %s".formatted(members, String.join(", ", labels))));
+		}
+		return new Question("Do all nodes see the same members?", problems, "Nodes do not find each other");
+	}
+
+	/** Nodes with the same role and contracts run the same application. */
+	public static Question versions(List<Json> nodes) {
+		Map<String, Map<String, List<String>>> applications = new LinkedHashMap<>();
+		for (Json entry : nodes) {
+			Json node = entry.at("node");
+			String version = node.at("applicationVersion").text();
+			String application = node.at("role").text() + Catalog.names(node.at("contracts").items());
+			if (!version.isEmpty()) {
+				applications.computeIfAbsent(application, (key) -> new LinkedHashMap<>())
+					.computeIfAbsent(version, (key) -> new ArrayList<>())
+					.add(label(entry));
+			}
+		}
+		List<String> problems = new ArrayList<>();
+		applications.values()
+			.stream()
+			.filter((versions) -> versions.size() > 1)
+			.forEach((versions) -> versions
+				.forEach((version, labels) -> problems.add("%s: %s".formatted(version, String.join(", ", labels)))));
+		return new Question("Do nodes with the same services have the same version?", problems, "Update and roll back");
+	}
+
+	/** Return a note for each contract that applications with different names export. */
+	public static List<String> sharedContracts(List<Json> clusters) {
+		Map<String, Set<String>> owners = new TreeMap<>();
+		for (Json node : clusters) {
+			for (Json member : node.at("view").at("members").items()) {
+				String application = member.at("application").text();
+				if (!application.isEmpty()) {
+					Catalog.names(member.at("contracts").items())
+						.forEach((name) -> owners.computeIfAbsent(name, (key) -> new TreeSet<>()).add(application));
+				}
+			}
+		}
+		return owners.entrySet()
+			.stream()
+			.filter((contract) -> contract.getValue().size() > 1)
+			.map((contract) -> ("The applications %s all export the contract '%s'. They share its calls, unless "
+					+ "callers and directors set its 'peer-identities'.")
+				.formatted(contract.getValue(), contract.getKey()))
+			.toList();
+	}
+
+	public static Question certificates(List<Json> nodes, Instant now) {
+		List<String> problems = new ArrayList<>();
+		for (Json node : nodes) {
+			for (Json certificate : node.at("view").at("certificates").items()) {
+				Instant end = Times.read(certificate.at("notAfter"));
+				Duration quarter = Duration.between(Times.read(certificate.at("notBefore")), end).dividedBy(4);
+				if (now.isAfter(end.minus((quarter.compareTo(WARNING) < 0) ? quarter : WARNING))) {
+					problems.add("%s: '%s' of bundle '%s' expires on %s".formatted(label(node), name(certificate),
+							certificate.at("bundle").text(), certificate.at("notAfter").text()));
+				}
+			}
+			for (Json update : node.at("view").at("updates").items()) {
+				if (update.at("result").text().equals("REFUSED")) {
+					problems.add("%s: the updated files of bundle '%s' were rejected: %s".formatted(label(node),
+							update.at("bundle").text(), update.at("problem").text()));
+				}
+			}
+		}
+		return new Question("Are all certificates valid for long enough?", problems, "A certificate expires");
+	}
+
+	// The certificates of cert-manager have no subject
+	private static String name(Json certificate) {
+		String subject = certificate.at("subject").text();
+		List<Json> names = certificate.at("alternativeNames").items();
+		return !subject.isEmpty() ? subject
+				: !names.isEmpty() ? names.get(0).text() : "serial=" + certificate.at("serialNumber").text();
+	}
+
+	public static Question drains(List<Json> nodes, Instant now) {
+		List<String> problems = new ArrayList<>();
+		for (Json node : nodes) {
+			String state = node.at("view").at("drain").text();
+			if (!state.isEmpty() && !state.equals("ACTIVE")) {
+				Json since = node.at("view").at("drainSince");
+				problems.add("%s is %s%s. %s".formatted(label(node), state,
+						since.isNull() ? "" : " for " + Times.describe(Duration.between(Times.read(since), now)),
+						howToResume(label(node))));
+			}
+		}
+		return new Question("Do all nodes take calls?", "Do all nodes accept calls?", problems, "A node is not ready");
+	}
+
+	// On Kubernetes, no certificate has the permission that the command needs
+	public static String howToResume(String label) {
+		return "Run the 'resume' script on that node, or 'rpcnet resume %s' if you have the 'rpcnet:control' permission."
+			.formatted(label);
+	}
+
+	public static Question regions(List<Json> workers) {
+		List<String> problems = new ArrayList<>();
+		for (Json node : workers) {
+			for (Json region : node.at("view").at("regions").items()) {
+				if (!region.at("connected").isTrue()) {
+					problems.add("%s is not connected to '%s': %s".formatted(label(node), region.at("name").text(),
+							region.at("obstacle").text()));
+				}
+			}
+		}
+		return new Question("Are directors connected to the other regions?", problems, "Calls leave the region");
+	}
+
+	/**
+	 * Compare the clocks of nodes with this one.
+	 * @param asked when they were asked
+	 * @param answered when all had answered
+	 */
+	public static Question clocks(List<Json> calls, Instant asked, Instant answered) {
+		List<String> problems = new ArrayList<>();
+		for (Json node : calls) {
+			Json told = node.at("view").at("time");
+			Instant time = told.isNull() ? asked : Times.read(told);
+			if (time.isBefore(asked.minus(TOLERANCE)) || time.isAfter(answered.plus(TOLERANCE))) {
+				boolean behind = time.isBefore(asked);
+				problems.add("%s is %s %s this machine".formatted(label(node),
+						Times.describe(behind ? Duration.between(time, asked) : Duration.between(answered, time)),
+						behind ? "behind" : "ahead of"));
+			}
+		}
+		return new Question("Do all clocks agree?", "Are all clocks synchronized?", problems, "Clocks differ");
+	}
+
+	private static String label(Json entry) {
+		return entry.at("node").at("label").text();
+	}
+
+}

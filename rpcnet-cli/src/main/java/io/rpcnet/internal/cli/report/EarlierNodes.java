@@ -1,0 +1,61 @@
+package io.rpcnet.internal.cli.report;
+
+import java.util.List;
+
+import io.rpcnet.cli.connection.Address;
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.Session;
+import io.rpcnet.internal.cli.terminal.Table;
+
+/**
+ * Lists nodes of versions that cannot answer for their cluster: each is asked by itself,
+ * and has no figures.
+ */
+public final class EarlierNodes {
+
+	private final Session session;
+
+	public EarlierNodes(Session session) {
+		this.session = session;
+	}
+
+	public void show() {
+		Table table = new Table("ADDRESS", "STATE", "VERSION", "SERVICES");
+		for (Address address : this.session.target().addresses()) {
+			Json node = describe(address);
+			if (this.session.json()) {
+				this.session.terminal().print(node, true);
+			}
+			List<String> services = node.at("services").items().stream().map(Json::text).toList();
+			table.add(address.toString(), node.at("state").text(), node.at("applicationVersion").text(),
+					String.join(", ", services));
+		}
+		if (!this.session.json()) {
+			this.session.terminal().print(table);
+			this.session.terminal()
+				.say("! This node runs an older RpcNet version, so only the queried nodes are listed.");
+		}
+	}
+
+	private Json describe(Address address) {
+		Json described = Json.EMPTY.with("rpcAddress", address.toString());
+		try (Node node = this.session.target().connect(address)) {
+			Json services = Json.of(Catalog.all(node)
+				.contracts()
+				.stream()
+				.filter((contract) -> !Catalog.name(contract).startsWith("rpcnet."))
+				.map((contract) -> contract.at("name"))
+				.toList());
+			return described.with("state", "UP")
+				.with("applicationVersion", node.ask("rpcnet.Health.health", null).at("version"))
+				.with("services", services);
+		}
+		catch (CallFailedException ex) {
+			return described.with("state", ex.status()).with("failure", ex.text());
+		}
+	}
+
+}

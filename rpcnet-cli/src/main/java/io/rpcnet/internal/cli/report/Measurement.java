@@ -1,0 +1,116 @@
+package io.rpcnet.internal.cli.report;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.Receiver;
+import io.rpcnet.cli.json.Json;
+
+/**
+ * Counts the calls of a measurement, and how long they took.
+ */
+public final class Measurement {
+
+	private final Latencies latencies = new Latencies();
+
+	private final Map<String, Long> failures = new TreeMap<>();
+
+	private @Nullable CallFailedException firstFailure;
+
+	private long open;
+
+	/**
+	 * Begin a call.
+	 * @param due the nano time at which it should be sent
+	 */
+	public synchronized Receiver begin(long due) {
+		this.open++;
+		return new Call(due);
+	}
+
+	private synchronized void end(long due, @Nullable CallFailedException failure) {
+		if (failure == null) {
+			this.latencies.add(System.nanoTime() - due);
+		}
+		else {
+			this.failures.merge(failure.status(), 1L, Long::sum);
+			this.firstFailure = (this.firstFailure != null) ? this.firstFailure : failure;
+		}
+		this.open--;
+		notifyAll();
+	}
+
+	public synchronized @Nullable CallFailedException firstFailure() {
+		return this.firstFailure;
+	}
+
+	/**
+	 * Wait for the in-flight calls, and count those that have not ended by then as
+	 * failed.
+	 * @return the number of calls by outcome, and the latencies in milliseconds
+	 */
+	public synchronized Json await(Duration timeout) {
+		long deadline = System.nanoTime() + timeout.toNanos();
+		try {
+			while (this.open > 0 && System.nanoTime() < deadline) {
+				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		if (this.open > 0) {
+			this.failures.merge("no answer", this.open, Long::sum);
+		}
+		return result();
+	}
+
+	private Json result() {
+		Json failed = Json.EMPTY;
+		for (Map.Entry<String, Long> failure : this.failures.entrySet()) {
+			failed = failed.with(failure.getKey(), failure.getValue());
+		}
+		Json times = Json.EMPTY;
+		for (String percent : List.of("50", "90", "99", "99.9")) {
+			times = times.with("p" + percent, millis(this.latencies.within(Double.parseDouble(percent) / 100)));
+		}
+		return Json.EMPTY.with("succeeded", this.latencies.total())
+			.with("failed", failed)
+			.with("millis", times.with("max", millis(this.latencies.longest())));
+	}
+
+	private static Json millis(long micros) {
+		return new Json.Literal(String.format(Locale.ROOT, "%.2f", micros / 1000.0));
+	}
+
+	/**
+	 * A call that is measured.
+	 */
+	private final class Call implements Receiver {
+
+		private final long due;
+
+		private Call(long due) {
+			this.due = due;
+		}
+
+		@Override
+		public void next(byte[] data) {
+			// The end follows
+		}
+
+		@Override
+		public void end(@Nullable CallFailedException failure) {
+			Measurement.this.end(this.due, failure);
+		}
+
+	}
+
+}

@@ -1,0 +1,109 @@
+package io.rpcnet.internal.cli.report;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.terminal.Times;
+
+/**
+ * The calls of a node between two looks at it. Nodes only count, from their start on.
+ *
+ * @param before its view {@code calls} at the first look
+ * @param now its view {@code calls} at the second look
+ */
+public record NodeCalls(Json before, Json now) {
+
+	/**
+	 * Return the calls of the application's services. Looking would change the figures of
+	 * built-in ones.
+	 */
+	public CallFigures received() {
+		return received(this.now).since(received(this.before));
+	}
+
+	private static CallFigures received(Json view) {
+		return CallFigures.of(view.at("received")
+			.items()
+			.stream()
+			.filter((entry) -> !entry.at("contract").text().startsWith("rpcnet."))
+			.toList());
+	}
+
+	/**
+	 * Return the calls to other nodes, by their labels.
+	 */
+	Map<String, CallFigures> sent() {
+		Map<String, CallFigures> sent = new LinkedHashMap<>();
+		Map<String, List<Json>> earlier = byNode(this.before);
+		byNode(this.now).forEach((label, entries) -> sent.put(label,
+				CallFigures.of(entries).since(CallFigures.of(earlier.getOrDefault(label, List.of())))));
+		return sent;
+	}
+
+	private static Map<String, List<Json>> byNode(Json view) {
+		Map<String, List<Json>> entries = new LinkedHashMap<>();
+		view.at("sent")
+			.items()
+			.forEach((entry) -> entries.computeIfAbsent(entry.at("node").text(), (label) -> new ArrayList<>())
+				.add(entry));
+		return entries;
+	}
+
+	/**
+	 * Return the calls of callers that cannot be queried for them.
+	 */
+	List<Caller> callers() {
+		Map<String, Json> earlier = index(this.before.at("callers"), "name");
+		List<Caller> callers = new ArrayList<>();
+		index(this.now.at("callers"), "name").forEach((name, caller) -> {
+			Json before = earlier.getOrDefault(name, Json.NULL);
+			Map<String, Json> earlierNodes = index(before.at("nodes"), "id");
+			Map<String, Long> nodes = new LinkedHashMap<>();
+			index(caller.at("nodes"), "id")
+				.forEach((id, node) -> nodes.put(id, increase(earlierNodes.getOrDefault(id, Json.NULL), node)));
+			callers.add(new Caller(name, increase(before, caller), nodes));
+		});
+		return callers;
+	}
+
+	private static Map<String, Json> index(Json entries, String key) {
+		Map<String, Json> index = new LinkedHashMap<>();
+		entries.items().forEach((entry) -> index.put(entry.at(key).text(), entry));
+		return index;
+	}
+
+	private static long increase(Json before, Json now) {
+		return Math.max(0, now.at("requests").number() - before.at("requests").number());
+	}
+
+	/**
+	 * Return the rate of calls, or an empty string if the node reports no metrics.
+	 */
+	public String perSecond(long requests) {
+		if (this.before.at("time").isNull() || this.now.at("time").isNull()) {
+			return "";
+		}
+		long millis = Duration.between(Times.read(this.before.at("time")), Times.read(this.now.at("time"))).toMillis();
+		double rate = 1000.0 * requests / Math.max(1, millis);
+		// Rare calls must not be rounded to none
+		return (rate > 0 && rate < 0.5) ? String.format(Locale.ROOT, "%.1f", Math.max(0.1, rate))
+				: String.valueOf(Math.round(rate));
+	}
+
+	/**
+	 * The calls of all callers with one certificate name.
+	 *
+	 * @param name the name, empty without a certificate
+	 * @param requests the number of calls
+	 * @param nodes how many of the calls came from each node id
+	 */
+	record Caller(String name, long requests, Map<String, Long> nodes) {
+
+	}
+
+}

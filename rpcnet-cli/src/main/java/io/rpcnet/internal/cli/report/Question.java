@@ -1,0 +1,76 @@
+package io.rpcnet.internal.cli.report;
+
+import java.util.List;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * A check of a cluster, with its findings.
+ *
+ * @param id the question in JSON output, which never changes because scripts identify the
+ * check by it
+ * @param text the question in terminal output
+ * @param problems the problems that were found, each as a sentence
+ * @param runbook the runbook that explains how to fix them
+ * @param unchecked what could not be checked and why, each as a sentence
+ */
+public record Question(String id, String text, List<String> problems, String runbook, List<String> unchecked) {
+
+	public Question(String id, String text, List<String> problems, String runbook) {
+		this(id, text, problems, runbook, List.of());
+	}
+
+	public Question(String id, List<String> problems, String runbook) {
+		this(id, id, problems, runbook);
+	}
+
+	public Question withUnchecked(List<String> unchecked) {
+		return new Question(this.id, this.text, this.problems, this.runbook, unchecked);
+	}
+
+	public Result result() {
+		return !this.problems.isEmpty() ? Result.NO : this.unchecked.isEmpty() ? Result.YES : Result.UNKNOWN;
+	}
+
+	public Json json() {
+		Json json = Json.EMPTY.with("question", this.id).with("yes", Json.of(result() == Result.YES));
+		if (result() == Result.NO) {
+			json = json.with("problems", strings(this.problems)).with("runbook", this.runbook);
+		}
+		if (result() == Result.UNKNOWN) {
+			json = json.with("unknown", Json.of(true));
+		}
+		return this.unchecked.isEmpty() ? json : json.with("unchecked", strings(this.unchecked));
+	}
+
+	private static Json strings(List<String> values) {
+		return Json.of(values.stream().map(Json::of).toList());
+	}
+
+	/**
+	 * The result of a check, from the best to the worst.
+	 */
+	public enum Result {
+
+		YES("yes  ", 0), UNKNOWN("unknown  ", 3), NO("NO   ", 1);
+
+		private final String prefix;
+
+		private final int exitStatus;
+
+		Result(String prefix, int exitStatus) {
+			this.prefix = prefix;
+			this.exitStatus = exitStatus;
+		}
+
+		public String prefix() {
+			return this.prefix;
+		}
+
+		public int exitStatus() {
+			return this.exitStatus;
+		}
+
+	}
+
+}

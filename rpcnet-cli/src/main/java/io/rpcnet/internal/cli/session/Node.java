@@ -1,0 +1,79 @@
+package io.rpcnet.internal.cli.session;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.connection.Answers;
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.Connection;
+import io.rpcnet.cli.connection.Frame;
+import io.rpcnet.cli.connection.RequestMetadata;
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.json.JsonReader;
+
+/**
+ * A node that is connected.
+ *
+ * @param connection the connection
+ * @param timeout how long to wait for an answer
+ */
+public record Node(Connection connection, Duration timeout) implements AutoCloseable {
+
+	/**
+	 * Call a method that has one answer.
+	 * @param route the contract and the method
+	 * @param argument the only argument, or null if there is none
+	 * @return the answer, or null of JSON if there is none
+	 * @throws CallFailedException if the call fails
+	 */
+	public Json ask(String route, @Nullable Json argument) {
+		return read(begin(route, argument));
+	}
+
+	/**
+	 * Return a view of this node.
+	 */
+	public Json view(String name) {
+		return ask("rpcnet.Node.view", Json.of(name));
+	}
+
+	/**
+	 * Ask for views of all nodes of the cluster, at the same time.
+	 * @param names the names of the views
+	 * @return for each view, an entry for each node
+	 */
+	public List<List<Json>> views(String... names) {
+		List<Answers> begun = new ArrayList<>();
+		for (String name : names) {
+			begun.add(begin("rpcnet.Node.views", Json.of(name)));
+		}
+		return begun.stream().map((answers) -> read(answers).items()).toList();
+	}
+
+	private Answers begin(String route, @Nullable Json argument) {
+		byte[] data = (argument != null) ? argument.toString().getBytes(StandardCharsets.UTF_8) : Frame.NOTHING;
+		return Answers.call(this.connection, Frame.REQUEST_RESPONSE,
+				RequestMetadata.ofRequest(route, 0, this.timeout, false), data);
+	}
+
+	private Json read(Answers answers) {
+		byte[] answer = answers.take(this.timeout);
+		try {
+			return (answer != null) ? JsonReader.read(new String(answer, StandardCharsets.UTF_8)) : Json.NULL;
+		}
+		catch (JsonReader.JsonException ex) {
+			throw new CallFailedException("INTERNAL", "The response is not JSON: %s.".formatted(ex.getMessage()),
+					"Check that %s is an RpcNet node.".formatted(this.connection.address()));
+		}
+	}
+
+	@Override
+	public void close() {
+		this.connection.close();
+	}
+
+}

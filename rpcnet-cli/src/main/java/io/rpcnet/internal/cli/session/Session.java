@@ -1,0 +1,68 @@
+package io.rpcnet.internal.cli.session;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.internal.cli.terminal.CommandLine;
+import io.rpcnet.internal.cli.terminal.Terminal;
+
+/**
+ * What each command needs.
+ */
+public final class Session {
+
+	private final CommandLine line;
+
+	private final Terminal terminal;
+
+	private @Nullable Target target;
+
+	/**
+	 * Create a session.
+	 * @param line what the user typed
+	 * @param terminal where to read and write
+	 */
+	public Session(CommandLine line, Terminal terminal) {
+		this.line = line;
+		this.terminal = terminal;
+	}
+
+	public CommandLine line() {
+		return this.line;
+	}
+
+	public Terminal terminal() {
+		return this.terminal;
+	}
+
+	public boolean json() {
+		return this.line.has("--json");
+	}
+
+	/**
+	 * Return the version of the contract to call, or 0 for the newest.
+	 */
+	public int contractVersion() {
+		return this.line.has("--contract-version") ? this.line.number("--contract-version", 1) : 0;
+	}
+
+	/**
+	 * Return whether the user means nodes in development mode on this machine.
+	 */
+	public boolean isDevelopment() {
+		return target().development();
+	}
+
+	/**
+	 * Return the cluster that the user means. It is looked for when it is needed, so that
+	 * wrong usage is told first.
+	 */
+	public Target target() {
+		Target found = this.target;
+		if (found == null) {
+			found = TargetFinder.of(this.line, this.terminal).find();
+			this.target = found;
+		}
+		return found;
+	}
+
+}

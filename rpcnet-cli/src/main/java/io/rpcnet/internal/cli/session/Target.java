@@ -1,0 +1,56 @@
+package io.rpcnet.internal.cli.session;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.cli.connection.Address;
+import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.cli.connection.Connection;
+import io.rpcnet.cli.connection.Tls;
+import io.rpcnet.cli.connection.Trace;
+import io.rpcnet.internal.cli.terminal.MisuseException;
+
+/**
+ * The cluster that the user means, and how to connect to it.
+ *
+ * @param addresses nodes that can be asked, the preferred one first
+ * @param tls secures connections, or null for plain text
+ * @param token the caller's token, or null
+ * @param timeout how long to wait for a connection or an answer
+ * @param development whether these are nodes in development mode on this machine
+ * @param trace reports connections and calls
+ */
+public record Target(List<Address> addresses, @Nullable Tls tls, @Nullable String token, Duration timeout,
+		boolean development, Trace trace) {
+
+	public Node connect(Address address) {
+		if (address.host().startsWith("dns:")) {
+			throw new CallFailedException("UNAVAILABLE",
+					"The CLI does not support the prefix of '%s'.".formatted(address.host()),
+					"Use '%s' for one of the name's servers. To check all of them, run the command for each IP address."
+						.formatted(address.host().replaceFirst("dns:(///)?", "")));
+		}
+		return new Node(Connection.open(address, this.tls, this.token, this.timeout, this.trace), this.timeout);
+	}
+
+	/**
+	 * Connect to the first node that can be reached.
+	 * @throws CallFailedException if there is none, with the reason of the first
+	 */
+	public Node connect() {
+		CallFailedException reason = null;
+		for (Address address : this.addresses) {
+			try {
+				return connect(address);
+			}
+			catch (CallFailedException ex) {
+				this.trace.skipped(address, ex);
+				reason = (reason != null) ? reason : ex;
+			}
+		}
+		throw (reason != null) ? reason : new MisuseException("no node was specified");
+	}
+
+}

@@ -1,0 +1,98 @@
+package io.rpcnet.internal.cli.terminal;
+
+import java.io.InputStream;
+import java.io.PrintStream;
+
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.json.Printable;
+
+/**
+ * Where the command reads and writes. Results go to standard output, everything else to
+ * standard error.
+ */
+public final class Terminal {
+
+	private final InputStream in;
+
+	private final PrintStream out;
+
+	private final PrintStream err;
+
+	public Terminal(InputStream in, PrintStream out, PrintStream err) {
+		this.in = in;
+		this.out = out;
+		this.err = err;
+	}
+
+	public InputStream in() {
+		return this.in;
+	}
+
+	/**
+	 * Print a line of the result.
+	 * @throws ClosedException if nobody reads it any more, as after {@code | head}
+	 */
+	public void print(String line) {
+		this.out.println(Printable.text(line));
+		// Also flushes, so that each item of a stream is seen at once
+		if (this.out.checkError()) {
+			throw new ClosedException();
+		}
+	}
+
+	/**
+	 * Print a value: a string without quotes if it fits on a line, anything else as JSON.
+	 */
+	public void print(Json value, boolean json) {
+		boolean plain = !json && value instanceof Json.Text && Printable.isPrintable(value.text());
+		print(plain ? value.text() : value.toString());
+	}
+
+	/**
+	 * Write bytes of the result unchanged.
+	 * @throws ClosedException if the reader has closed the pipe
+	 */
+	public void write(byte[] bytes) {
+		this.out.write(bytes, 0, bytes.length);
+		if (this.out.checkError()) {
+			throw new ClosedException();
+		}
+	}
+
+	public void print(Table table) {
+		table.lines().forEach(this::print);
+	}
+
+	/**
+	 * Print a text of this command as it is.
+	 */
+	public void show(String text) {
+		this.out.print(text);
+		this.out.flush();
+	}
+
+	/**
+	 * Remove what was printed before.
+	 */
+	public void clear() {
+		show("\033[H\033[2J");
+	}
+
+	/**
+	 * Print something that is no result.
+	 */
+	public void say(String message) {
+		this.err.println(Printable.text(message));
+		this.err.flush();
+	}
+
+	/**
+	 * Nobody reads the results any more.
+	 */
+	public static final class ClosedException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+	}
+
+}
