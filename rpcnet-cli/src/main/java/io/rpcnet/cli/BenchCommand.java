@@ -15,9 +15,9 @@ import io.rpcnet.internal.cli.call.Method;
 import io.rpcnet.internal.cli.call.Payload;
 import io.rpcnet.internal.cli.report.Measurement;
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.MisuseException;
 import io.rpcnet.internal.cli.terminal.ShutdownGuard;
 import io.rpcnet.internal.cli.terminal.Terminal;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Calls a method at a fixed rate without waiting for responses, and measures each latency
@@ -69,7 +69,7 @@ final class BenchCommand {
 	boolean run() {
 		List<String> words = this.session.line().words();
 		if (words.isEmpty()) {
-			throw new MisuseException("'bench' needs a method in the form contract.method");
+			throw new UsageException("'bench' needs a method in the form contract.method");
 		}
 		Callee callee = Callee.find(this.session, words.get(0));
 		this.callees.add(callee);
@@ -88,10 +88,10 @@ final class BenchCommand {
 
 	private void check(Method method) {
 		if (method.isStream()) {
-			throw new MisuseException("'bench' measures only methods with a single response, not streams");
+			throw new UsageException("'bench' measures only methods with a single response, not streams");
 		}
 		if (!method.idempotent() && !this.session.line().has("--yes")) {
-			throw new MisuseException("%s is not declared idempotent; to call it %d times, add --yes"
+			throw new UsageException("%s is not declared idempotent; to call it %d times, add --yes"
 				.formatted(method.route(), this.calls));
 		}
 	}
@@ -135,7 +135,7 @@ final class BenchCommand {
 						next.node().connection().address()));
 			return next;
 		}
-		catch (CallFailedException | MisuseException ex) {
+		catch (CallFailedException | UsageException ex) {
 			this.session.terminal().say("! " + ex.getMessage());
 			this.replaceable = false;
 			return draining;

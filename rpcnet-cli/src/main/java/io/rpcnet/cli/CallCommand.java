@@ -15,7 +15,7 @@ import io.rpcnet.internal.cli.call.ChannelInput;
 import io.rpcnet.internal.cli.call.Method;
 import io.rpcnet.internal.cli.call.Payload;
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Calls a method and prints each response on a line.
@@ -31,7 +31,7 @@ final class CallCommand {
 	void run() {
 		List<String> words = this.session.line().words();
 		if (words.isEmpty()) {
-			throw new MisuseException("'call' needs a method in the form contract.method");
+			throw new UsageException("'call' needs a method in the form contract.method");
 		}
 		try (Callee callee = Callee.find(this.session, words.get(0))) {
 			try {
@@ -78,11 +78,11 @@ final class CallCommand {
 
 	private void requireBytes(Method method) {
 		if (this.session.json()) {
-			throw new MisuseException("--raw and --json cannot be combined");
+			throw new UsageException("--raw and --json cannot be combined");
 		}
 		boolean described = method.parameters() != null;
 		if (described && (method.response() == null || !method.response().isBytes())) {
-			throw new MisuseException("--raw needs a method that returns bytes, not " + method.describe());
+			throw new UsageException("--raw needs a method that returns bytes, not " + method.describe());
 		}
 	}
 

@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.CommandLine;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Drains a node, takes it back, or changes its share of the calls.
@@ -33,12 +33,11 @@ final class ChangeCommand {
 		Json change = Json.EMPTY.with("action", line.command()).with("node", words.get(0));
 		if (weight) {
 			if (!words.get(1).matches("[0-9]{1,9}")) {
-				throw new MisuseException(
-						"the weight must be a non-negative integer, not '%s'".formatted(words.get(1)));
+				throw new UsageException("the weight must be a non-negative integer, not '%s'".formatted(words.get(1)));
 			}
 			change = change.with("weight", new Json.Literal(words.get(1)));
 		}
-		try (Node node = this.session.target().connect()) {
+		try (NodeClient node = this.session.target().connect()) {
 			Json result = change(node, change);
 			if (line.has("--wait")) {
 				result = await(node, change, result);
@@ -49,20 +48,20 @@ final class ChangeCommand {
 		}
 	}
 
-	private static Json change(Node node, Json change) {
+	private static Json change(NodeClient node, Json change) {
 		try {
 			return node.ask("rpcnet.Node.change", change);
 		}
 		catch (CallFailedException ex) {
 			throw ex.status().equals("NOT_FOUND")
-					? new MisuseException(
+					? new UsageException(
 							"there is no node '%s'; run 'rpcnet' to list the nodes".formatted(change.at("node").text()))
 					: ex;
 		}
 	}
 
 	/** Draining a node that drains changes nothing, and tells how far it is. */
-	private Json await(Node node, Json change, Json first) {
+	private Json await(NodeClient node, Json change, Json first) {
 		long deadline = System.nanoTime() + this.session.line().duration("--timeout", WAIT).toNanos();
 		Json result = first;
 		while (result.at("drain").text().equals("DRAINING")) {

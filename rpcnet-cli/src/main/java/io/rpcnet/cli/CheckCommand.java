@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
-import io.rpcnet.internal.cli.report.ClusterQuestions;
+import io.rpcnet.internal.cli.report.Check;
+import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.MissingViews;
-import io.rpcnet.internal.cli.report.Question;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Terminal;
@@ -26,7 +26,7 @@ final class CheckCommand {
 
 	private final Session session;
 
-	private Question.Result worst = Question.Result.YES;
+	private Check.Result worst = Check.Result.YES;
 
 	CheckCommand(Session session) {
 		this.session = session;
@@ -37,8 +37,8 @@ final class CheckCommand {
 	 * Run all checks.
 	 * @return the worst result
 	 */
-	Question.Result run() {
-		try (Node node = connect()) {
+	Check.Result run() {
+		try (NodeClient node = connect()) {
 			if (node != null) {
 				ask(node);
 			}
@@ -56,12 +56,12 @@ final class CheckCommand {
 	}
 
 	/** Return the first node that can be asked, or null. */
-	private @Nullable Node connect() {
+	private @Nullable NodeClient connect() {
 		List<String> unreachable = new ArrayList<>();
 		List<String> silent = new ArrayList<>();
-		Node first = null;
+		NodeClient first = null;
 		for (Address address : this.session.target().addresses()) {
-			Node node = connect(address, unreachable);
+			NodeClient node = connect(address, unreachable);
 			if (node != null && isHealthy(node, silent) && first == null) {
 				first = node;
 			}
@@ -69,14 +69,14 @@ final class CheckCommand {
 				node.close();
 			}
 		}
-		print(new Question("Can the nodes be reached?", unreachable, "A node is down"));
+		print(new Check("Can the nodes be reached?", unreachable, "A node is down"));
 		if (first != null || !silent.isEmpty()) {
-			print(new Question("Do they answer?", "Do they respond?", silent, "A node is down"));
+			print(new Check("Do they answer?", "Do they respond?", silent, "A node is down"));
 		}
 		return first;
 	}
 
-	private @Nullable Node connect(Address address, List<String> problems) {
+	private @Nullable NodeClient connect(Address address, List<String> problems) {
 		try {
 			return this.session.target().connect(address);
 		}
@@ -86,7 +86,7 @@ final class CheckCommand {
 		}
 	}
 
-	private static boolean isHealthy(Node node, List<String> problems) {
+	private static boolean isHealthy(NodeClient node, List<String> problems) {
 		try {
 			node.ask("rpcnet.Health.health", null);
 			return true;
@@ -97,7 +97,7 @@ final class CheckCommand {
 		}
 	}
 
-	private void ask(Node node) {
+	private void ask(NodeClient node) {
 		Instant asked = Instant.now();
 		List<Json> calls = selected(node.views("calls").get(0));
 		Instant answered = Instant.now();
@@ -108,14 +108,14 @@ final class CheckCommand {
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
 		questions(views, calls, asked, answered).forEach(this::print);
-		ClusterQuestions.sharedContracts(clusters).forEach((note) -> this.session.terminal().say("! " + note));
+		ClusterChecks.sharedContracts(clusters).forEach((note) -> this.session.terminal().say("! " + note));
 		if (clusters.size() == 1 && isOutsideCluster(clusters.get(0))) {
 			this.session.terminal()
 				.say(("! Only %s at %s was checked: it is not a member of a cluster, so it cannot query other nodes. "
 						+ "If the service has more instances, run 'rpcnet check' for each.")
 					.formatted(clusters.get(0).at("node").at("label").text(), node.connection().address()));
 		}
-		List<String> refusing = ClusterQuestions.refusing(nodes);
+		List<String> refusing = ClusterChecks.refusing(nodes);
 		if (!refusing.isEmpty()) {
 			this.session.terminal()
 				.say(("! Access to %s through this node was denied, so the results do not cover all nodes. You need "
@@ -138,24 +138,24 @@ final class CheckCommand {
 			.toList();
 	}
 
-	private static List<Question> questions(List<List<Json>> views, List<Json> calls, Instant asked, Instant answered) {
+	private static List<Check> questions(List<List<Json>> views, List<Json> calls, Instant asked, Instant answered) {
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
 		List<String> members = MissingViews.of(clusters, (node) -> !NodeIds.isAttached(node.at("id").text()));
 		// Gossip carries the versions, and a node that denies access has responded
-		return List.of(ClusterQuestions.answers(nodes), ClusterQuestions.failed(clusters).withUnchecked(members),
-				ClusterQuestions.members(clusters).withUnchecked(members),
-				ClusterQuestions.unreachable(clusters).withUnchecked(MissingViews.of(clusters)),
-				ClusterQuestions.versions(nodes),
-				ClusterQuestions.certificates(views.get(3), answered).withUnchecked(MissingViews.of(views.get(3))),
-				ClusterQuestions.drains(nodes, answered)
+		return List.of(ClusterChecks.answers(nodes), ClusterChecks.failed(clusters).withUnchecked(members),
+				ClusterChecks.members(clusters).withUnchecked(members),
+				ClusterChecks.unreachable(clusters).withUnchecked(MissingViews.of(clusters)),
+				ClusterChecks.versions(nodes),
+				ClusterChecks.certificates(views.get(3), answered).withUnchecked(MissingViews.of(views.get(3))),
+				ClusterChecks.drains(nodes, answered)
 					.withUnchecked(MissingViews.of(nodes, (node) -> !node.at("role").text().equals("client"))),
-				ClusterQuestions.regions(views.get(2))
+				ClusterChecks.regions(views.get(2))
 					.withUnchecked(MissingViews.of(views.get(2), (node) -> node.at("role").text().equals("director"))),
-				ClusterQuestions.clocks(calls, asked, answered).withUnchecked(MissingViews.of(calls)));
+				ClusterChecks.clocks(calls, asked, answered).withUnchecked(MissingViews.of(calls)));
 	}
 
-	private void print(Question question) {
+	private void print(Check question) {
 		this.worst = Collections.max(List.of(this.worst, question.result()));
 		try {
 			write(question);
@@ -165,7 +165,7 @@ final class CheckCommand {
 		}
 	}
 
-	private void write(Question question) {
+	private void write(Check question) {
 		Terminal terminal = this.session.terminal();
 		if (this.session.json()) {
 			terminal.print(question.json(), true);
@@ -174,7 +174,7 @@ final class CheckCommand {
 		terminal.print(question.result().prefix() + question.text());
 		question.problems().forEach((problem) -> terminal.print("     " + problem));
 		question.unchecked().forEach((reason) -> terminal.print("     " + reason));
-		if (question.result() == Question.Result.NO) {
+		if (question.result() == Check.Result.NO) {
 			terminal.print("     See the runbook '%s'".formatted(question.runbook()));
 		}
 	}

@@ -18,7 +18,7 @@ import io.rpcnet.cli.connection.Trace;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
 import io.rpcnet.internal.cli.call.NamedNode;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Target;
 import io.rpcnet.internal.cli.session.TargetFinder;
 import io.rpcnet.internal.cli.terminal.CommandLine;
@@ -90,7 +90,7 @@ final class ClusterNames {
 	}
 
 	/** Query the nodes one after the other, until the time is up. */
-	private Set<String> collect(Function<Node, List<String>> query) {
+	private Set<String> collect(Function<NodeClient, List<String>> query) {
 		Target found = this.finder.find();
 		Duration timeout = this.line.duration("--timeout", TIMEOUT);
 		Target target = new Target(found.addresses(), found.tls(), found.token(), timeout, found.development(),
@@ -98,7 +98,7 @@ final class ClusterNames {
 		long deadline = System.nanoTime() + timeout.multipliedBy(2).toNanos();
 		Set<String> names = new TreeSet<>();
 		for (Address address : target.addresses()) {
-			try (Node node = target.connect(address)) {
+			try (NodeClient node = target.connect(address)) {
 				names.addAll(query.apply(node));
 			}
 			catch (CallFailedException ex) {

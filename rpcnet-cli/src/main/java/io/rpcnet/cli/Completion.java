@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.internal.cli.terminal.CommandLine;
-import io.rpcnet.internal.cli.terminal.MisuseException;
 import io.rpcnet.internal.cli.terminal.Option;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Completes a command line for the scripts of {@code rpcnet completion}, which run the
@@ -52,7 +52,7 @@ final class Completion {
 		try {
 			return words.isEmpty() ? List.of() : complete(words.subList(1, words.size()), prefix.substring(equals + 1));
 		}
-		catch (MisuseException | CallFailedException ex) {
+		catch (UsageException | CallFailedException ex) {
 			// An error message would garble the line that the user is editing
 			return List.of();
 		}

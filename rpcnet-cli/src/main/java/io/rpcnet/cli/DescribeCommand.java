@@ -9,9 +9,9 @@ import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
-import io.rpcnet.internal.cli.call.ContractDescription;
 import io.rpcnet.internal.cli.call.DrainingWorkers;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.call.MethodPrinter;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Table;
 
@@ -43,7 +43,7 @@ final class DescribeCommand {
 		Map<String, Json> contracts = new TreeMap<>();
 		CallFailedException reason = null;
 		for (Address address : this.session.target().addresses()) {
-			try (Node node = this.session.target().connect(address)) {
+			try (NodeClient node = this.session.target().connect(address)) {
 				Catalog catalog = Catalog.all(node);
 				catalog.forwarded().forEach((name) -> contracts.putIfAbsent(name, Json.EMPTY.with("name", name)));
 				catalog.contracts()
@@ -73,7 +73,7 @@ final class DescribeCommand {
 	private void describe(String name) {
 		CallFailedException reason = null;
 		for (Address address : this.session.target().addresses()) {
-			try (Node node = this.session.target().connect(address)) {
+			try (NodeClient node = this.session.target().connect(address)) {
 				if (describe(node, name)) {
 					return;
 				}
@@ -88,7 +88,7 @@ final class DescribeCommand {
 						"Run 'rpcnet describe' to list the contracts. " + DrainingWorkers.HINT);
 	}
 
-	private boolean describe(Node node, String name) {
+	private boolean describe(NodeClient node, String name) {
 		// A name with a dot may be that of a contract or of a method
 		List<Json> methods = Catalog.of(node, name).methods();
 		int end = name.lastIndexOf('.');
@@ -103,7 +103,7 @@ final class DescribeCommand {
 			methods.forEach((method) -> this.session.terminal().print(method, true));
 		}
 		else {
-			ContractDescription.lines(methods, clusterOptions()).forEach(this.session.terminal()::print);
+			MethodPrinter.lines(methods, clusterOptions()).forEach(this.session.terminal()::print);
 		}
 		return !methods.isEmpty();
 	}

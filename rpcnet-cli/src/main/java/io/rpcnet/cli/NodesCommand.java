@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
-import io.rpcnet.internal.cli.report.CallFigures;
 import io.rpcnet.internal.cli.report.CallFlows;
-import io.rpcnet.internal.cli.report.ClusterQuestions;
-import io.rpcnet.internal.cli.report.EarlierNodes;
+import io.rpcnet.internal.cli.report.CallStatistics;
+import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.NodeCalls;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.report.OlderNodes;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Table;
@@ -45,7 +45,7 @@ final class NodesCommand {
 	 * Show the nodes once, with the calls of a second.
 	 */
 	void run() {
-		try (Node node = this.session.target().connect()) {
+		try (NodeClient node = this.session.target().connect()) {
 			this.earlier = byId(node.views("calls").get(0));
 			pause(SECONDS);
 			show(node, false);
@@ -54,7 +54,7 @@ final class NodesCommand {
 			if (!ex.isUnimplemented()) {
 				throw ex;
 			}
-			new EarlierNodes(this.session).show();
+			new OlderNodes(this.session).show();
 		}
 	}
 
@@ -62,7 +62,7 @@ final class NodesCommand {
 	 * Show the nodes, and who calls whom, until nobody looks any more.
 	 */
 	void watch() {
-		try (Node node = this.session.target().connect()) {
+		try (NodeClient node = this.session.target().connect()) {
 			this.earlier = byId(withCallers(node, node.views("calls").get(0)));
 			while (true) {
 				pause(SECONDS_OF_TOP);
@@ -91,7 +91,7 @@ final class NodesCommand {
 		return entry.at("node").at("id").text();
 	}
 
-	private void show(Node node, boolean top) {
+	private void show(NodeClient node, boolean top) {
 		List<List<Json>> views = node.views("calls", "node");
 		List<Json> entries = top ? withCallers(node, views.get(0)) : views.get(0);
 		if (this.session.json()) {
@@ -112,7 +112,7 @@ final class NodesCommand {
 	}
 
 	/** Older nodes report their callers only in the {@code summary} view. */
-	private static List<Json> withCallers(Node node, List<Json> entries) {
+	private static List<Json> withCallers(NodeClient node, List<Json> entries) {
 		if (entries.stream().noneMatch(NodesCommand::lacksCallers)) {
 			return entries;
 		}
@@ -148,7 +148,7 @@ final class NodesCommand {
 		for (Json entry : entries) {
 			Json node = entry.at("node");
 			NodeCalls calls = calls(entry);
-			CallFigures received = calls.received();
+			CallStatistics received = calls.received();
 			table.add(node.at("label").text(), isAttached(entry) ? "attached" : node.at("role").text(),
 					isSilent(entry) ? entry.at("status").text() : node.at("state").text(),
 					node.at("applicationVersion").text(), calls.perSecond(received.requests()), received.failed(),
@@ -168,7 +168,7 @@ final class NodesCommand {
 			node = entry.at(problem).isNull() ? node : node.with(problem, entry.at(problem));
 		}
 		NodeCalls calls = calls(entry);
-		CallFigures received = calls.received();
+		CallStatistics received = calls.received();
 		String perSecond = calls.perSecond(received.requests());
 		// Scripts expect an integer
 		node = perSecond.isEmpty() ? node : node.with("callsPerSecond", Math.round(Double.parseDouble(perSecond)));
@@ -201,7 +201,7 @@ final class NodesCommand {
 			Duration time = Duration.between(Times.read(state.at("drainSince")), Instant.now());
 			this.session.terminal()
 				.say("! %s has been drained for %s. %s".formatted(label, Times.describe(time),
-						ClusterQuestions.howToResume(label)));
+						ClusterChecks.howToResume(label)));
 		}
 		if (hidesDetails(entry)) {
 			this.session.terminal()

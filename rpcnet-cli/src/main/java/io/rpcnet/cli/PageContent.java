@@ -13,10 +13,10 @@ import io.rpcnet.internal.cli.call.Catalog;
 import io.rpcnet.internal.cli.session.CurrentTarget;
 import io.rpcnet.internal.cli.session.DevelopmentNodes;
 import io.rpcnet.internal.cli.session.Homes;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * What the page shows and calls, over one connection to a node. The cluster is asked
@@ -32,7 +32,7 @@ final class PageContent implements AutoCloseable {
 
 	private final ClusterCatalog catalog = new ClusterCatalog(this::describe);
 
-	private @Nullable Node node;
+	private @Nullable NodeClient node;
 
 	private Json latest = Json.NULL;
 
@@ -47,8 +47,8 @@ final class PageContent implements AutoCloseable {
 	/**
 	 * Connect to a node, unless that is done.
 	 */
-	synchronized Node connect() {
-		Node connected = this.node;
+	synchronized NodeClient connect() {
+		NodeClient connected = this.node;
 		if (connected == null) {
 			connected = this.target.get().connect();
 			this.node = connected;
@@ -91,7 +91,7 @@ final class PageContent implements AutoCloseable {
 			// An attached worker must never get the user's token
 			if (!hasAllVersions(contracts, server, contract) && address != null
 					&& !NodeIds.isAttached(server.at("id").text())) {
-				try (Node other = this.target.get().connect(address)) {
+				try (NodeClient other = this.target.get().connect(address)) {
 					contracts = Catalog.of(other, contract).contracts();
 				}
 			}
@@ -128,7 +128,7 @@ final class PageContent implements AutoCloseable {
 	 */
 	Json call(Json form) {
 		if (!this.session.isDevelopment()) {
-			throw new MisuseException("methods can only be called in development mode: use 'rpcnet call'");
+			throw new UsageException("methods can only be called in development mode: use 'rpcnet call'");
 		}
 		return new PageCall(form).run(this.target.get());
 	}

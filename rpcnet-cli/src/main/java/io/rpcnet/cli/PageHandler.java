@@ -12,7 +12,7 @@ import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Handles the requests of browsers for the page and its parts.
@@ -62,7 +62,7 @@ final class PageHandler implements HttpHandler {
 			catch (CallFailedException ex) {
 				send(exchange, UNAVAILABLE, JSON, Json.EMPTY.with("message", ex.text()).toString());
 			}
-			catch (MisuseException | JsonReader.JsonException ex) {
+			catch (UsageException | JsonReader.JsonException ex) {
 				send(exchange, BAD_REQUEST, JSON,
 						Json.EMPTY.with("message", String.valueOf(ex.getMessage())).toString());
 			}

@@ -15,9 +15,9 @@ import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.CommandLine;
-import io.rpcnet.internal.cli.terminal.MisuseException;
 import io.rpcnet.internal.cli.terminal.StandardOutput;
 import io.rpcnet.internal.cli.terminal.Terminal;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * The {@code rpcnet} CLI, which inspects a cluster, calls its services and controls its
@@ -79,7 +79,7 @@ public final class RpcNetCommand {
 		catch (Terminal.ClosedException ex) {
 			return 0;
 		}
-		catch (MisuseException ex) {
+		catch (UsageException ex) {
 			fail(ex.getMessage() + " (see rpcnet --help)", Json.EMPTY.with("message", ex.getMessage()), arguments);
 			return MISUSED;
 		}
@@ -114,7 +114,7 @@ public final class RpcNetCommand {
 
 	private void printVersion(CommandLine line) {
 		if (!line.command().isEmpty()) {
-			throw new MisuseException(
+			throw new UsageException(
 					"--version takes no command; to choose the version of a contract, use --contract-version");
 		}
 		// Classes outside a jar have no manifest
@@ -133,7 +133,7 @@ public final class RpcNetCommand {
 	private static String completionScript(CommandLine line) {
 		String shell = line.require("a shell: bash or zsh").get(0);
 		if (!Completion.SHELLS.contains(shell)) {
-			throw new MisuseException("completion is available for bash and zsh, not for '%s'".formatted(shell));
+			throw new UsageException("completion is available for bash and zsh, not for '%s'".formatted(shell));
 		}
 		return resource("completion." + shell);
 	}

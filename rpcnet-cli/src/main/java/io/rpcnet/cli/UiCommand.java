@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import com.sun.net.httpserver.HttpServer;
 
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Serves the page of the cluster to browsers on this machine, until it is ended.
@@ -34,7 +34,7 @@ final class UiCommand {
 	void run() {
 		int port = this.session.line().number("--port", 0);
 		if (port > LAST_PORT) {
-			throw new MisuseException("--port needs a number up to %d".formatted(LAST_PORT));
+			throw new UsageException("--port needs a number up to %d".formatted(LAST_PORT));
 		}
 		// Other users of this machine can connect, too, so the address has a secret
 		String path = "/" + new BigInteger(SECRET_BITS, new SecureRandom()).toString(HEXADECIMAL);
@@ -54,7 +54,7 @@ final class UiCommand {
 			new CountDownLatch(1).await();
 		}
 		catch (IOException ex) {
-			throw new MisuseException("port %d cannot be used: %s".formatted(port, ex.getMessage()));
+			throw new UsageException("port %d cannot be used: %s".formatted(port, ex.getMessage()));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

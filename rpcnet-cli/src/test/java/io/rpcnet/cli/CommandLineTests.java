@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.rpcnet.internal.cli.terminal.CommandLine;
 import io.rpcnet.internal.cli.terminal.Durations;
-import io.rpcnet.internal.cli.terminal.MisuseException;
 import io.rpcnet.internal.cli.terminal.Option;
 import io.rpcnet.internal.cli.terminal.StandardOutput;
 import io.rpcnet.internal.cli.terminal.Terminal;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -42,7 +42,7 @@ class CommandLineTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "0", "0.1ms", "-5s", "5x", "s", "1h30", "1,5s", "999999999h" })
 	void rejectsOtherDurations(String text) {
-		assertThatExceptionOfType(MisuseException.class).isThrownBy(() -> Durations.parse("--timeout", text))
+		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> Durations.parse("--timeout", text))
 			.withMessageContaining("such as 500ms");
 	}
 

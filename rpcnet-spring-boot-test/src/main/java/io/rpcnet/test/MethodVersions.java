@@ -38,7 +38,7 @@ record MethodVersions(String name, ContractDescription known, ContractDescriptio
 	 * Return an argument that callers know.
 	 */
 	PayloadValue argumentBefore(JsonNode argument) {
-		return before(isCoarse() ? FirstFormat.withNull(argument) : argument);
+		return before(isCoarse() ? LegacyContractFormat.withNull(argument) : argument);
 	}
 
 	/**
@@ -46,12 +46,13 @@ record MethodVersions(String name, ContractDescription known, ContractDescriptio
 	 * described.
 	 */
 	PayloadValue now(JsonNode value) {
-		return PayloadValue.of(isCoarse() ? FirstFormat.extract(this.current, now(), value)
+		return PayloadValue.of(isCoarse() ? LegacyContractFormat.extract(this.current, now(), value)
 				: this.current.extract(now(), value, UNCHANGED));
 	}
 
 	/**
-	 * Return whether the known contract has the {@link FirstFormat first format}.
+	 * Return whether the known contract has the {@link LegacyContractFormat first
+	 * format}.
 	 */
 	boolean isCoarse() {
 		return this.known.format() == 1;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.schema.Validator;
 import io.rpcnet.internal.cli.call.Method.Parameter;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Combines the arguments of a call into its first payload.
@@ -46,10 +46,10 @@ record ArgumentList(Method method, List<Parameter> parameters) {
 
 	private void requireOmissible(Parameter parameter, boolean beforeOthers) {
 		if (!parameter.type().isOptional() || parameter.type().isBinary()) {
-			throw new MisuseException("%s is missing; %s".formatted(parameter.label(), this.method.usage()));
+			throw new UsageException("%s is missing; %s".formatted(parameter.label(), this.method.usage()));
 		}
 		if (beforeOthers && !parameter.type().isNullable()) {
-			throw new MisuseException(
+			throw new UsageException(
 					"%s can be omitted only together with all later arguments".formatted(parameter.label()));
 		}
 	}

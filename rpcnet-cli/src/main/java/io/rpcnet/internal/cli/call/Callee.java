@@ -13,7 +13,7 @@ import io.rpcnet.cli.connection.CallOptions;
 import io.rpcnet.cli.connection.RequestMetadata;
 import io.rpcnet.cli.connection.Trace;
 import io.rpcnet.cli.json.Json;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.session.Target;
 
@@ -24,7 +24,7 @@ import io.rpcnet.internal.cli.session.Target;
  * @param method the method
  * @param options the optional metadata of calls
  */
-public record Callee(Node node, Method method, CallOptions options) implements AutoCloseable {
+public record Callee(NodeClient node, Method method, CallOptions options) implements AutoCloseable {
 
 	/**
 	 * Find a method, as the options of the command line specify.

@@ -11,9 +11,9 @@ import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.CallOptions;
 import io.rpcnet.cli.connection.Trace;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Target;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Finds a node that accepts calls to a method.
@@ -34,7 +34,7 @@ final class CalleeFinder {
 	CalleeFinder(String route, int version) {
 		int end = route.lastIndexOf('.');
 		if (end <= 0 || end == route.length() - 1) {
-			throw new MisuseException("'%s' is not a valid method name; expected contract.method".formatted(route));
+			throw new UsageException("'%s' is not a valid method name; expected contract.method".formatted(route));
 		}
 		this.route = route;
 		this.contract = route.substring(0, end);
@@ -46,12 +46,12 @@ final class CalleeFinder {
 	 */
 	Callee among(Target target) {
 		CallFailedException reason = null;
-		List<Node> unused = new ArrayList<>();
-		List<Node> withoutContract = new ArrayList<>();
+		List<NodeClient> unused = new ArrayList<>();
+		List<NodeClient> withoutContract = new ArrayList<>();
 		try {
 			for (Address address : target.addresses()) {
 				try {
-					Node node = target.connect(address);
+					NodeClient node = target.connect(address);
 					unused.add(node);
 					Callee callee = describe(node);
 					if (callee == null) {
@@ -72,7 +72,7 @@ final class CalleeFinder {
 					reason = (reason != null) ? reason : ex;
 				}
 			}
-			for (Node node : withoutContract) {
+			for (NodeClient node : withoutContract) {
 				if (mayFailOver(node)) {
 					unused.remove(node);
 					return new Callee(node, undescribed(), CallOptions.NONE);
@@ -81,7 +81,7 @@ final class CalleeFinder {
 			}
 		}
 		finally {
-			for (Node node : unused) {
+			for (NodeClient node : unused) {
 				node.close();
 			}
 		}
@@ -116,13 +116,13 @@ final class CalleeFinder {
 		}
 	}
 
-	private @Nullable Callee describe(Node node) {
+	private @Nullable Callee describe(NodeClient node) {
 		Method method = method(node);
 		return (method != null) ? new Callee(node, method, CallOptions.NONE) : null;
 	}
 
 	/** Return null if the node does not have the contract. */
-	private @Nullable Method method(Node node) {
+	private @Nullable Method method(NodeClient node) {
 		Catalog catalog;
 		try {
 			catalog = Catalog.of(node, this.contract).ofVersion(this.version);
@@ -138,7 +138,7 @@ final class CalleeFinder {
 		}
 		Method method = catalog.method(this.route);
 		if (method == null && !catalog.contracts().isEmpty()) {
-			throw new MisuseException("there is no method '%s'; %s has %s".formatted(this.route, this.contract,
+			throw new UsageException("there is no method '%s'; %s has %s".formatted(this.route, this.contract,
 					String.join(", ", new TreeSet<>(Catalog.names(catalog.methods())))));
 		}
 		return (method == null && catalog.forwarded().contains(this.contract)) ? undescribed() : method;
@@ -152,7 +152,7 @@ final class CalleeFinder {
 	/**
 	 * Older directors forward calls to other regions without describing their contracts.
 	 */
-	private static boolean mayFailOver(Node node) {
+	private static boolean mayFailOver(NodeClient node) {
 		try {
 			return !node.connection().isDraining() && node.view("workers")
 				.at("regions")

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 
 /**
  * The contracts that a node describes.
@@ -20,7 +20,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	/**
 	 * Ask a node for all contracts.
 	 */
-	public static Catalog all(Node node) {
+	public static Catalog all(NodeClient node) {
 		Json response = node.ask("rpcnet.Catalog.services", null);
 		return new Catalog(response.at("contracts").items(),
 				response.at("forwarded").items().stream().map(Json::text).toList());
@@ -29,7 +29,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	/**
 	 * Ask a node for all versions of one contract.
 	 */
-	public static Catalog of(Node node, String contract) {
+	public static Catalog of(NodeClient node, String contract) {
 		try {
 			return new Catalog(node.ask("rpcnet.Catalog.contract", Json.of(contract)).at("contracts").items(),
 					List.of());

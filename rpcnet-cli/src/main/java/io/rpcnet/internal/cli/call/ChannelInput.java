@@ -17,7 +17,7 @@ import io.rpcnet.cli.schema.InvalidValueException;
 import io.rpcnet.cli.schema.Schema;
 import io.rpcnet.cli.schema.Validator;
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Sends the payloads of a channel. Items on the command line are all validated before the
@@ -58,7 +58,7 @@ public final class ChannelInput {
 			first = next();
 		}
 		catch (InvalidValueException ex) {
-			throw new MisuseException(ex.getMessage());
+			throw new UsageException(ex.getMessage());
 		}
 		Answers answers = Answers.call(connection, Frame.REQUEST_CHANNEL, metadata,
 				(first != null) ? first : Frame.NOTHING);
@@ -125,7 +125,7 @@ public final class ChannelInput {
 			answers.complete();
 		}
 		catch (InvalidValueException ex) {
-			answers.abort(new MisuseException("%s; the call was cancelled after %d item%s".formatted(ex.getMessage(),
+			answers.abort(new UsageException("%s; the call was cancelled after %d item%s".formatted(ex.getMessage(),
 					this.count, (this.count == 1) ? "" : "s")));
 		}
 		catch (RuntimeException ex) {

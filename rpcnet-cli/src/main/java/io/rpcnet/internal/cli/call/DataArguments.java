@@ -16,7 +16,7 @@ import io.rpcnet.cli.schema.Schema.Kind;
 import io.rpcnet.cli.schema.SealedType;
 import io.rpcnet.cli.schema.Validator;
 import io.rpcnet.internal.cli.call.Method.Parameter;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Reads a method's arguments from the text of {@code -d}: the payload itself, or an
@@ -51,7 +51,7 @@ record DataArguments(Method method, Validator validator) {
 		if (value.isNull() && parameters.isEmpty()) {
 			return null;
 		}
-		throw new MisuseException(parameters.isEmpty() ? this.method.usage()
+		throw new UsageException(parameters.isEmpty() ? this.method.usage()
 				: "the data must be a JSON array or object; " + this.method.usage());
 	}
 
@@ -94,14 +94,14 @@ record DataArguments(Method method, Validator validator) {
 		List<@Nullable Json> values = new ArrayList<>();
 		for (Parameter parameter : parameters) {
 			if (parameter.name().isEmpty()) {
-				throw new MisuseException("the node does not report the parameter names of %s; pass a JSON array"
+				throw new UsageException("the node does not report the parameter names of %s; pass a JSON array"
 					.formatted(this.method.route()));
 			}
 			unknown.remove(parameter.name());
 			values.add(object.fields().get(parameter.name()));
 		}
 		if (!unknown.isEmpty()) {
-			throw new MisuseException("there is no parameter '%s'; %s".formatted(unknown.get(0), this.method.usage()));
+			throw new UsageException("there is no parameter '%s'; %s".formatted(unknown.get(0), this.method.usage()));
 		}
 		return new ArgumentList(this.method, parameters).payload(values, this.validator);
 	}
@@ -112,7 +112,7 @@ record DataArguments(Method method, Validator validator) {
 	private @Nullable Json byPosition(Json array, List<Parameter> parameters) {
 		List<Json> values = array.items();
 		if (values.size() > parameters.size()) {
-			throw new MisuseException("the data has too many arguments; " + this.method.usage());
+			throw new UsageException("the data has too many arguments; " + this.method.usage());
 		}
 		for (Parameter parameter : parameters.subList(0, values.size())) {
 			this.validator.validate(values.get(parameter.index()), parameter.type(), parameter.label());

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.input.Source;
 import io.rpcnet.cli.input.Words;
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.MisuseException;
 import io.rpcnet.internal.cli.terminal.Terminal;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * The {@code -d} option.
@@ -29,7 +29,7 @@ record DataOption(String value, Terminal terminal) {
 			return null;
 		}
 		if (values.size() > 1) {
-			throw new MisuseException("-d is given more than once");
+			throw new UsageException("-d is given more than once");
 		}
 		Words.requireDecoded(values.get(0));
 		return new DataOption(values.get(0), session.terminal());
@@ -40,7 +40,7 @@ record DataOption(String value, Terminal terminal) {
 	 */
 	void requireAlone(List<String> words) {
 		if (!words.isEmpty()) {
-			throw new MisuseException(
+			throw new UsageException(
 					"unexpected argument '%s' beside -d; use either arguments or -d".formatted(words.get(0)));
 		}
 	}

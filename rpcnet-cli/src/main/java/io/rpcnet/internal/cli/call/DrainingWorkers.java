@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 
 /**
  * Explains a missing contract: a director describes a forwarded contract only while one
@@ -26,7 +26,7 @@ public final class DrainingWorkers {
 	 * @param name the name of the contract or of one of its methods
 	 * @param version the version of the contract, or 0 for any
 	 */
-	public static @Nullable CallFailedException find(Node node, String name, int version) {
+	public static @Nullable CallFailedException find(NodeClient node, String name, int version) {
 		List<Json> workers;
 		try {
 			workers = node.view("cluster")

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Parses {@code -H}, with the rules of {@code RpcContext.Builder.metadata}. Messages omit
@@ -27,7 +27,7 @@ final class HeaderOption {
 			String name = header.substring(0, Math.max(0, colon)).strip();
 			validate(name);
 			if (entries.put(name, header.substring(colon + 1).strip()) != null) {
-				throw new MisuseException("-H sets '%s' twice, but a call has one value for each name".formatted(name));
+				throw new UsageException("-H sets '%s' twice, but a call has one value for each name".formatted(name));
 			}
 			if (name.equalsIgnoreCase("authorization")) {
 				session.terminal()
@@ -39,11 +39,11 @@ final class HeaderOption {
 
 	private static void validate(String name) {
 		if (name.isEmpty() || name.length() > MAX_NAME_LENGTH || name.chars().anyMatch((c) -> c <= ' ' || c > '~')) {
-			throw new MisuseException("-H needs 'NAME: VALUE', such as 'text/x.shop.tenant: acme', with a name of 1 to "
+			throw new UsageException("-H needs 'NAME: VALUE', such as 'text/x.shop.tenant: acme', with a name of 1 to "
 					+ "128 printable ASCII characters without spaces");
 		}
 		if (name.startsWith("message/x.rsocket.") || name.startsWith("message/x.rpcnet.")) {
-			throw new MisuseException("-H cannot set '%s', because the protocol reserves that name".formatted(name));
+			throw new UsageException("-H cannot set '%s', because the protocol reserves that name".formatted(name));
 		}
 	}
 

@@ -15,7 +15,7 @@ import io.rpcnet.cli.schema.Schema;
 import io.rpcnet.cli.schema.Schema.Kind;
 import io.rpcnet.cli.schema.Validator;
 import io.rpcnet.internal.cli.call.Method.Parameter;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Assigns the words of the command line to a method's parameters, by name or by position.
@@ -155,7 +155,7 @@ final class MethodArguments {
 			requireUnambiguous(word, next, anyNamed);
 		}
 		if (next == null) {
-			throw new MisuseException("unexpected argument '%s'; %s".formatted(word, this.method.usage()));
+			throw new UsageException("unexpected argument '%s'; %s".formatted(word, this.method.usage()));
 		}
 		this.assignments.get(next.index()).add(new Assignment(null, word));
 	}
@@ -183,7 +183,7 @@ final class MethodArguments {
 					: this.method.usage() + ".";
 			String fix = (next == null || next.name().isEmpty()) ? "use -d"
 					: "write '%s=%s'".formatted(next.name(), word);
-			throw new MisuseException("there is no parameter '%s'; %s To send the whole argument as a value, %s"
+			throw new UsageException("there is no parameter '%s'; %s To send the whole argument as a value, %s"
 				.formatted(name, problem, fix));
 		}
 		// For an unknown method, a single warning covers all arguments

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.Target;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * The node that {@code --node} names.
@@ -22,7 +22,7 @@ import io.rpcnet.internal.cli.terminal.MisuseException;
  * @param identity the identity by which the director selects an attached worker, or null
  * for a member
  */
-public record NamedNode(Node node, Json member, @Nullable String identity) {
+public record NamedNode(NodeClient node, Json member, @Nullable String identity) {
 
 	/**
 	 * Look up a node by its label or id, and connect to it.
@@ -49,13 +49,13 @@ public record NamedNode(Node node, Json member, @Nullable String identity) {
 					String.valueOf(reason.getMessage()),
 					"--node needs the 'rpcnet:read' permission. Without it, specify the node's address with --to.");
 		}
-		throw new MisuseException(
+		throw new UsageException(
 				"there is no node '%s' (an attached worker is visible only on its director); available nodes: %s"
 					.formatted(name, String.join(", ", labels)));
 	}
 
 	private static @Nullable NamedNode find(Target target, Address address, String name, Set<String> labels) {
-		Node entry = target.connect(address);
+		NodeClient entry = target.connect(address);
 		NamedNode found = null;
 		try {
 			Json self = entry.view("node").at("node");
@@ -85,11 +85,11 @@ public record NamedNode(Node node, Json member, @Nullable String identity) {
 	/**
 	 * Return the nodes of a node's cluster, or the node itself if it is not a member.
 	 */
-	public static List<Json> members(Node node) {
+	public static List<Json> members(NodeClient node) {
 		return members(node, node.view("node").at("node"));
 	}
 
-	private static List<Json> members(Node node, Json self) {
+	private static List<Json> members(NodeClient node, Json self) {
 		List<Json> members = node.view("cluster").at("members").items();
 		return members.isEmpty() ? List.of(self) : members;
 	}
@@ -99,7 +99,7 @@ public record NamedNode(Node node, Json member, @Nullable String identity) {
 			.filter((member) -> !name.isEmpty() && (id(member).equals(name) || member.at("label").text().equals(name)))
 			.toList();
 		if (named.size() > 1) {
-			throw new MisuseException("%d nodes have the label '%s'; use one of their ids: %s".formatted(named.size(),
+			throw new UsageException("%d nodes have the label '%s'; use one of their ids: %s".formatted(named.size(),
 					name, String.join(", ", named.stream().map(NamedNode::id).toList())));
 		}
 		return named.isEmpty() ? null : named.get(0);
@@ -117,13 +117,13 @@ public record NamedNode(Node node, Json member, @Nullable String identity) {
 		return identity.text();
 	}
 
-	private static Node connectDirectly(Target target, Json member) {
+	private static NodeClient connectDirectly(Target target, Json member) {
 		String label = member.at("label").text();
 		Address address = Address.parse(member.at("rpcAddress").text());
 		if (address == null) {
 			throw new CallFailedException("UNAVAILABLE", "Node '%s' has no RPC listener.".formatted(label), "");
 		}
-		Node node = null;
+		NodeClient node = null;
 		try {
 			node = target.connect(address);
 			// From outside the cluster's network, the address may lead to another node

@@ -13,7 +13,7 @@ import io.rpcnet.cli.schema.InvalidValueException;
 import io.rpcnet.cli.schema.Schema;
 import io.rpcnet.cli.schema.Validator;
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Converts values to the bytes of payloads, and back.
@@ -31,7 +31,7 @@ public final class Payload {
 	 * Return the payload of a call that is not a channel.
 	 * @param words the arguments
 	 * @param session has the {@code -d} option, the alternative to the words
-	 * @throws MisuseException if the service would not receive what was typed
+	 * @throws UsageException if the service would not receive what was typed
 	 */
 	public static byte[] of(Method method, List<String> words, Session session) {
 		List<Method.Parameter> parameters = method.parameters();
@@ -50,7 +50,7 @@ public final class Payload {
 					: encode(new DataArguments(method, validator).read(data.text()), type);
 		}
 		catch (InvalidValueException ex) {
-			throw new MisuseException(ex.getMessage());
+			throw new UsageException(ex.getMessage());
 		}
 	}
 

@@ -22,12 +22,12 @@ public record NodeCalls(Json before, Json now) {
 	 * Return the calls of the application's services. Looking would change the figures of
 	 * built-in ones.
 	 */
-	public CallFigures received() {
+	public CallStatistics received() {
 		return received(this.now).since(received(this.before));
 	}
 
-	private static CallFigures received(Json view) {
-		return CallFigures.of(view.at("received")
+	private static CallStatistics received(Json view) {
+		return CallStatistics.of(view.at("received")
 			.items()
 			.stream()
 			.filter((entry) -> !entry.at("contract").text().startsWith("rpcnet."))
@@ -37,11 +37,11 @@ public record NodeCalls(Json before, Json now) {
 	/**
 	 * Return the calls to other nodes, by their labels.
 	 */
-	Map<String, CallFigures> sent() {
-		Map<String, CallFigures> sent = new LinkedHashMap<>();
+	Map<String, CallStatistics> sent() {
+		Map<String, CallStatistics> sent = new LinkedHashMap<>();
 		Map<String, List<Json>> earlier = byNode(this.before);
 		byNode(this.now).forEach((label, entries) -> sent.put(label,
-				CallFigures.of(entries).since(CallFigures.of(earlier.getOrDefault(label, List.of())))));
+				CallStatistics.of(entries).since(CallStatistics.of(earlier.getOrDefault(label, List.of())))));
 		return sent;
 	}
 

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * The file {@code ~/.rpcnet/clusters.properties}, whose keys have the form
@@ -45,7 +45,7 @@ final class ClustersFile {
 				new Loader().load(new StringReader(ConfigText.read(file, "clusters file")));
 			}
 			catch (IOException | IllegalArgumentException ex) {
-				throw new MisuseException(
+				throw new UsageException(
 						"%s contains an invalid \\u escape; write paths with / or \\\\".formatted(file));
 			}
 		}
@@ -93,8 +93,8 @@ final class ClustersFile {
 		return switch (value.toLowerCase(Locale.ROOT)) {
 			case "true", "yes", "on", "1" -> true;
 			case "false", "no", "off", "0" -> false;
-			default -> throw new MisuseException(
-					"'%s' in %s must be true or false, not '%s'".formatted(key, this.file, value));
+			default ->
+				throw new UsageException("'%s' in %s must be true or false, not '%s'".formatted(key, this.file, value));
 		};
 	}
 
@@ -114,7 +114,7 @@ final class ClustersFile {
 			return path.startsWith("~/") ? this.home.toAbsolutePath().resolve(path.substring(2)) : Path.of(path);
 		}
 		catch (InvalidPathException ex) {
-			throw new MisuseException("'%s' is not a valid path: %s".formatted(path, ex.getReason()));
+			throw new UsageException("'%s' is not a valid path: %s".formatted(path, ex.getReason()));
 		}
 	}
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import io.rpcnet.cli.input.Spelling;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Finds keys of the clusters file that have no effect. They get a warning, because a
@@ -51,7 +51,7 @@ final class ClustersFileValidator {
 			boolean inChosen = !cluster.isEmpty() && cluster.equals(this.chosen);
 			boolean orphan = !inChosen && !clusters.contains(cluster);
 			if (inChosen ? !known && resemblesVerify(property) : orphan && isMeantForChosen(cluster, property)) {
-				throw new MisuseException("unknown key '%s' in %s; to verify host names, write '%s.%s=true'"
+				throw new UsageException("unknown key '%s' in %s; to verify host names, write '%s.%s=true'"
 					.formatted(key, this.file, this.chosen, VERIFY));
 			}
 			if (!known) {

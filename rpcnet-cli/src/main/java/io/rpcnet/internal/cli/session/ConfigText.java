@@ -11,7 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 import io.rpcnet.cli.input.UnicodeReader;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Reads the clusters file and files with secrets, in the encodings in which editors and
@@ -32,16 +32,16 @@ final class ConfigText {
 		try (InputStream in = Files.newInputStream(file)) {
 			byte[] content = in.readNBytes(MAX_SIZE + 1);
 			if (content.length > MAX_SIZE) {
-				throw new MisuseException("the %s %s is larger than 1 MB".formatted(description, file));
+				throw new UsageException("the %s %s is larger than 1 MB".formatted(description, file));
 			}
 			String text = decode(content);
 			if (text.indexOf('\0') >= 0) {
-				throw new MisuseException("the %s %s is not text in UTF-8 or UTF-16".formatted(description, file));
+				throw new UsageException("the %s %s is not text in UTF-8 or UTF-16".formatted(description, file));
 			}
 			return text.replace("\uFEFF", "");
 		}
 		catch (IOException ex) {
-			throw new MisuseException("the %s %s %s".formatted(description, file,
+			throw new UsageException("the %s %s %s".formatted(description, file,
 					(ex instanceof NoSuchFileException) ? "does not exist" : "cannot be read"));
 		}
 	}

@@ -8,7 +8,7 @@ import io.rpcnet.cli.connection.ClientCertificate;
 import io.rpcnet.cli.connection.KeyFile;
 import io.rpcnet.cli.connection.Tls;
 import io.rpcnet.internal.cli.terminal.CommandLine;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * The credentials and TLS settings of a connection. An option overrides the property of
@@ -60,7 +60,7 @@ record ConnectionSettings(CommandLine line, ClustersFile file, String cluster) {
 			return ca;
 		}
 		if (ca != null && !ca.equals(alias)) {
-			throw new MisuseException("'%s.ca' and its alias '%s.authority' have different values in %s; remove one"
+			throw new UsageException("'%s.ca' and its alias '%s.authority' have different values in %s; remove one"
 				.formatted(this.cluster, this.cluster, this.file));
 		}
 		return alias;
@@ -82,8 +82,8 @@ record ConnectionSettings(CommandLine line, ClustersFile file, String cluster) {
 	private static String readSecret(Path path, String name) {
 		String secret = ConfigText.read(path, name + " file").strip();
 		if (secret.isEmpty() || secret.lines().count() > 1) {
-			throw new MisuseException("the %s file %s %s; it must contain only the %s, on one line".formatted(name,
-					path, secret.isEmpty() ? "is empty" : "has several lines", name));
+			throw new UsageException("the %s file %s %s; it must contain only the %s, on one line".formatted(name, path,
+					secret.isEmpty() ? "is empty" : "has several lines", name));
 		}
 		return secret;
 	}

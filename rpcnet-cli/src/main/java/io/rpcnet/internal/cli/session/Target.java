@@ -10,7 +10,7 @@ import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Tls;
 import io.rpcnet.cli.connection.Trace;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * The cluster that the user means, and how to connect to it.
@@ -25,21 +25,21 @@ import io.rpcnet.internal.cli.terminal.MisuseException;
 public record Target(List<Address> addresses, @Nullable Tls tls, @Nullable String token, Duration timeout,
 		boolean development, Trace trace) {
 
-	public Node connect(Address address) {
+	public NodeClient connect(Address address) {
 		if (address.host().startsWith("dns:")) {
 			throw new CallFailedException("UNAVAILABLE",
 					"The CLI does not support the prefix of '%s'.".formatted(address.host()),
 					"Use '%s' for one of the name's servers. To check all of them, run the command for each IP address."
 						.formatted(address.host().replaceFirst("dns:(///)?", "")));
 		}
-		return new Node(Connection.open(address, this.tls, this.token, this.timeout, this.trace), this.timeout);
+		return new NodeClient(Connection.open(address, this.tls, this.token, this.timeout, this.trace), this.timeout);
 	}
 
 	/**
 	 * Connect to the first node that can be reached.
 	 * @throws CallFailedException if there is none, with the reason of the first
 	 */
-	public Node connect() {
+	public NodeClient connect() {
 		CallFailedException reason = null;
 		for (Address address : this.addresses) {
 			try {
@@ -50,7 +50,7 @@ public record Target(List<Address> addresses, @Nullable Tls tls, @Nullable Strin
 				reason = (reason != null) ? reason : ex;
 			}
 		}
-		throw (reason != null) ? reason : new MisuseException("no node was specified");
+		throw (reason != null) ? reason : new UsageException("no node was specified");
 	}
 
 }

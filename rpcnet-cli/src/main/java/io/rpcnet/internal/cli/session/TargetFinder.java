@@ -12,8 +12,8 @@ import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Trace;
 import io.rpcnet.internal.cli.terminal.CommandLine;
-import io.rpcnet.internal.cli.terminal.MisuseException;
 import io.rpcnet.internal.cli.terminal.Terminal;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Determines the cluster to connect to: from options, from the clusters file, or else
@@ -66,7 +66,7 @@ public final class TargetFinder {
 		boolean plain = settings.isEnabled("plain");
 		String token = settings.token();
 		if (plain && token != null) {
-			throw new MisuseException("a token is never sent in plain text: remove --plain or the token");
+			throw new UsageException("a token is never sent in plain text: remove --plain or the token");
 		}
 		if (plain && settings.isEnabled("verify-host-names")) {
 			warn("Host names are not verified, because 'plain' disables TLS.");
@@ -115,8 +115,7 @@ public final class TargetFinder {
 			if (!text.isBlank()) {
 				Address address = Address.parse(text.strip());
 				if (address == null) {
-					throw new MisuseException(
-							"'%s' is not a valid address; expected host:port".formatted(text.strip()));
+					throw new UsageException("'%s' is not a valid address; expected host:port".formatted(text.strip()));
 				}
 				addresses.add(address);
 			}
@@ -138,11 +137,11 @@ public final class TargetFinder {
 		}
 		Set<String> names = clusters();
 		if (!this.name.isEmpty()) {
-			throw new MisuseException("there is no cluster '%s' in %s%s".formatted(this.name, this.file,
+			throw new UsageException("there is no cluster '%s' in %s%s".formatted(this.name, this.file,
 					names.isEmpty() ? "" : "; available clusters: " + String.join(", ", names)));
 		}
 		if (!running.isEmpty()) {
-			throw new MisuseException(
+			throw new UsageException(
 					"several clusters are running locally; choose one with -c: " + String.join(", ", running.keySet()));
 		}
 		throw new CallFailedException("UNAVAILABLE",

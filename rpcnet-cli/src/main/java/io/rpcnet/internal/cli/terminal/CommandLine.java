@@ -26,8 +26,8 @@ public record CommandLine(String command, List<String> words, Map<String, List<S
 		requireCommand(line.command);
 		for (Option option : Option.values()) {
 			if (!option.appliesTo(line.command) && line.has(option.names().get(0))) {
-				throw new MisuseException("option %s applies only to '%s'"
-					.formatted(String.join(" or ", option.names()), String.join("' and '", option.commands())));
+				throw new UsageException("option %s applies only to '%s'".formatted(String.join(" or ", option.names()),
+						String.join("' and '", option.commands())));
 			}
 		}
 		return line;
@@ -54,17 +54,17 @@ public record CommandLine(String command, List<String> words, Map<String, List<S
 			String typed = (end < 0) ? argument : argument.substring(0, end);
 			Option option = Option.named(typed);
 			if (option == null) {
-				throw new MisuseException("unknown option '%s'".formatted(typed));
+				throw new UsageException("unknown option '%s'".formatted(typed));
 			}
 			String value = "";
 			if (option.value() != Option.Value.NONE) {
 				if (end < 0 && i == arguments.size()) {
-					throw new MisuseException("%s needs a value".formatted(typed));
+					throw new UsageException("%s needs a value".formatted(typed));
 				}
 				value = (end < 0) ? arguments.get(i++) : argument.substring(end + 1);
 			}
 			else if (end >= 0) {
-				throw new MisuseException("%s takes no value".formatted(typed));
+				throw new UsageException("%s takes no value".formatted(typed));
 			}
 			options.computeIfAbsent(option.names().get(0), (key) -> new ArrayList<>()).add(value);
 		}
@@ -79,7 +79,7 @@ public record CommandLine(String command, List<String> words, Map<String, List<S
 
 	public static void requireCommand(String command) {
 		if (!command.isEmpty() && !COMMANDS.contains(command)) {
-			throw new MisuseException("unknown command '%s'".formatted(command));
+			throw new UsageException("unknown command '%s'".formatted(command));
 		}
 	}
 
@@ -118,7 +118,7 @@ public record CommandLine(String command, List<String> words, Map<String, List<S
 			return usual;
 		}
 		if (!value.matches("[1-9][0-9]{0,5}")) {
-			throw new MisuseException("%s needs a positive integer, not '%s'".formatted(option, value));
+			throw new UsageException("%s needs a positive integer, not '%s'".formatted(option, value));
 		}
 		return Integer.parseInt(value);
 	}
@@ -128,7 +128,7 @@ public record CommandLine(String command, List<String> words, Map<String, List<S
 	 */
 	public List<String> require(String... names) {
 		if (this.words.size() != names.length) {
-			throw new MisuseException((names.length == 0) ? "unexpected '%s'".formatted(this.words.get(0))
+			throw new UsageException((names.length == 0) ? "unexpected '%s'".formatted(this.words.get(0))
 					: "'%s' needs %s".formatted(this.command, String.join(" and ", names)));
 		}
 		return this.words;

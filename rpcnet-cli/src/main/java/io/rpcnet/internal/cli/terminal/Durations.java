@@ -32,7 +32,7 @@ public final class Durations {
 			end = part.end();
 		}
 		if (end < text.length() || total.isZero() || total.compareTo(MAX) > 0) {
-			throw new MisuseException("%s needs a duration from 1ms to %dh, such as 500ms, 5s or 2m, not '%s'"
+			throw new UsageException("%s needs a duration from 1ms to %dh, such as 500ms, 5s or 2m, not '%s'"
 				.formatted(option, MAX.toHours(), text));
 		}
 		return total;

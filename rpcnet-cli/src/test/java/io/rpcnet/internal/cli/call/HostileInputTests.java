@@ -19,7 +19,7 @@ import io.rpcnet.cli.schema.InvalidValueException;
 import io.rpcnet.cli.schema.Schema;
 import io.rpcnet.cli.schema.TypeNames;
 import io.rpcnet.cli.schema.Validator;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -76,7 +76,7 @@ class HostileInputTests {
 					Json.EMPTY.with("type", "object").with("properties", Json.EMPTY.with("a", next).with("b", next)));
 		}
 		Json entry = Json.EMPTY.with("request", Json.EMPTY.with("$ref", "#/$defs/T0").with("$defs", definitions));
-		assertThat(ContractDescription.lines(List.of(entry), List.of())).contains("T499 {").hasSizeLessThan(3000);
+		assertThat(MethodPrinter.lines(List.of(entry), List.of())).contains("T499 {").hasSizeLessThan(3000);
 		assertThatCode(() -> MethodArguments.read(Method.of(entry), List.of("a.".repeat(500) + "a=1"), this.validator))
 			.hasMessageContaining("nested more than");
 	}
@@ -101,7 +101,7 @@ class HostileInputTests {
 
 	private void use(Json entry) {
 		Method method = Method.of(entry);
-		assertThat(ContractDescription.lines(List.of(entry), List.of())).isNotEmpty();
+		assertThat(MethodPrinter.lines(List.of(entry), List.of())).isNotEmpty();
 		for (int i = 0; i < 5; i++) {
 			attempt(() -> MethodArguments.read(method, several(this::word).toList(), this.validator));
 			attempt(() -> new DataArguments(method, this.validator).read(damage(value(3).toString())));
@@ -124,7 +124,7 @@ class HostileInputTests {
 		try {
 			action.run();
 		}
-		catch (MisuseException | InvalidValueException ex) {
+		catch (UsageException | InvalidValueException ex) {
 			assertThat(ex.getMessage()).isNotBlank();
 		}
 	}

@@ -124,7 +124,7 @@ class MethodArgumentsTests {
 	void describesTheConstantsOfAnEnumWithACustomCreator() {
 		Json entry = JsonReader.read("""
 				{"request": {"title": "Code", "type": "string", "examples": ["EUR", "USD"]}}""");
-		assertThat(ContractDescription.lines(List.of(entry), List.of())).contains("Code = string  (such as EUR, USD)");
+		assertThat(MethodPrinter.lines(List.of(entry), List.of())).contains("Code = string  (such as EUR, USD)");
 	}
 
 	@Test

@@ -51,8 +51,9 @@ class CallFlowsTests {
 	@Test
 	void callsWithoutALatencyAreNotReportedAsSlow() {
 		Json older = JsonReader.read("{\"requests\": 10, \"within\": {\"5\": 9, \"1000\": 9}}");
-		assertThat(CallFigures.of(List.of(older)).slowest()).isEmpty();
-		assertThat(CallFigures.of(List.of(older.with("timed", older.at("requests")))).slowest()).isEqualTo("> 1000 ms");
+		assertThat(CallStatistics.of(List.of(older)).slowest()).isEmpty();
+		assertThat(CallStatistics.of(List.of(older.with("timed", older.at("requests")))).slowest())
+			.isEqualTo("> 1000 ms");
 	}
 
 	@Test

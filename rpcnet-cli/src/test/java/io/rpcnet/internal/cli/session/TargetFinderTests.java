@@ -21,7 +21,7 @@ import io.rpcnet.cli.CommandRun;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.internal.cli.terminal.CommandLine;
-import io.rpcnet.internal.cli.terminal.MisuseException;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -63,7 +63,7 @@ class TargetFinderTests {
 			"prod.vrify-hots-names=true", "Prod.verify-host-names=true", "prod-verify-host-names=true",
 			"prod.verify-host-names=ture", "prod.verify-host-names", "prod.verify-host-names=true # always" })
 	void whenVerifyHostNamesIsMisspeltThenItIsAUsageError(String line) {
-		assertThatExceptionOfType(MisuseException.class).isThrownBy(() -> findProd(line))
+		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> findProd(line))
 			.withMessageContaining("'prod.verify-host-names");
 	}
 
@@ -129,7 +129,7 @@ class TargetFinderTests {
 	@Test
 	void whenTokenFileIsEmptyThenCallIsNotAnonymous() throws IOException {
 		Files.writeString(this.directory.resolve("token"), "\n");
-		assertThatExceptionOfType(MisuseException.class).isThrownBy(() -> findProd("prod.token-file=token"))
+		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> findProd("prod.token-file=token"))
 			.withMessageContaining("is empty");
 	}
 
@@ -187,7 +187,7 @@ class TargetFinderTests {
 		assertThat(target.addresses()).containsExactly(new Address("director-1", 7945), new Address("::1", 8080));
 		assertThat(target.token()).isEqualTo("secret");
 		assertThat(target.timeout()).hasSeconds(3);
-		assertThatExceptionOfType(MisuseException.class).isThrownBy(() -> find("-c", "test"))
+		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> find("-c", "test"))
 			.withMessageContaining("no cluster 'test'")
 			.withMessageEndingWith("available clusters: prod");
 	}
@@ -223,7 +223,7 @@ class TargetFinderTests {
 				prod.ca=first.pem
 				prod.authority=second.pem
 				""");
-		assertThatExceptionOfType(MisuseException.class).isThrownBy(() -> find("-c", "prod"))
+		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> find("-c", "prod"))
 			.withMessageContaining("'prod.ca' and its alias 'prod.authority' have different values");
 	}
 
@@ -235,7 +235,7 @@ class TargetFinderTests {
 
 	@Test
 	void neverSendsATokenInPlainText() {
-		assertThatExceptionOfType(MisuseException.class)
+		assertThatExceptionOfType(UsageException.class)
 			.isThrownBy(() -> find("--to", "a", "--plain", "--token", "secret"))
 			.withMessageContaining("never sent in plain text");
 	}
@@ -244,7 +244,7 @@ class TargetFinderTests {
 	void saysHowToNameNodes() {
 		assertThatExceptionOfType(CallFailedException.class).isThrownBy(this::find)
 			.satisfies((ex) -> assertThat(ex.text()).contains("--to host:port", "-c"));
-		assertThatExceptionOfType(MisuseException.class).isThrownBy(() -> find("--to", "a:b"))
+		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> find("--to", "a:b"))
 			.withMessageContaining("expected host:port");
 	}
 

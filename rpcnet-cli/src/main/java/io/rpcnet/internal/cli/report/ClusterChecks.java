@@ -21,7 +21,7 @@ import io.rpcnet.internal.cli.terminal.Times;
  * Judges a cluster by the views of its nodes. Problems that several nodes see are told
  * once.
  */
-public final class ClusterQuestions {
+public final class ClusterChecks {
 
 	/** Differences of clocks below this need no attention. */
 	private static final Duration TOLERANCE = Duration.ofSeconds(2);
@@ -31,10 +31,10 @@ public final class ClusterQuestions {
 	 */
 	private static final Duration WARNING = Duration.ofDays(30);
 
-	private ClusterQuestions() {
+	private ClusterChecks() {
 	}
 
-	public static Question answers(List<Json> nodes) {
+	public static Check answers(List<Json> nodes) {
 		List<String> problems = new ArrayList<>();
 		for (Json entry : nodes) {
 			String status = entry.at("status").text();
@@ -42,27 +42,27 @@ public final class ClusterQuestions {
 				problems.add("%s does not respond: %s".formatted(label(entry), entry.at("failure").text()));
 			}
 		}
-		return new Question("Do all nodes answer?", "Do all nodes respond?", problems, "A node is down");
+		return new Check("Do all nodes answer?", "Do all nodes respond?", problems, "A node is down");
 	}
 
 	/** Return the labels of the nodes that answer, but show nothing to this caller. */
 	public static List<String> refusing(List<Json> nodes) {
 		return nodes.stream()
 			.filter((entry) -> CallFailedException.isRefusal(entry.at("status").text()))
-			.map(ClusterQuestions::label)
+			.map(ClusterChecks::label)
 			.toList();
 	}
 
-	public static Question failed(List<Json> clusters) {
-		return new Question("Are all nodes back that failed in the last ten minutes?",
+	public static Check failed(List<Json> clusters) {
+		return new Check("Are all nodes back that failed in the last ten minutes?",
 				"Have all nodes that failed in the last ten minutes rejoined or been replaced?",
 				problems(clusters, "failed",
 						(node) -> "%s failed at %s".formatted(node.at("label").text(), node.at("time").text())),
 				"A node is down");
 	}
 
-	public static Question unreachable(List<Json> clusters) {
-		return new Question("Can nodes connect to the ones that they call?",
+	public static Check unreachable(List<Json> clusters) {
+		return new Check("Can nodes connect to the ones that they call?",
 				"Can all nodes connect to the nodes that they call?",
 				problems(clusters, "unreachable", (node) -> "%s cannot be reached: %s"
 					.formatted(node.at("label").text(), node.at("reason").text())),
@@ -82,7 +82,7 @@ public final class ClusterQuestions {
 		return problems;
 	}
 
-	public static Question members(List<Json> clusters) {
+	public static Check members(List<Json> clusters) {
 		Map<Integer, List<String>> seen = new LinkedHashMap<>();
 		for (Json node : clusters) {
 			// Each director has its own attached workers, and they see no members
@@ -101,11 +101,11 @@ public final class ClusterQuestions {
 			seen.forEach(
 					(members, labels) -> problems.add("%d members: %s".formatted(members, String.join(", ", labels))));
 		}
-		return new Question("Do all nodes see the same members?", problems, "Nodes do not find each other");
+		return new Check("Do all nodes see the same members?", problems, "Nodes do not find each other");
 	}
 
 	/** Nodes with the same role and contracts run the same application. */
-	public static Question versions(List<Json> nodes) {
+	public static Check versions(List<Json> nodes) {
 		Map<String, Map<String, List<String>>> applications = new LinkedHashMap<>();
 		for (Json entry : nodes) {
 			Json node = entry.at("node");
@@ -123,7 +123,7 @@ public final class ClusterQuestions {
 			.filter((versions) -> versions.size() > 1)
 			.forEach((versions) -> versions
 				.forEach((version, labels) -> problems.add("%s: %s".formatted(version, String.join(", ", labels)))));
-		return new Question("Do nodes with the same services have the same version?", problems, "Update and roll back");
+		return new Check("Do nodes with the same services have the same version?", problems, "Update and roll back");
 	}
 
 	/** Return a note for each contract that applications with different names export. */
@@ -147,7 +147,7 @@ public final class ClusterQuestions {
 			.toList();
 	}
 
-	public static Question certificates(List<Json> nodes, Instant now) {
+	public static Check certificates(List<Json> nodes, Instant now) {
 		List<String> problems = new ArrayList<>();
 		for (Json node : nodes) {
 			for (Json certificate : node.at("view").at("certificates").items()) {
@@ -165,7 +165,7 @@ public final class ClusterQuestions {
 				}
 			}
 		}
-		return new Question("Are all certificates valid for long enough?", problems, "A certificate expires");
+		return new Check("Are all certificates valid for long enough?", problems, "A certificate expires");
 	}
 
 	// The certificates of cert-manager have no subject
@@ -176,7 +176,7 @@ public final class ClusterQuestions {
 				: !names.isEmpty() ? names.get(0).text() : "serial=" + certificate.at("serialNumber").text();
 	}
 
-	public static Question drains(List<Json> nodes, Instant now) {
+	public static Check drains(List<Json> nodes, Instant now) {
 		List<String> problems = new ArrayList<>();
 		for (Json node : nodes) {
 			String state = node.at("view").at("drain").text();
@@ -187,7 +187,7 @@ public final class ClusterQuestions {
 						howToResume(label(node))));
 			}
 		}
-		return new Question("Do all nodes take calls?", "Do all nodes accept calls?", problems, "A node is not ready");
+		return new Check("Do all nodes take calls?", "Do all nodes accept calls?", problems, "A node is not ready");
 	}
 
 	// On Kubernetes, no certificate has the permission that the command needs
@@ -196,7 +196,7 @@ public final class ClusterQuestions {
 			.formatted(label);
 	}
 
-	public static Question regions(List<Json> workers) {
+	public static Check regions(List<Json> workers) {
 		List<String> problems = new ArrayList<>();
 		for (Json node : workers) {
 			for (Json region : node.at("view").at("regions").items()) {
@@ -206,7 +206,7 @@ public final class ClusterQuestions {
 				}
 			}
 		}
-		return new Question("Are directors connected to the other regions?", problems, "Calls leave the region");
+		return new Check("Are directors connected to the other regions?", problems, "Calls leave the region");
 	}
 
 	/**
@@ -214,7 +214,7 @@ public final class ClusterQuestions {
 	 * @param asked when they were asked
 	 * @param answered when all had answered
 	 */
-	public static Question clocks(List<Json> calls, Instant asked, Instant answered) {
+	public static Check clocks(List<Json> calls, Instant asked, Instant answered) {
 		List<String> problems = new ArrayList<>();
 		for (Json node : calls) {
 			Json told = node.at("view").at("time");
@@ -226,7 +226,7 @@ public final class ClusterQuestions {
 						behind ? "behind" : "ahead of"));
 			}
 		}
-		return new Question("Do all clocks agree?", "Are all clocks synchronized?", problems, "Clocks differ");
+		return new Check("Do all clocks agree?", "Are all clocks synchronized?", problems, "Clocks differ");
 	}
 
 	private static String label(Json entry) {

@@ -13,7 +13,7 @@ import io.rpcnet.cli.schema.TypeNames;
  * Describes methods for people: their signatures, the types that they use, and an example
  * call of each.
  */
-public final class ContractDescription {
+public final class MethodPrinter {
 
 	private final List<String> signatures = new ArrayList<>();
 
@@ -23,7 +23,7 @@ public final class ContractDescription {
 
 	private final List<String> examples = new ArrayList<>();
 
-	private ContractDescription() {
+	private MethodPrinter() {
 	}
 
 	/**
@@ -33,7 +33,7 @@ public final class ContractDescription {
 	 */
 	public static List<String> lines(List<Json> entries, List<String> options) {
 		boolean versions = entries.stream().mapToLong((entry) -> entry.at("version").number()).distinct().count() > 1;
-		ContractDescription description = new ContractDescription();
+		MethodPrinter description = new MethodPrinter();
 		for (Json entry : entries) {
 			Method method = Method.of(entry);
 			description.addMethod(method, entry.at("errors").items(), versions);

@@ -6,7 +6,7 @@ import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
-import io.rpcnet.internal.cli.session.Node;
+import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Table;
 
@@ -14,11 +14,11 @@ import io.rpcnet.internal.cli.terminal.Table;
  * Lists nodes of versions that cannot answer for their cluster: each is asked by itself,
  * and has no figures.
  */
-public final class EarlierNodes {
+public final class OlderNodes {
 
 	private final Session session;
 
-	public EarlierNodes(Session session) {
+	public OlderNodes(Session session) {
 		this.session = session;
 	}
 
@@ -42,7 +42,7 @@ public final class EarlierNodes {
 
 	private Json describe(Address address) {
 		Json described = Json.EMPTY.with("rpcAddress", address.toString());
-		try (Node node = this.session.target().connect(address)) {
+		try (NodeClient node = this.session.target().connect(address)) {
 			Json services = Json.of(Catalog.all(node)
 				.contracts()
 				.stream()

@@ -17,12 +17,12 @@ import io.rpcnet.cli.json.Json;
  * @param measured how many calls {@code within} is about
  * @param estimated whether {@code measured} may include calls without a latency
  */
-public record CallFigures(long requests, long failures, Map<Long, Long> within, long measured, boolean estimated) {
+public record CallStatistics(long requests, long failures, Map<Long, Long> within, long measured, boolean estimated) {
 
 	/**
 	 * Add up entries of the view {@code calls}.
 	 */
-	static CallFigures of(List<Json> entries) {
+	static CallStatistics of(List<Json> entries) {
 		long requests = 0;
 		long failures = 0;
 		long measured = 0;
@@ -36,20 +36,20 @@ public record CallFigures(long requests, long failures, Map<Long, Long> within, 
 				.fields()
 				.forEach((limit, count) -> within.merge(Json.of(limit).number(), count.number(), Long::sum));
 		}
-		return new CallFigures(requests, failures, within, measured,
+		return new CallStatistics(requests, failures, within, measured,
 				entries.stream().anyMatch((entry) -> entry.at("timed").isNull()));
 	}
 
 	/**
 	 * Return the figures of the time since earlier ones.
 	 */
-	CallFigures since(CallFigures earlier) {
+	CallStatistics since(CallStatistics earlier) {
 		Map<Long, Long> newer = new HashMap<>();
 		this.within.forEach((limit, count) -> newer.put(limit, count - earlier.within.getOrDefault(limit, 0L)));
 		// Some registries count the last minutes alone
 		boolean fallen = newer.values().stream().anyMatch((count) -> count < 0);
 		long requests = Math.max(0, this.requests - earlier.requests);
-		return new CallFigures(requests, Math.max(0, this.failures - earlier.failures), fallen ? this.within : newer,
+		return new CallStatistics(requests, Math.max(0, this.failures - earlier.failures), fallen ? this.within : newer,
 				fallen ? this.within.values().stream().max(Comparator.naturalOrder()).orElse(0L)
 						: Math.max(0, this.measured - earlier.measured),
 				this.estimated);

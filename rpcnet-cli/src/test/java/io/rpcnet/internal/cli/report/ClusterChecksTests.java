@@ -7,9 +7,9 @@ import io.rpcnet.cli.json.JsonReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ClusterQuestions}.
+ * Tests for {@link ClusterChecks}.
  */
-class ClusterQuestionsTests {
+class ClusterChecksTests {
 
 	@Test
 	void attachedWorkersAreNotComparedAsMembers() {
@@ -17,8 +17,8 @@ class ClusterQuestionsTests {
 				[{"node":{"label":"director"},"view":{"members":[{"id":"1"},{"id":"2"},{"id":"attached/shop/3"}]}},
 				{"node":{"label":"worker"},"view":{"members":[{"id":"1"},{"id":"2"}]}},
 				{"node":{"label":"shop"},"view":{"members":[]}}]""";
-		assertThat(ClusterQuestions.members(JsonReader.read(views).items()).problems()).isEmpty();
-		assertThat(ClusterQuestions.members(JsonReader.read(views.replace("attached/shop/", "")).items()).problems())
+		assertThat(ClusterChecks.members(JsonReader.read(views).items()).problems()).isEmpty();
+		assertThat(ClusterChecks.members(JsonReader.read(views.replace("attached/shop/", "")).items()).problems())
 			.containsExactly("3 members: director", "2 members: worker");
 	}
 
@@ -28,7 +28,7 @@ class ClusterQuestionsTests {
 				[{"view":{"members":[{"application":"shop","contracts":[{"name":"Users"},{"name":"Stock"}]},
 				{"application":"shop","contracts":[{"name":"Stock"}]},{"contracts":[{"name":"Stock"}]},
 				{"application":"payroll","contracts":[{"name":"Users"}]}]}}]""";
-		assertThat(ClusterQuestions.sharedContracts(JsonReader.read(views).items())).singleElement()
+		assertThat(ClusterChecks.sharedContracts(JsonReader.read(views).items())).singleElement()
 			.asString()
 			.startsWith("The applications [payroll, shop] all export the contract 'Users'.");
 	}

@@ -17,9 +17,9 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link FirstFormat}, with a file that a released version wrote.
+ * Tests for {@link LegacyContractFormat}, with a file that a released version wrote.
  */
-class FirstFormatTests {
+class LegacyContractFormatTests {
 
 	private static JsonNode released() throws IOException {
 		String text = new ClassPathResource("format-1/rpcnet-contracts.json")

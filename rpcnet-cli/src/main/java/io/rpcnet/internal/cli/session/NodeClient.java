@@ -21,7 +21,7 @@ import io.rpcnet.cli.json.JsonReader;
  * @param connection the connection
  * @param timeout how long to wait for an answer
  */
-public record Node(Connection connection, Duration timeout) implements AutoCloseable {
+public record NodeClient(Connection connection, Duration timeout) implements AutoCloseable {
 
 	/**
 	 * Call a method that has one answer.

@@ -17,7 +17,7 @@ import io.rpcnet.internal.schema.Nullability;
  * keys, and few string formats. The current contract is reduced to the same detail, so
  * that what the file could not state does not count as a change.
  */
-final class FirstFormat {
+final class LegacyContractFormat {
 
 	private static final Set<String> KEYWORDS = Set.of("$ref", "anyOf", "oneOf", "discriminator", "type", "enum",
 			"const", "format", "contentEncoding", "contentMediaType", "items", "additionalProperties", "properties",
@@ -28,14 +28,14 @@ final class FirstFormat {
 
 	private static final String PRIMITIVE_LONG = "x-long";
 
-	private FirstFormat() {
+	private LegacyContractFormat() {
 	}
 
 	/**
 	 * Return the schema of a value of the current contract as format 1 describes it.
 	 */
 	static ObjectNode extract(ContractDescription current, JsonNode method, JsonNode value) {
-		ObjectNode schema = current.extract(method, value, FirstFormat::coarsen);
+		ObjectNode schema = current.extract(method, value, LegacyContractFormat::coarsen);
 		Nullability.forbid(schema);
 		Stream.of(Keywords.NON_NULL, Keywords.HAS_DEFAULT)
 			.filter(value::has)

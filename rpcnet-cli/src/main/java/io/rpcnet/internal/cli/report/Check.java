@@ -14,18 +14,18 @@ import io.rpcnet.cli.json.Json;
  * @param runbook the runbook that explains how to fix them
  * @param unchecked what could not be checked and why, each as a sentence
  */
-public record Question(String id, String text, List<String> problems, String runbook, List<String> unchecked) {
+public record Check(String id, String text, List<String> problems, String runbook, List<String> unchecked) {
 
-	public Question(String id, String text, List<String> problems, String runbook) {
+	public Check(String id, String text, List<String> problems, String runbook) {
 		this(id, text, problems, runbook, List.of());
 	}
 
-	public Question(String id, List<String> problems, String runbook) {
+	public Check(String id, List<String> problems, String runbook) {
 		this(id, id, problems, runbook);
 	}
 
-	public Question withUnchecked(List<String> unchecked) {
-		return new Question(this.id, this.text, this.problems, this.runbook, unchecked);
+	public Check withUnchecked(List<String> unchecked) {
+		return new Check(this.id, this.text, this.problems, this.runbook, unchecked);
 	}
 
 	public Result result() {
