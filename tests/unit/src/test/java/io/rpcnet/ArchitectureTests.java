@@ -47,7 +47,7 @@ class ArchitectureTests {
 			Set.of("balancer", "export", "observability"), Set.of("readiness", "schema"),
 			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
 			Set.of("codec", "net", "security"), Set.of("call", "tls", "jwt"),
-			Set.of("log", "settings", "wire", "contract", "cbor"));
+			Set.of("log", "settings", "wire", "contract", "cbor", "thread"));
 
 	private static final String INTERNAL = "io.rpcnet.internal.";
 

@@ -3,12 +3,14 @@ package io.rpcnet.internal.client;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.thread.DaemonThreads;
 
 /**
  * The threads that complete the futures of callers. The steps after a future run there,
@@ -24,7 +26,7 @@ public final class FutureThreads implements AutoCloseable {
 
 	private static final long IDLE_SECONDS = 10;
 
-	private static final AtomicInteger number = new AtomicInteger();
+	private static final ThreadFactory threads = DaemonThreads.numbered("rpcnet-future-");
 
 	private static final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS,
 			TimeUnit.SECONDS, new SynchronousQueue<>(), FutureThreads::thread);
@@ -54,8 +56,7 @@ public final class FutureThreads implements AutoCloseable {
 	}
 
 	private static Thread thread(Runnable task) {
-		Thread thread = new Thread(task, "rpcnet-future-" + number.incrementAndGet());
-		thread.setDaemon(true);
+		Thread thread = threads.newThread(task);
 		// Threads outlive the application that has needed them first
 		thread.setContextClassLoader(FutureThreads.class.getClassLoader());
 		return thread;

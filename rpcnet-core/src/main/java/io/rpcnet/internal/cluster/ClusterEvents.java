@@ -21,6 +21,7 @@ import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeUpdated;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.thread.DaemonThreads;
 
 /**
  * Delivers events to listeners on its own thread. On the thread of the engine, a slow
@@ -37,11 +38,7 @@ final class ClusterEvents {
 	// Events before the start of the application has ended, null afterwards
 	private @Nullable List<ClusterEvent> held = new ArrayList<>();
 
-	private final ExecutorService executor = Executors.newSingleThreadExecutor((task) -> {
-		Thread thread = new Thread(task, "rpcnet-cluster");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private final ExecutorService executor = Executors.newSingleThreadExecutor(DaemonThreads.named("rpcnet-cluster"));
 
 	/**
 	 * Create the queue. Its thread starts with the first event.

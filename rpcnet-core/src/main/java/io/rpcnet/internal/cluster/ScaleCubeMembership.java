@@ -35,6 +35,7 @@ import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.GossipTransport;
 import io.rpcnet.internal.gossip.KnownMembers;
 import io.rpcnet.internal.gossip.Suspicions;
+import io.rpcnet.internal.thread.DaemonThreads;
 
 /**
  * Cluster membership with the SWIM protocol, as implemented by ScaleCube.
@@ -189,9 +190,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	@Override
 	public void joinEarly() {
 		if (isToBegin() && this.hurried.compareAndSet(false, true)) {
-			Thread thread = new Thread(this::beginEarly, "rpcnet-join");
-			thread.setDaemon(true);
-			thread.start();
+			DaemonThreads.named("rpcnet-join").newThread(this::beginEarly).start();
 		}
 	}
 

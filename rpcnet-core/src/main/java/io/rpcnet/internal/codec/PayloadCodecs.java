@@ -23,6 +23,7 @@ import tools.jackson.databind.exc.MismatchedInputException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
@@ -148,13 +149,11 @@ public final class PayloadCodecs {
 	 * @param codecs the formats
 	 */
 	public static void prepareAside(List<PayloadCodec> codecs) {
-		Thread thread = new Thread(() -> codecs.forEach((codec) -> {
+		DaemonThreads.named("rpcnet-formats").newThread(() -> codecs.forEach((codec) -> {
 			if (codec instanceof DefaultFormat format) {
 				format.prepare();
 			}
-		}), "rpcnet-formats");
-		thread.setDaemon(true);
-		thread.start();
+		})).start();
 	}
 
 	/**

@@ -12,7 +12,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.netty.util.NetUtil;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+import io.rpcnet.internal.thread.DaemonThreads;
 
 /**
  * Resolves host names on its own threads, because the JDK's lookup would block the event
@@ -36,10 +37,8 @@ public final class AddressResolver implements AutoCloseable {
 	 */
 	public AddressResolver(UncachedNameResolver uncached) {
 		this.uncached = uncached;
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("rpcnet-gossip-dns-");
-		threads.setDaemon(true);
 		this.executor = new ThreadPoolExecutor(THREADS, THREADS, IDLE.toSeconds(), TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(QUEUE), threads);
+				new LinkedBlockingQueue<>(QUEUE), DaemonThreads.numbered("rpcnet-gossip-dns-"));
 		this.executor.allowCoreThreadTimeOut(true);
 	}
 

@@ -25,6 +25,7 @@ import org.springframework.util.function.SingletonSupplier;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 
+import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 import io.rpcnet.tls.RpcCertificates;
 
@@ -237,9 +238,7 @@ public final class TlsContexts implements AutoCloseable {
 	public void openAhead() {
 		String bundle = (this.serverBundle == null && this.development) ? DEVELOPMENT_BUNDLE : this.serverBundle;
 		if (bundle != null) {
-			Thread thread = new Thread(() -> tryOpen(bundle), "rpcnet-tls");
-			thread.setDaemon(true);
-			thread.start();
+			DaemonThreads.named("rpcnet-tls").newThread(() -> tryOpen(bundle)).start();
 		}
 	}
 

@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.rpcnet.internal.thread.DaemonThreads;
+
 /**
  * Stores audit events on its own thread, because the application may write them to a
  * database. If too many events wait, new ones are dropped, and their number is logged.
@@ -40,11 +42,8 @@ final class AuditQueue {
 	 */
 	AuditQueue(Duration patience) {
 		this.patience = patience;
-		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
-			Thread thread = new Thread(task, "rpcnet-audit");
-			thread.setDaemon(true);
-			return thread;
-		}, new ThreadPoolExecutor.DiscardPolicy());
+		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+				DaemonThreads.named("rpcnet-audit"), new ThreadPoolExecutor.DiscardPolicy());
 		this.thread.allowCoreThreadTimeOut(true);
 	}
 

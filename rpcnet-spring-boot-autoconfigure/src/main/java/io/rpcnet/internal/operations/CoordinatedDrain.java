@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
+import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
 
@@ -68,11 +69,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 	}
 
 	private static ScheduledThreadPoolExecutor executor() {
-		ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread thread = new Thread(task, "rpcnet-drain");
-			thread.setDaemon(true);
-			return thread;
-		});
+		ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("rpcnet-drain"));
 		executor.setKeepAliveTime(1, TimeUnit.SECONDS);
 		executor.allowCoreThreadTimeOut(true);
 		return executor;

@@ -26,6 +26,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.cluster.EarlierMembers;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.snapshot.SnapshotProperties;
 
 /**
@@ -158,11 +159,8 @@ public final class SnapshotKeeper implements EarlierMembers, SmartLifecycle {
 		if (this.file == null) {
 			return;
 		}
-		ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread created = new Thread(task, "rpcnet-snapshot");
-			created.setDaemon(true);
-			return created;
-		});
+		ScheduledExecutorService started = Executors
+			.newSingleThreadScheduledExecutor(DaemonThreads.named("rpcnet-snapshot"));
 		long period = this.interval.toMillis();
 		started.scheduleWithFixedDelay(this::writeRegularly, Math.min(period, 1000), period, TimeUnit.MILLISECONDS);
 		this.thread = started;

@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.core.Ordered;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.async.WebAsyncUtils;
 import org.springframework.web.servlet.HandlerAdapter;
@@ -30,6 +29,7 @@ import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.RequestHead;
 import io.rpcnet.internal.http.RequestHeadReader;
 import io.rpcnet.internal.jwt.HttpTokens;
+import io.rpcnet.internal.thread.DaemonThreads;
 
 /**
  * Runs the requests that {@link ServletGatewayMapping} has mapped, each as a
@@ -60,9 +60,7 @@ public final class ServletGatewayAdapter implements HandlerAdapter, Ordered, Dis
 		this.heads = heads;
 		this.security = ClassUtils.isPresent(HttpTokens.CHAIN, getClass().getClassLoader()) ? new ServletSecurity(beans)
 				: null;
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("rpcnet-http-");
-		threads.setDaemon(true);
-		this.writers = Executors.newCachedThreadPool(threads);
+		this.writers = Executors.newCachedThreadPool(DaemonThreads.numbered("rpcnet-http-"));
 	}
 
 	@Override

@@ -1,0 +1,7 @@
+/**
+ * Creates the background threads of the library. Open {@link DaemonThreads} first.
+ */
+@NullMarked
+package io.rpcnet.internal.thread;
+
+import org.jspecify.annotations.NullMarked;
