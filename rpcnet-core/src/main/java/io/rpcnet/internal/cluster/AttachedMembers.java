@@ -8,7 +8,7 @@ import io.rpcnet.cluster.Node;
  */
 public interface AttachedMembers {
 
-	/** Begins the ids of attached workers, and of no member. */
+	/** Begins the ids and addresses of attached workers, and of no member. */
 	String ID_PREFIX = "attached/";
 
 	/**
@@ -17,7 +17,12 @@ public interface AttachedMembers {
 	 * @return false for members of the cluster
 	 */
 	static boolean isAttached(Node node) {
-		return node.id().startsWith(ID_PREFIX);
+		return isAttached(node.id());
+	}
+
+	/** Return whether an id or an address is that of an attached worker. */
+	static boolean isAttached(String id) {
+		return id.startsWith(ID_PREFIX);
 	}
 
 	/**

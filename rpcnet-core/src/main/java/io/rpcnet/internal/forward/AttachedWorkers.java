@@ -103,7 +103,7 @@ public final class AttachedWorkers implements Attachments {
 	 * address of a member
 	 */
 	public @Nullable Mono<RSocket> connect(String address) {
-		return address.startsWith(WorkerAdmission.ADDRESS_PREFIX) ? lease(this.addresses, address, false) : null;
+		return AttachedMembers.isAttached(address) ? lease(this.addresses, address, false) : null;
 	}
 
 	/**
@@ -197,7 +197,7 @@ public final class AttachedWorkers implements Attachments {
 			}
 			logger.atLevel((earlier != null && planned) ? Level.DEBUG : Level.INFO)
 				.log("Worker {} is attached from {} and serves {}", Printable.text(this.node.label()),
-						this.address.substring(WorkerAdmission.ADDRESS_PREFIX.length()),
+						this.address.substring(AttachedMembers.ID_PREFIX.length()),
 						Printable.text(this.node.contracts().stream().map(NodeContract::name).distinct().toList()));
 			if (earlier != null && planned) {
 				earlier.link.retire();

@@ -33,9 +33,6 @@ import io.rpcnet.internal.tls.CertificateNames;
  */
 record WorkerAdmission(AttachGrants grants, WarningThrottle warnings) {
 
-	/** Begins the addresses of attached workers, so that no node connects to one. */
-	static final String ADDRESS_PREFIX = "attached/";
-
 	/** Each contract takes memory and metrics on the director. */
 	private static final int MAX_CONTRACTS = 256;
 
@@ -104,9 +101,10 @@ record WorkerAdmission(AttachGrants grants, WarningThrottle warnings) {
 		return served;
 	}
 
+	// With the prefix, no node can connect to it
 	private static String addressOf(RpcPeer worker) {
 		String text = worker.address().toString();
-		return ADDRESS_PREFIX + text.substring(text.lastIndexOf('/') + 1);
+		return AttachedMembers.ID_PREFIX + text.substring(text.lastIndexOf('/') + 1);
 	}
 
 	/**

@@ -134,7 +134,7 @@ public final class RemoteNodeClient {
 	// A request that a closing connection did not send is retried on a new one
 	private Flux<byte[]> send(@Nullable String id, String label, String address,
 			Function<RSocket, Publisher<byte[]>> request) {
-		if (id != null && id.startsWith(AttachedMembers.ID_PREFIX)) {
+		if (id != null && AttachedMembers.isAttached(id)) {
 			return this.attached.apply(id)
 				.onErrorMap((ex) -> unreachable(label, address, ex))
 				.flatMapMany((lease) -> Flux.from(request.apply(lease)).doFinally((signal) -> lease.dispose()));

@@ -92,7 +92,7 @@ final class CatalogSource {
 	}
 
 	boolean isAttachedWorker() {
-		return this.id.startsWith(AttachedMembers.ID_PREFIX);
+		return AttachedMembers.isAttached(this.id);
 	}
 
 	String label() {
