@@ -13,11 +13,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.wire.InternalRequest;
-import io.rpcnet.internal.wire.RouteMetadata;
-import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * Asks a node for its methods, which the built-in contract {@code rpcnet.Catalog} lists.
@@ -34,11 +31,6 @@ final class NodeCatalog {
 
 	private static final Duration TIME = Duration.ofSeconds(30);
 
-	private static final RouteMetadata METHODS = new RouteMetadata("rpcnet.Catalog.methods", 0, PayloadCodecs.JSON);
-
-	/** All that earlier versions have. Adds the schemas of all payloads. */
-	private static final RouteMetadata SERVICES = new RouteMetadata("rpcnet.Catalog.services", 0, PayloadCodecs.JSON);
-
 	private static final JsonMapper json = JsonMapper.builder().build();
 
 	private NodeCatalog() {
@@ -50,10 +42,9 @@ final class NodeCatalog {
 	 * contract; an error if the node has no catalog, or does not show it
 	 */
 	static Mono<Set<NodeMethod>> request(RSocket node) {
-		return InternalRequest.of(METHODS, TIME)
-			.send(node)
-			.onErrorResume((failure) -> WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED),
-					(failure) -> InternalRequest.of(SERVICES, TIME).send(node))
+		return new CatalogRequests(
+				(route, none) -> InternalRequest.of(CatalogRequests.metadata(route), TIME).send(node))
+			.methods()
 			.publishOn(Schedulers.parallel())
 			.map(NodeCatalog::read);
 	}

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.operations;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -17,6 +18,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.AccessRule;
@@ -32,7 +34,7 @@ public final class NodeService implements NodeOperations {
 	public static final Map<String, AccessRule> RULES = Map.of("view", OperatorRule.READ.rule(), "views",
 			OperatorRule.READ.rule(), "change", OperatorRule.CONTROL.rule());
 
-	private static final byte[] NOTHING = {};
+	private static final Duration CATALOG_TIMEOUT = Duration.ofSeconds(5);
 
 	static final String VIEW = "rpcnet.Node.view";
 
@@ -93,11 +95,9 @@ public final class NodeService implements NodeOperations {
 			.filter((node) -> node.isCallable()
 					&& node.contracts().stream().anyMatch((exported) -> exported.name().equals(contract)))
 			// The next one is asked if a node does not answer
-			.concatMapDelayError((node) -> this.others.get()
-				.ask(node, "rpcnet.Catalog.contract", name, caller)
-				.onErrorResume(
-						(failure) -> failure instanceof RpcException known && known.status() == RpcStatus.UNIMPLEMENTED,
-						(earlier) -> this.others.get().ask(node, "rpcnet.Catalog.services", NOTHING, caller)))
+			.concatMapDelayError(
+					(node) -> new CatalogRequests((route, data) -> this.others.get().ask(node, route, data, caller))
+						.contract(name, CATALOG_TIMEOUT))
 			.next()
 			.switchIfEmpty(Mono.defer(() -> new RegionCatalogs(this.report.get().reachability().regions(), json.get())
 				.describe(contract, caller, context)))

@@ -10,8 +10,8 @@ import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.cluster.OtherRegions;
-import io.rpcnet.internal.export.CatalogRoutes;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -58,8 +58,8 @@ public record RegionCatalogs(OtherRegions regions, ObjectMapper json) {
 		if (!this.regions.mayTake(contract)) {
 			return Mono.empty();
 		}
-		InternalRequest request = new InternalRequest(CatalogRoutes.CONTRACT, this.json.writeValueAsBytes(contract),
-				CallMetadata.newRequestId(), TIMEOUT, entries, token);
+		InternalRequest request = new InternalRequest(CatalogRequests.metadata(CatalogRequests.CONTRACT),
+				this.json.writeValueAsBytes(contract), CallMetadata.newRequestId(), TIMEOUT, entries, token);
 		return this.regions.query(request)
 			.publishOn(Schedulers.boundedElastic())
 			.filter((response) -> !this.json.readTree(response).path("contracts").isEmpty())

@@ -3,15 +3,12 @@ package io.rpcnet.internal.page;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.RpcException;
-import io.rpcnet.RpcStatus;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.ClusterCatalog;
-import io.rpcnet.internal.export.CatalogRoutes;
+import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
 
@@ -57,14 +54,12 @@ final class PageCatalog {
 
 	private Json request(Json node, String contract) {
 		byte[] name = Json.of(contract).toString().getBytes(StandardCharsets.UTF_8);
-		return Flux
-			.defer(() -> this.nodes.others().get().call(member(node), CatalogRoutes.CONTRACT, name, false, (names) -> {
-			}))
-			.next()
+		return new CatalogRequests((route, data) -> this.nodes.others()
+			.get()
+			.call(member(node), CatalogRequests.metadata(route), data, false, (names) -> {
+			})
+			.next()).contract(name, TIMEOUT)
 			.map((response) -> JsonReader.read(new String(response, StandardCharsets.UTF_8)))
-			.timeout(TIMEOUT,
-					Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
-							"No response within %d s.".formatted(TIMEOUT.toSeconds()))))
 			.onErrorResume((ex) -> Mono.just(ErrorFields.of(ex)))
 			.blockOptional()
 			.orElse(Json.EMPTY);

@@ -9,17 +9,13 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.ObjectMapper;
 
-import io.rpcnet.RpcException;
-import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.balancer.NodeConnection;
-import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.export.Catalog;
-import io.rpcnet.internal.export.CatalogRoutes;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.NotExecutedException;
-import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -36,8 +32,6 @@ record CatalogReader(RegionCatalogs regions) {
 	/** Attached workers are not trusted, and a parsed schema is much larger. */
 	private static final int MAX_BYTES = 4 * 1024 * 1024;
 
-	private static final RouteMetadata SERVICES = new RouteMetadata("rpcnet.Catalog.services", 0, PayloadCodecs.JSON);
-
 	ObjectMapper json() {
 		return this.regions.json();
 	}
@@ -48,16 +42,12 @@ record CatalogReader(RegionCatalogs regions) {
 	 * @return the versions of the contract that the worker exports
 	 */
 	Mono<List<Catalog.ContractEntry>> read(NodeConnection worker, String contract) {
-		InternalRequest request = new InternalRequest(CatalogRoutes.CONTRACT, json().writeValueAsBytes(contract),
-				CallMetadata.newRequestId(), TIMEOUT, Map.of(), null);
-		Mono<byte[]> response = worker.send(request)
-			.onErrorResume((ex) -> WireErrors.hasStatus(ex, RpcStatus.UNIMPLEMENTED),
-					(earlierVersion) -> worker.send(InternalRequest.of(SERVICES, TIMEOUT)))
+		String requestId = CallMetadata.newRequestId();
+		Mono<byte[]> response = new CatalogRequests((route, data) -> worker
+			.send(new InternalRequest(CatalogRequests.metadata(route), data, requestId, TIMEOUT, Map.of(), null)))
+			.contract(json().writeValueAsBytes(contract), TIMEOUT)
 			.switchIfEmpty(Mono.error(() -> new NotExecutedException("The connection is closed.", null)))
-			.timeout(TIMEOUT,
-					Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
-							"No response within %d s.".formatted(TIMEOUT.toSeconds()))))
-			.onErrorMap((ex) -> WireErrors.decode(ex, request.requestId(), true));
+			.onErrorMap((ex) -> WireErrors.decode(ex, requestId, true));
 		return parse(response, contract).map((versions) -> versions.stream()
 			.filter((entry) -> worker.node().exports(contract, entry.version()))
 			.toList());

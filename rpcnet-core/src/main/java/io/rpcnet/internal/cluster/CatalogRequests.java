@@ -1,0 +1,55 @@
+package io.rpcnet.internal.cluster;
+
+import java.time.Duration;
+import java.util.function.BiFunction;
+
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.wire.RouteMetadata;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * Requests the built-in contract {@code rpcnet.Catalog} of another node. Nodes of earlier
+ * versions have only its {@code services} method, whose response has the same form, but
+ * describes all contracts in full.
+ *
+ * @param sender sends a request with a route and a payload, over the connection and with
+ * the identity that the caller chooses
+ */
+public record CatalogRequests(BiFunction<String, byte[], Mono<byte[]>> sender) {
+
+	/** The route that describes one contract. */
+	public static final String CONTRACT = "rpcnet.Catalog.contract";
+
+	/** Return the metadata of requests to one of the routes. */
+	public static RouteMetadata metadata(String route) {
+		return new RouteMetadata(route, 0, PayloadCodecs.JSON);
+	}
+
+	/** Request the methods of all contracts, without their schemas. */
+	public Mono<byte[]> methods() {
+		return request("rpcnet.Catalog.methods", new byte[0]);
+	}
+
+	/**
+	 * Request the description of a contract.
+	 * @param name the name of the contract, as JSON
+	 * @param timeout the time for all requests together
+	 */
+	public Mono<byte[]> contract(byte[] name, Duration timeout) {
+		return request(CONTRACT, name).timeout(timeout, Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
+				"No response within %d s.".formatted(timeout.toSeconds()))));
+	}
+
+	private Mono<byte[]> request(String route, byte[] argument) {
+		return Mono.defer(() -> this.sender.apply(route, argument))
+			.onErrorResume(
+					(failure) -> WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED)
+							|| (failure instanceof RpcException decoded && decoded.status() == RpcStatus.UNIMPLEMENTED),
+					(earlierVersion) -> this.sender.apply("rpcnet.Catalog.services", new byte[0]));
+	}
+
+}
