@@ -24,6 +24,7 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.security.CertificateCallers;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -113,9 +114,7 @@ public final class Forwarder implements RouteForwarder {
 		if (trusted.getAsBoolean()) {
 			return caller(names);
 		}
-		this.warnings.warn("{} forwards calls whose callers are treated as anonymous: {}",
-				(peer.certificate() != null) ? CertificateNames.nameOf(peer.certificate()) : peer.address(),
-				"'rpcnet.security.directors' does not list this director");
+		CertificateCallers.warnOfUnlistedDirector(peer, this.warnings);
 		return Map.of();
 	}
 

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 
+import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.jwt.LocalIssuer;
+import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.security.SecurityProperties;
 
@@ -95,6 +97,15 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	boolean isDirector(@Nullable X509Certificate certificate) {
 		return certificate != null && (this.directors == null
 				|| this.directors.stream().anyMatch((director) -> director.isOneOf(certificate)));
+	}
+
+	/**
+	 * Warn of a node that forwards the names of callers, but is not a trusted director.
+	 */
+	public static void warnOfUnlistedDirector(RpcPeer peer, WarningThrottle warnings) {
+		warnings.warn("{} forwards calls whose callers are treated as anonymous: {}",
+				(peer.certificate() != null) ? CertificateNames.nameOf(peer.certificate()) : peer.address(),
+				"'%s' does not list this director".formatted(SecurityKeys.DIRECTORS));
 	}
 
 	private Caller of(String name, Object proof, String names, Predicate<CertificateNames> matching) {

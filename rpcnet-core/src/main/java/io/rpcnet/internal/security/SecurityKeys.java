@@ -24,6 +24,7 @@ public final class SecurityKeys {
 
 	static final String IDENTITIES = "rpcnet.security.identities";
 
+	/** The CLI and the web UI recognize a denial by this name, in single quotes. */
 	static final String DIRECTORS = "rpcnet.security.directors";
 
 	public static final String PREFIX = "rpcnet.security";

@@ -16,7 +16,6 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
-import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.Voucher;
@@ -266,10 +265,7 @@ public final class TokenGate implements CallGate {
 						refusal.getMessage() + (" The caller is treated as anonymous, because '%s' does not "
 								+ "list the director that forwarded the call.")
 							.formatted(SecurityKeys.DIRECTORS));
-				TokenGate.this.warnings.warn("{} forwards calls whose callers are treated as anonymous: {}",
-						(this.peer.certificate() != null) ? CertificateNames.nameOf(this.peer.certificate())
-								: this.peer.address(),
-						"'%s' does not list this director".formatted(SecurityKeys.DIRECTORS));
+				CertificateCallers.warnOfUnlistedDirector(this.peer, TokenGate.this.warnings);
 			}
 			if (refusal != null) {
 				refuse(route, caller, refusal);
