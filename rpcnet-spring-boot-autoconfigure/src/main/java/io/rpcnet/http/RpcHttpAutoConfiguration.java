@@ -52,7 +52,7 @@ import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.FilterChainCallers;
 import io.rpcnet.internal.server.HandlerSchedulers;
 import io.rpcnet.internal.server.HttpAcceptor;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.internal.server.RequestLimits;
 import io.rpcnet.internal.server.RouteTable;
 import io.rpcnet.internal.server.ServerRuntime;
@@ -135,7 +135,7 @@ public final class RpcHttpAutoConfiguration {
 
 		@Bean
 		HttpGateway rpcHttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-				ServerRuntime runtime, RequestLimits limits, OpenCalls calls, OpenStreams streams,
+				ServerRuntime runtime, RequestLimits limits, InFlightCalls calls, OpenStreams streams,
 				OpenApiDocuments documents) {
 			return new HttpGateway(settings, contracts, authenticator, new HttpAcceptor(runtime, limits), documents,
 					streams, calls::isDraining);

@@ -24,7 +24,7 @@ import io.rpcnet.internal.connection.DrainNotices;
 import io.rpcnet.internal.operations.CoordinatedDrain;
 import io.rpcnet.internal.operations.DrainedNode;
 import io.rpcnet.internal.readiness.ClusterReadiness;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -49,13 +49,13 @@ public final class LifecycleAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(RpcDrain.class)
 	CoordinatedDrain rpcDrain(LifecycleProperties properties, ObjectProvider<OwnNode> member,
-			ObjectProvider<RpcServer> server, ObjectProvider<DrainNotices> notices, ObjectProvider<OpenCalls> calls,
+			ObjectProvider<RpcServer> server, ObjectProvider<DrainNotices> notices, ObjectProvider<InFlightCalls> calls,
 			ObjectProvider<ClusterReadiness> readiness, ApplicationEventPublisher publisher, Environment environment) {
 		requireNotNegative(properties.drainTimeout(), "drain-timeout");
 		requireNotNegative(properties.streamDrainTimeout(), "stream-drain-timeout");
 		ClusterReadiness judge = readiness.getIfAvailable();
 		DrainedNode node = new DrainedNode(member.getIfAvailable(), server.getIfAvailable(),
-				notices.getIfAvailable(DrainNotices::new), calls.getIfAvailable(OpenCalls::new), (ready) -> {
+				notices.getIfAvailable(DrainNotices::new), calls.getIfAvailable(InFlightCalls::new), (ready) -> {
 					if (judge != null) {
 						judge.setAccepting(ready);
 					}

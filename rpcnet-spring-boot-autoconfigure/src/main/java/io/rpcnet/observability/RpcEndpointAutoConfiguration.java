@@ -71,7 +71,7 @@ import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.page.WebUiResponses;
 import io.rpcnet.internal.server.Callers;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.internal.tls.ExpiryWatch;
@@ -114,11 +114,11 @@ public final class RpcEndpointAutoConfiguration {
 			NodeControl.DrainChange.class, NodeControl.Reload.class, NodeControl.Written.class })
 	NodeReport rpcNodeReport(ApplicationContext application, NodeProperties properties, ClusterProperties cluster,
 			ObjectProvider<ClusterMembership> membership, ObjectProvider<Reachability> reachability,
-			ObjectProvider<RpcServer> server, ObjectProvider<RpcServices> services, ObjectProvider<OpenCalls> openCalls,
-			ObjectProvider<RpcDrain> drain, ObjectProvider<OpenConnections> open,
-			ObjectProvider<TlsContexts> tlsContexts, ObjectProvider<RpcCertificates> updates,
-			FailedWorkers failedWorkers, ObjectProvider<CountedCalls> counted, ObjectProvider<Callers> callers,
-			ObjectProvider<ExpiryWatch> expiry, ConfigurableListableBeanFactory beans,
+			ObjectProvider<RpcServer> server, ObjectProvider<RpcServices> services,
+			ObjectProvider<InFlightCalls> openCalls, ObjectProvider<RpcDrain> drain,
+			ObjectProvider<OpenConnections> open, ObjectProvider<TlsContexts> tlsContexts,
+			ObjectProvider<RpcCertificates> updates, FailedWorkers failedWorkers, ObjectProvider<CountedCalls> counted,
+			ObjectProvider<Callers> callers, ObjectProvider<ExpiryWatch> expiry, ConfigurableListableBeanFactory beans,
 			ObjectProvider<NodeDescription> description) {
 		Supplier<List<ChainCertificate>> certificates = () -> tlsContexts.stream()
 			.flatMap((contexts) -> contexts.certificates().stream())

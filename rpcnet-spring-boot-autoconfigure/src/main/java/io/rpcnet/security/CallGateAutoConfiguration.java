@@ -30,7 +30,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.AccessReport;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CertificateCallers;
-import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.security.RuleSettings;
 import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.SecurityRefresh;
@@ -93,7 +93,7 @@ public final class CallGateAutoConfiguration {
 	@ConditionalOnMissingBean(name = "rpcCallGate")
 	TokenGate rpcCallGate(SecurityProperties properties, NodeProperties node, AccessRules rules,
 			ObjectProvider<TokenCallers> verifiers, ObjectProvider<LocalIssuer> localIssuer,
-			ObjectProvider<RefusedCallListener> refused) {
+			ObjectProvider<RejectedCallListener> refused) {
 		TokenCallers verifier = verifiers.getIfAvailable();
 		CertificateCallers certificates = CertificateCallers.of(properties, localIssuer.getIfAvailable());
 		TokenGate gate = new TokenGate(verifier, certificates, properties.enforce(), !node.attachTo().isEmpty(),

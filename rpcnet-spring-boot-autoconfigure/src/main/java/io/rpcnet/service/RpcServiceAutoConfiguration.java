@@ -55,14 +55,14 @@ import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
-import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.FailureMapper;
 import io.rpcnet.internal.server.HandlerLimits;
 import io.rpcnet.internal.server.HandlerSchedulers;
 import io.rpcnet.internal.server.HandlerSettings;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.internal.server.InterruptPolicy;
-import io.rpcnet.internal.server.OpenCalls;
 import io.rpcnet.internal.server.RequestLimits;
 import io.rpcnet.internal.server.RouteTable;
 import io.rpcnet.internal.server.RoutedServices;
@@ -153,7 +153,7 @@ public final class RpcServiceAutoConfiguration {
 	ServerRuntime rpcServerRuntime(RouteTable routes, ObjectProvider<RpcServerInterceptor> interceptors,
 			ObjectProvider<RpcExceptionMapper> mappers, ObjectProvider<CallTracer> tracers,
 			ObjectProvider<ClusterMembership> membership, NodeProperties node, ObjectProvider<AccessRules> rules,
-			ObjectProvider<CallGate> gate, ObjectProvider<RefusedCallListener> refusals,
+			ObjectProvider<CallGate> gate, ObjectProvider<RejectedCallListener> refusals,
 			ObjectProvider<RouteForwarder> forwarder, Environment environment, ConfigurableListableBeanFactory beans,
 			Callers callers, ApplicationContext messages, HandlerProperties handlers,
 			@Qualifier("rpcHandlerScheduler") Scheduler scheduler) {
@@ -172,12 +172,12 @@ public final class RpcServiceAutoConfiguration {
 	}
 
 	@Bean
-	OpenCalls rpcOpenCalls() {
-		return new OpenCalls();
+	InFlightCalls rpcOpenCalls() {
+		return new InFlightCalls();
 	}
 
 	@Bean
-	RequestLimits rpcRequestLimits(ServerProperties properties, OpenCalls open) {
+	RequestLimits rpcRequestLimits(ServerProperties properties, InFlightCalls open) {
 		return new RequestLimits(properties.maxRequestsPerConnection(), properties.maxConcurrentRequests(), open);
 	}
 

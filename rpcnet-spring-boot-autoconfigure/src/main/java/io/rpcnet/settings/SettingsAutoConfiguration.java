@@ -16,10 +16,10 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.condition.BuildTimeDecisions;
 import io.rpcnet.internal.condition.OnSettingsCondition;
-import io.rpcnet.internal.settings.BareTimesBindHandler;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.EmptySettingsBindHandler;
 import io.rpcnet.internal.settings.RawPropertyText;
+import io.rpcnet.internal.settings.UnitlessDurationBindHandler;
 import io.rpcnet.internal.settings.UnknownSettingsPostProcessor;
 
 /**
@@ -53,7 +53,7 @@ public final class SettingsAutoConfiguration {
 			.map(ConfigurationPropertyName::of)
 			.toList();
 		RawPropertyText ours = new RawPropertyText(environment, prefixes);
-		return (parent) -> new EmptySettingsBindHandler(new BareTimesBindHandler(parent, ours), ours);
+		return (parent) -> new EmptySettingsBindHandler(new UnitlessDurationBindHandler(parent, ours), ours);
 	}
 
 }

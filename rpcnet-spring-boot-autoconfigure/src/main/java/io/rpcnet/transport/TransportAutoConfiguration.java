@@ -51,7 +51,7 @@ import io.rpcnet.internal.operations.EndpointJsonPostProcessor;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.tls.CertificateFollower;
-import io.rpcnet.internal.tls.RefusedPeerListener;
+import io.rpcnet.internal.tls.RejectedPeerListener;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.tls.RpcCertificates;
 
@@ -68,13 +68,13 @@ public final class TransportAutoConfiguration {
 
 	@Bean
 	TlsContexts rpcTlsContexts(SslBundles bundles, Environment environment, ObjectProvider<SslProperties> ssl,
-			ObjectProvider<CertificateFollower> followers, ObjectProvider<RefusedPeerListener> refused) {
+			ObjectProvider<CertificateFollower> followers, ObjectProvider<RejectedPeerListener> refused) {
 		String bundle = environment.getProperty("rpcnet.server.ssl.bundle");
 		TlsContexts contexts = new TlsContexts(bundles, StringUtils.hasText(bundle) ? bundle : null,
 				DevelopmentMode.isEnabled(environment), environment, ApplicationResourceLoader.get(),
 				(name) -> read(ssl.getIfAvailable(), name))
-			.refuse(() -> revoked(environment), ApplicationResourceLoader.get())
-			.tell(() -> refused.orderedStream().toList());
+			.reject(() -> revoked(environment), ApplicationResourceLoader.get())
+			.reportTo(() -> refused.orderedStream().toList());
 		contexts.onUse((name) -> followers.forEach((follower) -> follower.follow(contexts)));
 		return contexts;
 	}

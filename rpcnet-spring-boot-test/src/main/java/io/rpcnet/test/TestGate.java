@@ -51,7 +51,7 @@ final class TestGate implements CallGate, CallGate.Connection {
 	@Override
 	public Caller admit(CallMetadata request, AccessRule rule) {
 		Caller caller = this.caller;
-		RpcException refusal = rule.refusal(caller, request.route());
+		RpcException refusal = rule.rejection(caller, request.route());
 		if (refusal != null) {
 			throw (caller == Caller.NOBODY) ? new RpcException(refusal.status(),
 					refusal.getMessage() + " In this test, specify a caller with @WithRpcCaller.") : refusal;

@@ -9,6 +9,6 @@ public interface PendingResponse {
 	boolean isWaiting();
 
 	/** React to a node that has fallen silent. May be called several times. */
-	void nodeIsSilent();
+	void nodeIsUnresponsive();
 
 }

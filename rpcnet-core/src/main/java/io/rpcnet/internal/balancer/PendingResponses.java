@@ -108,7 +108,7 @@ final class PendingResponses {
 			return false;
 		}
 		if (silent) {
-			this.waiting.forEach(PendingResponse::nodeIsSilent);
+			this.waiting.forEach(PendingResponse::nodeIsUnresponsive);
 			return true;
 		}
 		if (!this.waiting.isEmpty() || --this.probes > 0) {

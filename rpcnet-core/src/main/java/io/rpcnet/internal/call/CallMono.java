@@ -127,10 +127,10 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	/**
 	 * Called when the call has ended, before the subscriber is told. Does nothing by
 	 * default.
-	 * @param answered whether the source has ended it; false for the deadline, a
+	 * @param responded whether the source has ended it; false for the deadline, a
 	 * cancellation or a thrown exception
 	 */
-	protected void ended(boolean answered) {
+	protected void ended(boolean responded) {
 	}
 
 	/**
@@ -229,7 +229,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 		}
 	}
 
-	private boolean end(boolean answered) {
+	private boolean end(boolean responded) {
 		if (STATE.getAndSet(this, OVER) == OVER) {
 			return false;
 		}
@@ -237,7 +237,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 		if (watching != null) {
 			watching.forget();
 		}
-		ended(answered);
+		ended(responded);
 		return true;
 	}
 

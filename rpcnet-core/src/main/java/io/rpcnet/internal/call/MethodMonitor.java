@@ -71,7 +71,7 @@ public interface MethodMonitor {
 	 * @param call the call
 	 * @param failure the status that it failed with
 	 */
-	default void refused(MonitoredCall call, RpcStatus failure) {
+	default void rejected(MonitoredCall call, RpcStatus failure) {
 		ended(call, failure, 0);
 	}
 

@@ -67,9 +67,9 @@ final class MethodMonitors implements MethodMonitor {
 	}
 
 	@Override
-	public void refused(MonitoredCall call, RpcStatus failure) {
+	public void rejected(MonitoredCall call, RpcStatus failure) {
 		for (MethodMonitor monitor : this.monitors) {
-			monitor.refused(call, failure);
+			monitor.rejected(call, failure);
 		}
 	}
 

@@ -184,7 +184,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		NodeSelector selector = this.call.clientMethod().selector();
 		RetryCoordinator coordinator = this.retries;
 		return (coordinator != null)
-				? selector.pick(this.call.tags(), coordinator.refusing(), coordinator.failing(), this.call.affinity())
+				? selector.pick(this.call.tags(), coordinator.rejecting(), coordinator.failing(), this.call.affinity())
 				: selector.pick(this.call.tags(), Set.of(), this.call.affinity());
 	}
 
@@ -203,7 +203,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		RetryCoordinator coordinator = this.retries;
 		return this.call.clientMethod()
 			.selector()
-			.pickOrWait(this.call.tags(), (coordinator != null) ? coordinator.refusing() : Set.of(),
+			.pickOrWait(this.call.tags(), (coordinator != null) ? coordinator.rejecting() : Set.of(),
 					this.call.affinity());
 	}
 
@@ -283,7 +283,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	}
 
 	@Override
-	public final void nodeIsSilent() {
+	public final void nodeIsUnresponsive() {
 		if (isWaiting() && RetryClassifier.allowsDuplicates(this.call) && !this.call.isSettled()) {
 			retriesOrCreate().sendToAnotherNode(this);
 		}
@@ -312,18 +312,18 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	}
 
 	/** Record that this attempt has received the response. Call before the call ends. */
-	final void answered() {
+	final void responded() {
 		this.attempt.release();
 		RetryCoordinator coordinator = this.retries;
 		if (coordinator != null) {
-			coordinator.answeredBy(this);
+			coordinator.respondedBy(this);
 		}
 	}
 
 	/** Retry the call if the failure of this attempt allows it, or else end the call. */
 	final void retryOrFail(Throwable failure) {
 		this.attempt.release();
-		boolean unexecuted = WireErrors.isRefusedUnexecuted(failure);
+		boolean unexecuted = WireErrors.isRejectedUnexecuted(failure);
 		NodeConnection called = this.attempt.chosen();
 		if (isOver() || called == null || !RetryClassifier.mayLackMethod(this.call, failure)) {
 			retryOrFail(failure, unexecuted);

@@ -113,13 +113,13 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 
 	/**
 	 * Return the time left for the next response.
-	 * @param answered whether there was a response
+	 * @param responded whether there was a response
 	 * @return the time, negative if it has passed, or null for any time
 	 */
-	@Nullable Duration left(boolean answered) {
+	@Nullable Duration left(boolean responded) {
 		long now = System.nanoTime();
 		Duration whole = this.limited ? Duration.ofNanos(this.nanos - now) : null;
-		Duration first = (this.firstItem != null && !answered) ? this.firstItem.minusNanos(now - this.begun) : null;
+		Duration first = (this.firstItem != null && !responded) ? this.firstItem.minusNanos(now - this.begun) : null;
 		return earlier(whole, first);
 	}
 

@@ -101,12 +101,12 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 	}
 
 	@Override
-	protected void ended(boolean answered) {
+	protected void ended(boolean responded) {
 		RetryCoordinator retries = this.first.retries();
 		if (retries != null) {
 			retries.close();
 		}
-		else if (!answered) {
+		else if (!responded) {
 			this.first.abandon();
 		}
 	}
@@ -165,7 +165,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 		@Override
 		public void onNext(Payload response) {
-			answered();
+			responded();
 			ClientCallMono.this.onNext(response);
 		}
 
@@ -176,7 +176,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 
 		@Override
 		public void onComplete() {
-			answered();
+			responded();
 			ClientCallMono.this.onComplete();
 		}
 

@@ -32,7 +32,7 @@ final class InterceptedCall {
 	/** The interceptor that has to pass the call on, or null once it is sent. */
 	private volatile @Nullable RpcClientInterceptor holder;
 
-	private volatile boolean answered;
+	private volatile boolean responded;
 
 	/**
 	 * Create a call that is not sent yet.
@@ -53,7 +53,7 @@ final class InterceptedCall {
 	}
 
 	Flux<Object> results() {
-		return new InterceptedFlux(this.call, limited(proceed().doOnNext((item) -> this.answered = true)));
+		return new InterceptedFlux(this.call, limited(proceed().doOnNext((item) -> this.responded = true)));
 	}
 
 	private Flux<Object> proceed() {
@@ -74,7 +74,7 @@ final class InterceptedCall {
 
 	/** Complete when the time of the call is over, which interceptors may prolong. */
 	private Mono<Long> end() {
-		Duration left = this.deadline.left(this.answered);
+		Duration left = this.deadline.left(this.responded);
 		if (left == null) {
 			return Mono.never();
 		}

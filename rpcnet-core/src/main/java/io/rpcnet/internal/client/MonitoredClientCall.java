@@ -251,7 +251,7 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 				endAtNode(this.callersFault ? RpcStatus.INVALID_ARGUMENT : failure, now);
 			}
 			else if (before == NEW && failure != null) {
-				this.method.monitor().refused(this, failure);
+				this.method.monitor().rejected(this, failure);
 			}
 		}
 		catch (Throwable ex) {

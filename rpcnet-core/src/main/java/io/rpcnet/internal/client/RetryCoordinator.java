@@ -51,7 +51,7 @@ final class RetryCoordinator {
 	 * The ids of nodes that rejected the call without executing it, and the names of
 	 * regions that have no worker for it.
 	 */
-	private final Set<String> refusing = new HashSet<>();
+	private final Set<String> rejecting = new HashSet<>();
 
 	/** The ids of nodes that failed the call, which get it again only if no other can. */
 	private final Set<String> failing = new HashSet<>();
@@ -84,8 +84,8 @@ final class RetryCoordinator {
 	}
 
 	/** Return the ids of nodes that must not get the call, as an immutable copy. */
-	synchronized Set<String> refusing() {
-		return Set.copyOf(this.refusing);
+	synchronized Set<String> rejecting() {
+		return Set.copyOf(this.rejecting);
 	}
 
 	/** Return the ids of nodes that should not get the call, as an immutable copy. */
@@ -182,8 +182,8 @@ final class RetryCoordinator {
 	 * Return whether a call that a node has rejected without executing it can go to
 	 * another node. Always true if the node drains, because a replacement may join.
 	 */
-	boolean canGoElsewhere(Attempt refused, Throwable failure) {
-		NodeConnection called = refused.chosen();
+	boolean canGoElsewhere(Attempt rejected, Throwable failure) {
+		NodeConnection called = rejected.chosen();
 		if (WireErrors.isNotForwarded(failure)) {
 			return called != null && findDirectorWithMoreWorkers(called);
 		}
@@ -193,10 +193,10 @@ final class RetryCoordinator {
 		}
 		Set<String> avoided = new HashSet<>();
 		synchronized (this) {
-			avoided.addAll(this.refusing);
+			avoided.addAll(this.rejecting);
 			avoided.addAll(this.failing);
 		}
-		avoided.add(refusing(called, failure));
+		avoided.add(rejecting(called, failure));
 		NodeConnection other = selector().pick(this.call.tags(), avoided, Set.of(), this.call.affinity());
 		// Workers that are at capacity are no reason for failover to another region
 		return other != null && (lacking || other.region() == null);
@@ -207,7 +207,7 @@ final class RetryCoordinator {
 		if (called.directors() == null || called.region() != null) {
 			return false;
 		}
-		Set<String> seen = new HashSet<>(refusing());
+		Set<String> seen = new HashSet<>(rejecting());
 		Set<String> lacking = new HashSet<>();
 		boolean found = false;
 		for (NodeConnection next = called; next != null; next = selector().pick(this.call.tags(), Set.copyOf(seen),
@@ -222,7 +222,7 @@ final class RetryCoordinator {
 		}
 		if (found) {
 			synchronized (this) {
-				this.refusing.addAll(lacking);
+				this.rejecting.addAll(lacking);
 			}
 		}
 		return found;
@@ -238,7 +238,7 @@ final class RetryCoordinator {
 			return;
 		}
 		if (reason == RetryReason.UNEXECUTED && !isFull(failure)) {
-			this.refusing.add(refusing(chosen, failure));
+			this.rejecting.add(rejecting(chosen, failure));
 		}
 		else {
 			this.failing.add(chosen.node().id());
@@ -246,7 +246,7 @@ final class RetryCoordinator {
 	}
 
 	/** Return the id of a node that has rejected the call, or the name of its region. */
-	private static String refusing(NodeConnection chosen, Throwable failure) {
+	private static String rejecting(NodeConnection chosen, Throwable failure) {
 		String region = chosen.region();
 		boolean all = WireErrors.isWithoutWorker(failure) || WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED);
 		return (region != null && all) ? region : chosen.node().id();
@@ -276,7 +276,7 @@ final class RetryCoordinator {
 					|| !this.open.contains(unresponsive) || !this.failing.add(chosen.node().id())) {
 				return;
 			}
-			Set<String> avoided = new HashSet<>(this.refusing);
+			Set<String> avoided = new HashSet<>(this.rejecting);
 			avoided.addAll(this.failing);
 			other = selector().pickResponsive(this.call.tags(), avoided);
 			if (other == null || !this.budget.tryTake(System.nanoTime())) {
@@ -345,7 +345,7 @@ final class RetryCoordinator {
 	}
 
 	/** Record that an attempt has received the response. Call before the call ends. */
-	synchronized void answeredBy(AttemptSender sender) {
+	synchronized void respondedBy(AttemptSender sender) {
 		if (!this.decided) {
 			this.decided = true;
 			this.last = sender.attempt();

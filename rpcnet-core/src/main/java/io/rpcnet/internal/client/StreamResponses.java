@@ -114,7 +114,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 		}
 		RetryCoordinator retries = this.first.retries();
 		if (retries != null) {
-			retries.answeredBy(sender);
+			retries.respondedBy(sender);
 		}
 		end();
 		return true;

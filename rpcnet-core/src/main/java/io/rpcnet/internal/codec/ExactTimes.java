@@ -27,7 +27,7 @@ final class ExactTimes {
 		module.addDeserializer(LocalTime.class, new TimeDeserializer());
 	}
 
-	private static Object refuse(DeserializationContext context, Class<?> type, String text) {
+	private static Object reject(DeserializationContext context, Class<?> type, String text) {
 		return context.handleWeirdStringValue(type, text, "a date with a time");
 	}
 
@@ -48,7 +48,7 @@ final class ExactTimes {
 
 		@Override
 		protected LocalDate _fromString(JsonParser parser, DeserializationContext context, String text) {
-			return text.contains("T") ? (LocalDate) refuse(context, LocalDate.class, text)
+			return text.contains("T") ? (LocalDate) reject(context, LocalDate.class, text)
 					: super._fromString(parser, context, text);
 		}
 
@@ -58,7 +58,7 @@ final class ExactTimes {
 
 		@Override
 		protected LocalTime _fromString(JsonParser parser, DeserializationContext context, String text) {
-			return text.contains("T") ? (LocalTime) refuse(context, LocalTime.class, text)
+			return text.contains("T") ? (LocalTime) reject(context, LocalTime.class, text)
 					: super._fromString(parser, context, text);
 		}
 

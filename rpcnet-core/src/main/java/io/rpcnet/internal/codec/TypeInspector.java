@@ -28,7 +28,7 @@ record TypeInspector(ObjectMapper mapper) {
 	// A generic type can contain itself with new type arguments, without end
 	private static final int MAX_TYPES = 1000;
 
-	private static final String HTTP_ANSWER = "org.springframework.http.ResponseEntity";
+	private static final String HTTP_RESPONSE = "org.springframework.http.ResponseEntity";
 
 	/**
 	 * Check a type.
@@ -62,7 +62,7 @@ record TypeInspector(ObjectMapper mapper) {
 							+ "it the only parameter, the item of a stream or the result, or use a record instead")
 						.formatted(raw.getName(), PayloadCodecs.PROTOBUF));
 		}
-		if (raw.getName().equals(HTTP_ANSWER)) {
+		if (raw.getName().equals(HTTP_RESPONSE)) {
 			throw new IllegalArgumentException(
 					"ResponseEntity is an HTTP response. Return only its body, and throw an RpcException instead of "
 							+ "returning an error status");

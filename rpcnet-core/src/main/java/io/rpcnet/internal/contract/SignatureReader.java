@@ -89,9 +89,9 @@ final class SignatureReader {
 
 	ContractMethod read() {
 		if (this.route.getBytes(StandardCharsets.UTF_8).length > MAX_ROUTE_BYTES) {
-			throw refused("its route is longer than 255 bytes", "Shorten the name of the contract or of the method.");
+			throw rejected("its route is longer than 255 bytes", "Shorten the name of the contract or of the method.");
 		}
-		refuseUnknownKotlin();
+		rejectUnknownKotlin();
 		int parameters = this.method.getParameterCount() - (this.suspending ? 1 : 0);
 		for (int position = 0; position < parameters; position++) {
 			readParameter(position);
@@ -106,14 +106,14 @@ final class SignatureReader {
 				DeclaredError.of(this.type, this.method, this.route));
 	}
 
-	private void refuseUnknownKotlin() {
+	private void rejectUnknownKotlin() {
 		if (MANGLED_NAME.matcher(this.method.getName()).matches()) {
-			throw refused("Kotlin's compiler renamed it because of a value class in its signature",
+			throw rejected("Kotlin's compiler renamed it because of a value class in its signature",
 					"Use the type that the value class wraps.");
 		}
 		if (!coroutinesPresent && (this.suspending || isFlow(this.method.getReturnType())
 				|| Arrays.stream(this.method.getParameterTypes()).anyMatch(SignatureReader::isFlow))) {
-			throw refused("it is a suspend function or uses a Flow, which requires Kotlin's bridge to Reactor",
+			throw rejected("it is a suspend function or uses a Flow, which requires Kotlin's bridge to Reactor",
 					"Add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor.");
 		}
 	}
@@ -127,19 +127,19 @@ final class SignatureReader {
 		ReactiveAdapter adapter = adapters.getAdapter(parameter.toClass());
 		if (parameter.toClass() == RpcContext.class) {
 			if (this.contextPosition >= 0) {
-				throw refused("it has more than one RpcContext", "Keep only one of these parameters.");
+				throw rejected("it has more than one RpcContext", "Keep only one of these parameters.");
 			}
 			this.contextPosition = position;
 		}
 		else if (Principal.class.isAssignableFrom(parameter.toClass())) {
 			if (this.callerPosition >= 0) {
-				throw refused("it has more than one parameter for the caller", "Keep only one of these parameters.");
+				throw rejected("it has more than one parameter for the caller", "Keep only one of these parameters.");
 			}
 			this.callerPosition = position;
 		}
 		else if (adapter != null && adapter.isMultiValue() && !isSubtype(parameter.toClass(), adapter)) {
 			if (this.stream != null) {
-				throw refused("it has more than one stream as a parameter", "Merge them into one.");
+				throw rejected("it has more than one stream as a parameter", "Merge them into one.");
 			}
 			this.stream = new Stream(position, concrete(parameter.getGeneric(0), "the items of parameter " + position),
 					adapter);
@@ -152,11 +152,11 @@ final class SignatureReader {
 	private void readValue(int position, ResolvableType parameter) {
 		Class<?> raw = parameter.toClass();
 		if (isUnsupported(raw) || adapters.getAdapter(raw) != null) {
-			throw refused("parameter %d is a %s".formatted(position, raw.getSimpleName()),
+			throw rejected("parameter %d is a %s".formatted(position, raw.getSimpleName()),
 					"Declare the plain value, or a Flux of values as the last parameter.");
 		}
 		if (this.stream != null) {
-			throw refused("a value follows its stream parameter",
+			throw rejected("a value follows its stream parameter",
 					"Make the stream the last parameter: the values before it are sent first.");
 		}
 		java.lang.reflect.Parameter declared = this.method.getParameters()[position];
@@ -190,7 +190,7 @@ final class SignatureReader {
 		Class<?> raw = returned.toClass();
 		ReactiveAdapter adapter = adapters.getAdapter(raw);
 		if (isUnsupported(raw) || isSubtype(raw, adapter)) {
-			throw refused("it returns a %s".formatted(raw.getSimpleName()),
+			throw rejected("it returns a %s".formatted(raw.getSimpleName()),
 					"Return a Mono, a Flux, a CompletableFuture or the plain value.");
 		}
 		if (adapter == null) {
@@ -231,7 +231,7 @@ final class SignatureReader {
 	private Interaction interaction(Result result, @Nullable RpcMethod annotation) {
 		if (annotation != null && annotation.oneway()) {
 			if (result.type() != null || result.many() || this.stream != null) {
-				throw refused("it is declared oneway, but takes a stream or has a result",
+				throw rejected("it is declared oneway, but takes a stream or has a result",
 						"Return void, Mono<Void> or CompletableFuture<Void> and declare plain values "
 								+ "as parameters, or remove @RpcMethod(oneway = true).");
 			}
@@ -246,11 +246,11 @@ final class SignatureReader {
 	private Type concrete(ResolvableType candidate, String what) {
 		Type type = known(candidate);
 		if (type == null) {
-			throw refused("the type of %s is not known: %s".formatted(what, candidate),
+			throw rejected("the type of %s is not known: %s".formatted(what, candidate),
 					"Use a concrete type instead of type variables, raw types and wildcards with 'super'.");
 		}
 		if (isUnsupported(candidate.toClass()) || adapters.getAdapter(candidate.toClass()) != null) {
-			throw refused("%s is itself a %s".formatted(what, candidate.toClass().getSimpleName()),
+			throw rejected("%s is itself a %s".formatted(what, candidate.toClass().getSimpleName()),
 					"Use the type of the value itself.");
 		}
 		return type;
@@ -329,7 +329,7 @@ final class SignatureReader {
 			return timeout;
 		}
 		catch (IllegalArgumentException ex) {
-			throw refused("its timeout is '%s'".formatted(annotation.timeout()),
+			throw rejected("its timeout is '%s'".formatted(annotation.timeout()),
 					"Use a positive duration, such as 500ms, 5s or PT1M.");
 		}
 	}
@@ -343,7 +343,7 @@ final class SignatureReader {
 		return foreignFuture || BaseStream.class.isAssignableFrom(raw);
 	}
 
-	private FailureAnalyzedException refused(String reason, String action) {
+	private FailureAnalyzedException rejected(String reason, String action) {
 		return new FailureAnalyzedException("The method %s cannot be called remotely as '%s': %s."
 			.formatted(this.method.toGenericString(), this.route, reason), action);
 	}

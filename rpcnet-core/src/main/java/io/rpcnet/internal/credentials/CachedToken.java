@@ -39,7 +39,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	private static final Duration WITHOUT_END = Duration.ofSeconds(20);
 
 	/** Limits the requests to the issuer if every new token is refused, too. */
-	private static final Duration BETWEEN_REFUSALS = Duration.ofMinutes(1);
+	private static final Duration BETWEEN_REJECTIONS = Duration.ofMinutes(1);
 
 	private final String origin;
 
@@ -60,7 +60,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	private boolean suspended;
 
 	/** When a refused token was last replaced, as {@code System.nanoTime()}. */
-	private long replacedAt = System.nanoTime() - BETWEEN_REFUSALS.toNanos();
+	private long replacedAt = System.nanoTime() - BETWEEN_REJECTIONS.toNanos();
 
 	/**
 	 * Create a cache without a token.
@@ -108,7 +108,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	 */
 	public synchronized void replace() {
 		long now = System.nanoTime();
-		if (now - this.replacedAt >= BETWEEN_REFUSALS.toNanos()) {
+		if (now - this.replacedAt >= BETWEEN_REJECTIONS.toNanos()) {
 			this.replacedAt = now;
 			logger.debug("A call was rejected as unauthenticated. Requesting a new token from {}", this.origin);
 			renewAfter(Duration.ZERO);

@@ -79,9 +79,9 @@ public final class CatalogService implements Catalog {
 		if (!own.isEmpty() || this.forwarders.get().noneMatch((forwarder) -> forwarder.isForwarded(name))) {
 			return new Services(own, List.of());
 		}
-		byte[] answer = this.other.ask(name, context);
-		return new Services((answer != null)
-				? named(name, this.json.get().readValue(answer, Services.class).contracts()) : List.of(), List.of());
+		byte[] response = this.other.ask(name, context);
+		return new Services((response != null)
+				? named(name, this.json.get().readValue(response, Services.class).contracts()) : List.of(), List.of());
 	}
 
 	private static List<ContractEntry> named(String name, List<ContractEntry> contracts) {

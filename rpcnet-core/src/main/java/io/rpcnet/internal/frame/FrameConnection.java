@@ -101,7 +101,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private boolean hasReceived;
 
-	private boolean refusing;
+	private boolean rejecting;
 
 	private boolean broken;
 
@@ -267,14 +267,14 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	void close(String reason) {
 		this.warnings.warn("Closing the connection with {}: {}", remoteAddress(), reason);
-		refuse(new ConnectionErrorException("Closing the connection: " + reason));
+		reject(new ConnectionErrorException("Closing the connection: " + reason));
 	}
 
 	/**
 	 * Close the connection and ignore all further input. Call on the event loop.
 	 * @param failure the error that the peer receives
 	 */
-	void refuse(RSocketErrorException failure) {
+	void reject(RSocketErrorException failure) {
 		if (!this.broken) {
 			this.broken = true;
 			this.channel.pipeline().addFirst(new IgnoredInput());
@@ -451,7 +451,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
 		ClosedChannelException failure = new ClosedChannelException();
-		this.received.end(this.refusing ? null : failure);
+		this.received.end(this.rejecting ? null : failure);
 		closeStreams();
 		closeInbound();
 		this.sender.close();
@@ -550,7 +550,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	}
 
 	private void close(RSocketErrorException failure) {
-		this.refusing = true;
+		this.rejecting = true;
 		GracefulClose.say(this.channel, this.sender, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 0, failure));
 		closeStreams();
 	}
@@ -603,8 +603,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	/**
 	 * Return whether the stream handler still has to answer a request of the peer.
 	 */
-	boolean answers(int streamId) {
-		return this.handler != null && this.handler.answers(streamId);
+	boolean handles(int streamId) {
+		return this.handler != null && this.handler.handles(streamId);
 	}
 
 	/**

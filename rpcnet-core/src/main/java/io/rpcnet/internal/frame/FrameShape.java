@@ -32,7 +32,7 @@ final class FrameShape {
 	static final int REQUEST_RESPONSE = FrameType.REQUEST_RESPONSE.getEncodedType() << TYPE_SHIFT;
 
 	/** Type and flags of its response in one frame, without the metadata flag. */
-	static final int ANSWER = FrameType.PAYLOAD.getEncodedType() << TYPE_SHIFT | FrameHeaderCodec.FLAGS_N
+	static final int RESPONSE = FrameType.PAYLOAD.getEncodedType() << TYPE_SHIFT | FrameHeaderCodec.FLAGS_N
 			| FrameHeaderCodec.FLAGS_C;
 
 	/** Type and flags of a stream's item in one frame, without metadata. */

@@ -100,7 +100,7 @@ final class InboundLimits {
 			return false;
 		}
 		if (FrameShape.asksForNothing(frame, type)) {
-			return refuseDemand(streamId, type, typeAndFlags, frame);
+			return rejectDemand(streamId, type, typeAndFlags, frame);
 		}
 		boolean harmless = frame.readableBytes() <= this.harmlessLength && !this.streams.hasPartial()
 				&& (typeAndFlags & FrameHeaderCodec.FLAGS_F) == 0
@@ -161,7 +161,7 @@ final class InboundLimits {
 	private boolean begin(FrameType type, int streamId) {
 		this.begun = (type == FrameType.SETUP || type == FrameType.RESUME) && streamId == 0;
 		if (!this.begun) {
-			this.connection.refuse(new InvalidSetupException(WireErrors.data(
+			this.connection.reject(new InvalidSetupException(WireErrors.data(
 					new RpcException(RpcStatus.INVALID_ARGUMENT, "The first frame must be SETUP, not " + type + "."),
 					null)));
 		}
@@ -218,16 +218,16 @@ final class InboundLimits {
 			if (failure == null && data > FrameLimits.FRAGMENT_SIZE && !this.memory.hasRoomFor(null)) {
 				failure = noMemory(streamId, type);
 			}
-			return failure == null || refuse(streamId, type, true, failure);
+			return failure == null || reject(streamId, type, true, failure);
 		}
 		if (payload == null) {
 			if (!this.streams.makeRoom(this.limits.maxStreams())) {
-				return refuse(streamId, type, true, this.limits.tooManyStreams());
+				return reject(streamId, type, true, this.limits.tooManyStreams());
 			}
 			payload = this.streams.begin(streamId, type);
 			watchPartial();
 		}
-		return payload.isRefused() ? dropFragment(streamId, payload, last, frame)
+		return payload.isRejected() ? dropFragment(streamId, payload, last, frame)
 				: admitFragment(streamId, payload, last, metadata, data, frame);
 	}
 
@@ -242,7 +242,7 @@ final class InboundLimits {
 			failure = noMemory(streamId, payload.opened());
 		}
 		if (failure != null) {
-			return refuse(streamId, payload.opened(), last, failure);
+			return reject(streamId, payload.opened(), last, failure);
 		}
 		if (last) {
 			this.streams.forget(streamId);
@@ -253,17 +253,17 @@ final class InboundLimits {
 	private void watchPartial() {
 		if (!this.watching) {
 			this.watching = true;
-			this.connection.timer().schedule(this::refuseStalled, STALLED);
+			this.connection.timer().schedule(this::rejectStalled, STALLED);
 		}
 	}
 
-	private void refuseStalled() {
+	private void rejectStalled() {
 		this.watching = false;
 		boolean free = this.memory.isFree();
 		for (Map.Entry<Integer, Reassembly> partial : this.streams.partial()) {
 			Reassembly payload = partial.getValue();
-			if (payload.isStalled() && !free && !payload.isRefused()) {
-				refuse(partial.getKey(), payload.opened(), false, noMemory(partial.getKey(), payload.opened()));
+			if (payload.isStalled() && !free && !payload.isRejected()) {
+				reject(partial.getKey(), payload.opened(), false, noMemory(partial.getKey(), payload.opened()));
 			}
 		}
 		if (this.streams.hasPartial()) {
@@ -281,16 +281,16 @@ final class InboundLimits {
 	private boolean admitCompletion(ByteBuf frame) {
 		int streamId = FrameHeaderCodec.streamId(frame);
 		Reassembly payload = this.streams.partial(streamId);
-		if (payload == null || payload.isRefused()) {
+		if (payload == null || payload.isRejected()) {
 			return true;
 		}
 		// rsocket-java would hold the fragments until the other direction completes, too
 		RpcException failure = new RpcException(RpcStatus.INVALID_ARGUMENT,
 				"The stream completes in the middle of a payload: send the last fragment first.");
-		return refuse(streamId, payload.opened(), true, failure);
+		return reject(streamId, payload.opened(), true, failure);
 	}
 
-	private boolean refuseDemand(int streamId, FrameType type, int flags, ByteBuf frame) {
+	private boolean rejectDemand(int streamId, FrameType type, int flags, ByteBuf frame) {
 		if (type == FrameType.REQUEST_N && !this.streams.isLocal(streamId) && !this.streams.isInUse(streamId)) {
 			return ignore(type, streamId);
 		}
@@ -299,21 +299,21 @@ final class InboundLimits {
 		Reassembly payload = this.streams.partial(streamId);
 		boolean last = (type == FrameType.REQUEST_N) ? payload == null : FrameShape.isLastFragment(type, flags);
 		closeIf(this.errorBudget.addUnexpected());
-		return refuse(streamId,
+		return reject(streamId,
 				(payload != null && payload.opened() == FrameType.REQUEST_FNF) ? payload.opened() : type, last,
 				failure);
 	}
 
 	private boolean admitDemand(int streamId, ByteBuf frame) {
 		Reassembly payload = this.streams.partial(streamId);
-		if (payload == null || payload.isRefused() || payload.opened() == FrameType.PAYLOAD
+		if (payload == null || payload.isRejected() || payload.opened() == FrameType.PAYLOAD
 				|| this.streams.isLocal(streamId)) {
 			return true;
 		}
 		// rsocket-java has no publisher yet that it could request more from
 		RpcException failure = new RpcException(RpcStatus.INVALID_ARGUMENT,
 				"The request asks for more items in the middle of its payload: send the last fragment first.");
-		return refuse(streamId, payload.opened(), false, failure);
+		return reject(streamId, payload.opened(), false, failure);
 	}
 
 	private boolean admitCancel(int streamId) {
@@ -334,7 +334,7 @@ final class InboundLimits {
 		this.streams.forget(streamId);
 		int data = frame.readableBytes() - FrameShape.HEADER - Integer.BYTES;
 		RpcException failure = (streamId != 0) ? this.limits.excess(0, data) : null;
-		return failure == null || refuse(streamId, FrameType.ERROR, true, failure);
+		return failure == null || reject(streamId, FrameType.ERROR, true, failure);
 	}
 
 	private boolean admitOther(ByteBuf frame, FrameType type) {
@@ -352,13 +352,13 @@ final class InboundLimits {
 	private boolean admitSetup(ByteBuf frame, int flags) {
 		RSocketErrorException failure = this.setup.check(frame, flags);
 		if (failure != null) {
-			this.connection.refuse(failure);
+			this.connection.reject(failure);
 		}
 		return failure == null;
 	}
 
 	/** Fail one stream, and return false. */
-	private boolean refuse(int streamId, FrameType opened, boolean last, RpcException failure) {
+	private boolean reject(int streamId, FrameType opened, boolean last, RpcException failure) {
 		this.streams.end(streamId);
 		logger.debug("Rejecting a payload from {} on stream {}: {}", this.connection.remoteAddress(), streamId,
 				failure.getMessage());
@@ -371,7 +371,7 @@ final class InboundLimits {
 			}
 		}
 		else {
-			refuseRemote(streamId, opened, error);
+			rejectRemote(streamId, opened, error);
 			if (opened == FrameType.REQUEST_FNF) {
 				this.connection.oneWayDropped(failure);
 			}
@@ -382,7 +382,7 @@ final class InboundLimits {
 		return false;
 	}
 
-	private void refuseRemote(int streamId, FrameType opened, CustomRSocketException error) {
+	private void rejectRemote(int streamId, FrameType opened, CustomRSocketException error) {
 		boolean request = opened != FrameType.PAYLOAD && opened != FrameType.ERROR;
 		this.connection.deliver(request ? CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId)
 				: ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));

@@ -22,7 +22,7 @@ final class Reassembly {
 
 	private final FrameType opened;
 
-	private final boolean refused;
+	private final boolean rejected;
 
 	private long metadata;
 
@@ -42,9 +42,9 @@ final class Reassembly {
 
 	private int used;
 
-	Reassembly(FrameType opened, boolean refused) {
+	Reassembly(FrameType opened, boolean rejected) {
 		this.opened = opened;
-		this.refused = refused;
+		this.rejected = rejected;
 	}
 
 	/**
@@ -89,8 +89,8 @@ final class Reassembly {
 	/**
 	 * Return whether the payload is refused, so that the rest of it is dropped.
 	 */
-	boolean isRefused() {
-		return this.refused;
+	boolean isRejected() {
+		return this.rejected;
 	}
 
 	/**

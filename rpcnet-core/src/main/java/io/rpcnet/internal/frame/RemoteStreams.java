@@ -25,12 +25,12 @@ final class RemoteStreams {
 		switch (type) {
 			case REQUEST_RESPONSE -> {
 				if (follows) {
-					this.streams.put(streamId, Open.FOR_ANSWERS);
+					this.streams.put(streamId, Open.FOR_RESPONSES);
 				}
 			}
-			case REQUEST_STREAM -> this.streams.put(streamId, Open.FOR_ANSWERS);
+			case REQUEST_STREAM -> this.streams.put(streamId, Open.FOR_RESPONSES);
 			case REQUEST_CHANNEL ->
-				this.streams.put(streamId, (completes && !follows) ? Open.FOR_ANSWERS : Open.FOR_BOTH);
+				this.streams.put(streamId, (completes && !follows) ? Open.FOR_RESPONSES : Open.FOR_BOTH);
 			case PAYLOAD -> {
 				if (completes) {
 					endItems(streamId);
@@ -62,14 +62,14 @@ final class RemoteStreams {
 	 * Record that the peer sends no more items.
 	 */
 	void endItems(int streamId) {
-		end(streamId, Open.FOR_ITEMS, Open.FOR_ANSWERS);
+		end(streamId, Open.FOR_ITEMS, Open.FOR_RESPONSES);
 	}
 
 	/**
 	 * Record that this side sends no more items.
 	 */
-	void endAnswers(int streamId) {
-		end(streamId, Open.FOR_ANSWERS, Open.FOR_ITEMS);
+	void endResponses(int streamId) {
+		end(streamId, Open.FOR_RESPONSES, Open.FOR_ITEMS);
 	}
 
 	private void end(int streamId, Open ending, Open other) {
@@ -91,7 +91,7 @@ final class RemoteStreams {
 
 	private enum Open {
 
-		FOR_ITEMS, FOR_ANSWERS, FOR_BOTH
+		FOR_ITEMS, FOR_RESPONSES, FOR_BOTH
 
 	}
 

@@ -99,7 +99,7 @@ public final class RequestResponseRequester implements StreamHandler {
 
 	@Override
 	public int wholeType() {
-		return FrameShape.ANSWER;
+		return FrameShape.RESPONSE;
 	}
 
 	@Override
@@ -109,15 +109,15 @@ public final class RequestResponseRequester implements StreamHandler {
 	}
 
 	@Override
-	public void handle(int streamId, BorrowedPayload answer) {
+	public void handle(int streamId, BorrowedPayload response) {
 		Call call = this.open.remove(streamId);
 		if (call != null) {
-			call.answer(answer);
+			call.complete(response);
 		}
 	}
 
 	@Override
-	public boolean answers(int streamId) {
+	public boolean handles(int streamId) {
 		return false;
 	}
 
@@ -240,10 +240,10 @@ public final class RequestResponseRequester implements StreamHandler {
 			RequestResponseRequester.this.open.remove(this.streamId);
 			if (next && this.fragments != null) {
 				add(frame);
-				answer(FramePayloads.ofData(this.fragments));
+				complete(FramePayloads.ofData(this.fragments));
 			}
 			else {
-				answer(next ? FramePayloads.ofData(FramePayloads.data(frame)) : null);
+				complete(next ? FramePayloads.ofData(FramePayloads.data(frame)) : null);
 			}
 		}
 
@@ -254,13 +254,13 @@ public final class RequestResponseRequester implements StreamHandler {
 			all.addComponent(true, FramePayloads.data(frame));
 		}
 
-		private void answer(@Nullable Payload answer) {
+		private void complete(@Nullable Payload response) {
 			CoreSubscriber<? super Payload> target = end();
 			if (target == null) {
 				return;
 			}
-			if (answer != null) {
-				target.onNext(answer);
+			if (response != null) {
+				target.onNext(response);
 			}
 			target.onComplete();
 		}

@@ -43,7 +43,7 @@ public final class RequestResponseResponder implements StreamHandler {
 	private final int longestBody;
 
 	/** Calls whose response was not ready at once, by stream id. */
-	private final IntObjectMap<Answer> waiting = new IntObjectHashMap<>();
+	private final IntObjectMap<Response> waiting = new IntObjectHashMap<>();
 
 	private boolean closed;
 
@@ -63,7 +63,7 @@ public final class RequestResponseResponder implements StreamHandler {
 	public boolean tryHandle(ByteBuf frame) {
 		FrameType type = FrameHeaderCodec.nativeFrameType(frame);
 		if (type == FrameType.REQUEST_RESPONSE && !FrameHeaderCodec.hasFollows(frame)) {
-			answer(FrameHeaderCodec.streamId(frame), FramePayloads.DECODER.apply(frame));
+			respond(FrameHeaderCodec.streamId(frame), FramePayloads.DECODER.apply(frame));
 			return true;
 		}
 		return type == FrameType.CANCEL && cancel(FrameHeaderCodec.streamId(frame));
@@ -81,28 +81,28 @@ public final class RequestResponseResponder implements StreamHandler {
 
 	@Override
 	public void handle(int streamId, BorrowedPayload payload) {
-		answer(streamId, payload);
+		respond(streamId, payload);
 	}
 
 	@Override
-	public boolean answers(int streamId) {
+	public boolean handles(int streamId) {
 		return this.waiting.containsKey(streamId);
 	}
 
-	private void answer(int streamId, Payload request) {
+	private void respond(int streamId, Payload request) {
 		if (this.waiting.containsKey(streamId)) {
 			// Like rsocket-java, ignore a second request on an open stream
 			return;
 		}
-		Answer answer = new Answer(streamId);
+		Response response = new Response(streamId);
 		try {
-			this.handler.requestResponse(request).subscribe(answer);
+			this.handler.requestResponse(request).subscribe(response);
 		}
 		catch (Throwable ex) {
-			answer.onError(WireErrors.encode(WireErrors.disclose(ex), null));
+			response.onError(WireErrors.encode(WireErrors.disclose(ex), null));
 		}
-		if (!answer.over) {
-			this.waiting.put(streamId, answer);
+		if (!response.over) {
+			this.waiting.put(streamId, response);
 			if (this.closed) {
 				cancel(streamId);
 			}
@@ -110,11 +110,11 @@ public final class RequestResponseResponder implements StreamHandler {
 	}
 
 	private boolean cancel(int streamId) {
-		Answer answer = this.waiting.remove(streamId);
-		if (answer != null) {
-			answer.cancel();
+		Response response = this.waiting.remove(streamId);
+		if (response != null) {
+			response.cancel();
 		}
-		return answer != null;
+		return response != null;
 	}
 
 	@Override
@@ -125,17 +125,17 @@ public final class RequestResponseResponder implements StreamHandler {
 	@Override
 	public void close() {
 		this.closed = true;
-		Answer[] left = this.waiting.values().toArray(Answer[]::new);
+		Response[] left = this.waiting.values().toArray(Response[]::new);
 		this.waiting.clear();
-		for (Answer answer : left) {
-			answer.cancel();
+		for (Response response : left) {
+			response.cancel();
 		}
 	}
 
 	/**
 	 * The response to one request.
 	 */
-	private final class Answer implements CoreSubscriber<Payload>, LateFrame {
+	private final class Response implements CoreSubscriber<Payload>, LateFrame {
 
 		private final int streamId;
 
@@ -147,7 +147,7 @@ public final class RequestResponseResponder implements StreamHandler {
 
 		private @Nullable Throwable failure;
 
-		private Answer(int streamId) {
+		private Response(int streamId) {
 			this.streamId = streamId;
 		}
 
@@ -216,10 +216,10 @@ public final class RequestResponseResponder implements StreamHandler {
 			if (!RequestResponseResponder.this.waiting.isEmpty()) {
 				RequestResponseResponder.this.waiting.remove(this.streamId);
 			}
-			Payload answer = this.payload;
-			if (answer != null) {
-				write(answer.data());
-				answer.release();
+			Payload response = this.payload;
+			if (response != null) {
+				write(response.data());
+				response.release();
 			}
 			else {
 				RequestResponseResponder.this.sender.append((this.failure != null)
@@ -231,7 +231,7 @@ public final class RequestResponseResponder implements StreamHandler {
 		private void write(ByteBuf data) {
 			int longest = RequestResponseResponder.this.longestBody;
 			if (data.readableBytes() <= longest) {
-				RequestResponseResponder.this.sender.append(this.streamId, FrameShape.ANSWER, null, data);
+				RequestResponseResponder.this.sender.append(this.streamId, FrameShape.RESPONSE, null, data);
 				return;
 			}
 			ByteBuf rest = data.slice();

@@ -175,7 +175,7 @@ final class SendWindow {
 	 * @return whether it is the response to the probe, so that the window may have opened
 	 */
 	boolean receive(ByteBuf frame) {
-		if (!this.probing || !isAnswer(frame)) {
+		if (!this.probing || !isResponse(frame)) {
 			return false;
 		}
 		this.probing = false;
@@ -194,7 +194,7 @@ final class SendWindow {
 				&& KeepAliveFrameCodec.respondFlag(frame);
 	}
 
-	private boolean isAnswer(ByteBuf frame) {
+	private boolean isResponse(ByteBuf frame) {
 		return frame.readableBytes() == LENGTH && frame.getLong(frame.writerIndex() - Long.BYTES) == this.mark
 				&& FrameHeaderCodec.nativeFrameType(frame) == FrameType.KEEPALIVE
 				&& !KeepAliveFrameCodec.respondFlag(frame);

@@ -39,7 +39,7 @@ interface StreamHandler {
 	/**
 	 * Return whether the response to a request of the peer is still to be sent.
 	 */
-	boolean answers(int streamId);
+	boolean handles(int streamId);
 
 	/**
 	 * Return whether this handler has no open stream.

@@ -43,7 +43,7 @@ final class StreamTable {
 	private int oldestEnded;
 
 	/** How many of the partial payloads are refused. */
-	private int refused;
+	private int rejected;
 
 	private long held;
 
@@ -95,7 +95,7 @@ final class StreamTable {
 	@Nullable Reassembly largestPartial() {
 		Reassembly largest = null;
 		for (Reassembly payload : this.partial.values()) {
-			if (!payload.isRefused() && (largest == null || payload.held() > largest.held())) {
+			if (!payload.isRejected() && (largest == null || payload.held() > largest.held())) {
 				largest = payload;
 			}
 		}
@@ -111,7 +111,7 @@ final class StreamTable {
 	}
 
 	boolean isInUse(int streamId) {
-		return this.partial.containsKey(streamId) || this.remote.isOpen(streamId) || this.connection.answers(streamId);
+		return this.partial.containsKey(streamId) || this.remote.isOpen(streamId) || this.connection.handles(streamId);
 	}
 
 	/**
@@ -136,9 +136,9 @@ final class StreamTable {
 	 * @return whether there is room
 	 */
 	boolean makeRoom(int limit) {
-		if (this.partial.size() >= limit && this.refused > 0) {
-			this.partial.values().removeIf(Reassembly::isRefused);
-			this.refused = 0;
+		if (this.partial.size() >= limit && this.rejected > 0) {
+			this.partial.values().removeIf(Reassembly::isRejected);
+			this.rejected = 0;
 		}
 		return this.partial.size() < limit;
 	}
@@ -172,7 +172,7 @@ final class StreamTable {
 	 */
 	void awaitRest(int streamId, FrameType opened) {
 		this.partial.put(streamId, new Reassembly(opened, true));
-		this.refused++;
+		this.rejected++;
 	}
 
 	/**
@@ -182,7 +182,7 @@ final class StreamTable {
 		Reassembly payload = this.partial.isEmpty() ? null : this.partial.remove(streamId);
 		if (payload != null) {
 			release(payload);
-			this.refused -= payload.isRefused() ? 1 : 0;
+			this.rejected -= payload.isRejected() ? 1 : 0;
 		}
 	}
 
@@ -198,7 +198,7 @@ final class StreamTable {
 	void close() {
 		this.partial.values().forEach(this::release);
 		this.partial.clear();
-		this.refused = 0;
+		this.rejected = 0;
 	}
 
 	/**
@@ -232,7 +232,7 @@ final class StreamTable {
 			this.connection.execute(() -> endItems(streamId));
 		}
 		else if (type == FrameType.PAYLOAD.getEncodedType() && (typeAndFlags & FrameHeaderCodec.FLAGS_C) != 0) {
-			this.remote.endAnswers(streamId);
+			this.remote.endResponses(streamId);
 		}
 	}
 

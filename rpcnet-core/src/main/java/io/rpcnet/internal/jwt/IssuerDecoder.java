@@ -106,7 +106,7 @@ final class IssuerDecoder {
 		requests.setConnectTimeout(CONNECT_TIMEOUT);
 		requests.setReadTimeout(READ_TIMEOUT);
 		RestTemplate http = new RestTemplate(requests);
-		http.getInterceptors().add((request, body, execution) -> ReadAnswer.of(execution.execute(request, body)));
+		http.getInterceptors().add((request, body, execution) -> BufferedResponse.of(execution.execute(request, body)));
 		return http;
 	}
 
@@ -174,21 +174,21 @@ final class IssuerDecoder {
 	/**
 	 * An answer of the issuer that is read, and not far larger than any keys.
 	 */
-	private record ReadAnswer(HttpStatusCode getStatusCode, String getStatusText, HttpHeaders getHeaders,
+	private record BufferedResponse(HttpStatusCode getStatusCode, String getStatusText, HttpHeaders getHeaders,
 			InputStream getBody) implements ClientHttpResponse {
 
 		private static final int LARGEST = 1024 * 1024;
 
-		private static ReadAnswer of(ClientHttpResponse answer) throws IOException {
-			InputStream body = answer.getBody();
+		private static BufferedResponse of(ClientHttpResponse response) throws IOException {
+			InputStream body = response.getBody();
 			byte[] content = body.readNBytes(LARGEST + 1);
 			if (content.length > LARGEST) {
 				// Spring would read the rest, which may have no end
 				body.close();
 				throw new IOException("The response is larger than %d bytes".formatted(LARGEST));
 			}
-			try (answer) {
-				return new ReadAnswer(answer.getStatusCode(), answer.getStatusText(), answer.getHeaders(),
+			try (response) {
+				return new BufferedResponse(response.getStatusCode(), response.getStatusText(), response.getHeaders(),
 						new ByteArrayInputStream(content));
 			}
 		}

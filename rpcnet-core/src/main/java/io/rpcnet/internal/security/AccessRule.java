@@ -85,7 +85,7 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 	 * @param route the called route, for the message
 	 * @return the failure to refuse the call with, or null when the caller may call
 	 */
-	public @Nullable RpcException refusal(Caller caller, String route) {
+	public @Nullable RpcException rejection(Caller caller, String route) {
 		if (isOpen()) {
 			return null;
 		}

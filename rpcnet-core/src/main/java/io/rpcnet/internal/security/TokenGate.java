@@ -37,7 +37,7 @@ public final class TokenGate implements CallGate {
 
 	private volatile Settings settings;
 
-	private final List<RefusedCallListener> refused;
+	private final List<RejectedCallListener> rejected;
 
 	private final WarningThrottle warnings = new WarningThrottle(LoggerFactory.getLogger(TokenGate.class));
 
@@ -47,14 +47,14 @@ public final class TokenGate implements CallGate {
 	 * @param enforced false to report calls that break a rule, and let them in
 	 * @param attached whether this node is an attached worker. Other nodes ignore
 	 * vouchers, with which a director could claim any permission
-	 * @param refused the listeners for refused calls
+	 * @param rejected the listeners for refused calls
 	 */
 	public TokenGate(@Nullable TokenCallers tokens, CertificateCallers certificates, boolean enforced, boolean attached,
-			List<RefusedCallListener> refused) {
+			List<RejectedCallListener> rejected) {
 		this.tokens = tokens;
 		this.attached = attached;
 		this.settings = new Settings(certificates, enforced);
-		this.refused = List.copyOf(refused);
+		this.rejected = List.copyOf(rejected);
 	}
 
 	/**
@@ -259,16 +259,16 @@ public final class TokenGate implements CallGate {
 		}
 
 		private Caller decide(String route, AccessRule rule, Caller caller) {
-			RpcException refusal = rule.refusal(caller, route);
-			if (refusal != null && caller == OF_UNKNOWN_DIRECTOR) {
-				refusal = new RpcException(refusal.status(),
-						refusal.getMessage() + (" The caller is treated as anonymous, because '%s' does not "
+			RpcException rejection = rule.rejection(caller, route);
+			if (rejection != null && caller == OF_UNKNOWN_DIRECTOR) {
+				rejection = new RpcException(rejection.status(),
+						rejection.getMessage() + (" The caller is treated as anonymous, because '%s' does not "
 								+ "list the director that forwarded the call.")
 							.formatted(SecurityKeys.DIRECTORS));
 				CertificateCallers.warnOfUnlistedDirector(this.peer, TokenGate.this.warnings);
 			}
-			if (refusal != null) {
-				refuse(route, caller, refusal);
+			if (rejection != null) {
+				reject(route, caller, rejection);
 			}
 			return caller;
 		}
@@ -276,7 +276,7 @@ public final class TokenGate implements CallGate {
 		// A token that is not valid here may be valid on a node that this one calls
 		private Caller decide(String route, AccessRule rule, BearerToken sent, RpcException failure) {
 			if (!rule.isOpen()) {
-				refuse(route, Caller.NOBODY, failure);
+				reject(route, Caller.NOBODY, failure);
 			}
 			return new UnverifiedCaller(sent);
 		}
@@ -285,13 +285,13 @@ public final class TokenGate implements CallGate {
 		 * Report a refused call to the listeners. Throw the refusal unless rules are not
 		 * enforced.
 		 */
-		private void refuse(String route, Caller caller, RpcException refusal) {
+		private void reject(String route, Caller caller, RpcException rejection) {
 			boolean enforced = TokenGate.this.settings.enforced();
-			RefusedCall call = new RefusedCall(route, caller.principal(), this.peer.certificate(), this.peer.address(),
-					refusal.status(), String.valueOf(refusal.getMessage()), enforced);
-			TokenGate.this.refused.forEach((listener) -> listener.refused(call));
+			RejectedCall call = new RejectedCall(route, caller.principal(), this.peer.certificate(),
+					this.peer.address(), rejection.status(), String.valueOf(rejection.getMessage()), enforced);
+			TokenGate.this.rejected.forEach((listener) -> listener.rejected(call));
 			if (enforced) {
-				throw refusal;
+				throw rejection;
 			}
 		}
 

@@ -32,7 +32,7 @@ final class AccessFailures {
 	 * Return whether this node refused the caller. False if another node did, which the
 	 * handler had called.
 	 */
-	static boolean isRefusal(RpcException failure) {
+	static boolean isRejection(RpcException failure) {
 		return (failure.status() == RpcStatus.PERMISSION_DENIED || failure.status() == RpcStatus.UNAUTHENTICATED)
 				&& !(failure instanceof NestedCallException);
 	}

@@ -16,7 +16,7 @@ final class ConnectionCalls {
 
 	private static final int FIRST_PLACES = 8;
 
-	private final OpenCalls open;
+	private final InFlightCalls open;
 
 	/** Each row but the first is as long as all before it, so growing moves no call. */
 	private volatile Row[] rows = { new Row(FIRST_PLACES) };
@@ -32,12 +32,12 @@ final class ConnectionCalls {
 	/** After the connection is closed, no call is open below this place. */
 	private int left;
 
-	ConnectionCalls(OpenCalls open) {
+	ConnectionCalls(InFlightCalls open) {
 		this.open = open;
 	}
 
-	boolean isRefusing() {
-		return this.open.isRefusing();
+	boolean isRejecting() {
+		return this.open.isRejecting();
 	}
 
 	/**

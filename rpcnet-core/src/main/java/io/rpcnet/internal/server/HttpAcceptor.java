@@ -15,7 +15,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.security.Caller;
-import io.rpcnet.internal.security.RefusedCall;
+import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.wire.CallMetadata;
 
 /**
@@ -87,11 +87,11 @@ public final class HttpAcceptor {
 	 */
 	public void reportRejection(SocketAddress peer, Payload request, RpcException failure) {
 		if (failure.status() == RpcStatus.UNAUTHENTICATED) {
-			RefusedCall rejected = new RefusedCall(CallMetadata.decodeRoute(request.metadata()), null, null, peer,
+			RejectedCall rejected = new RejectedCall(CallMetadata.decodeRoute(request.metadata()), null, null, peer,
 					failure.status(), String.valueOf(failure.getMessage()), true);
-			this.runtime.refusals().forEach((listener) -> listener.refused(rejected));
+			this.runtime.rejections().forEach((listener) -> listener.rejected(rejected));
 		}
-		responder(peer, new CallOrigin(null, null, null)).refuse(request, failure);
+		responder(peer, new CallOrigin(null, null, null)).reject(request, failure);
 		request.release();
 	}
 

@@ -32,20 +32,20 @@ final class LimitedRSocket extends RSocketProxy {
 
 	private final ConnectionCalls calls;
 
-	private final Refusal refusal;
+	private final Rejector rejector;
 
 	/**
 	 * Create the limited side of a connection.
 	 * @param own the slots of the connection
 	 * @param shared the slots of all connections, or null without such a limit
-	 * @param refusal creates the errors for refused requests
+	 * @param rejector creates the errors for refused requests
 	 */
-	LimitedRSocket(RSocket responder, Slots own, @Nullable Slots shared, ConnectionCalls calls, Refusal refusal) {
+	LimitedRSocket(RSocket responder, Slots own, @Nullable Slots shared, ConnectionCalls calls, Rejector rejector) {
 		super(responder);
 		this.own = own;
 		this.shared = shared;
 		this.calls = calls;
-		this.refusal = refusal;
+		this.rejector = rejector;
 	}
 
 	@Override
@@ -55,17 +55,17 @@ final class LimitedRSocket extends RSocketProxy {
 			@Override
 			public void subscribe(CoreSubscriber<? super Void> actual) {
 				Slots needed = shared(payload);
-				if (LimitedRSocket.this.refusal.reportsOneWayFailures()) {
-					answer(() -> LimitedRSocket.super.fireAndForget(payload), payload, needed, true, actual);
+				if (LimitedRSocket.this.rejector.reportsOneWayFailures()) {
+					respond(() -> LimitedRSocket.super.fireAndForget(payload), payload, needed, true, actual);
 					return;
 				}
 				RpcException failure = takeSlots(needed);
 				if (failure == null) {
-					answer(() -> LimitedRSocket.super.fireAndForget(payload), new SlotSubscriber<>(actual,
+					respond(() -> LimitedRSocket.super.fireAndForget(payload), new SlotSubscriber<>(actual,
 							LimitedRSocket.this.own, needed, LimitedRSocket.this.calls, true));
 				}
 				else {
-					LimitedRSocket.this.refusal.drop(payload, failure);
+					LimitedRSocket.this.rejector.drop(payload, failure);
 					payload.release();
 					Operators.complete(actual);
 				}
@@ -80,7 +80,7 @@ final class LimitedRSocket extends RSocketProxy {
 
 			@Override
 			public void subscribe(CoreSubscriber<? super Payload> actual) {
-				answer(() -> LimitedRSocket.super.requestResponse(payload), payload, shared(payload), true, actual);
+				respond(() -> LimitedRSocket.super.requestResponse(payload), payload, shared(payload), true, actual);
 			}
 
 		};
@@ -92,7 +92,7 @@ final class LimitedRSocket extends RSocketProxy {
 
 			@Override
 			public void subscribe(CoreSubscriber<? super Payload> actual) {
-				answer(() -> LimitedRSocket.super.requestStream(payload), payload, null, false, actual);
+				respond(() -> LimitedRSocket.super.requestStream(payload), payload, null, false, actual);
 			}
 
 		};
@@ -104,31 +104,31 @@ final class LimitedRSocket extends RSocketProxy {
 
 			@Override
 			public void subscribe(CoreSubscriber<? super Payload> actual) {
-				answer(() -> LimitedRSocket.super.requestChannel(payloads), null, null, false, actual);
+				respond(() -> LimitedRSocket.super.requestChannel(payloads), null, null, false, actual);
 			}
 
 		};
 	}
 
-	private <T> void answer(Supplier<Publisher<T>> responder, @Nullable Payload request, @Nullable Slots needed,
+	private <T> void respond(Supplier<Publisher<T>> responder, @Nullable Payload request, @Nullable Slots needed,
 			boolean single, CoreSubscriber<? super T> actual) {
 		RpcException failure = takeSlots(needed);
 		if (failure != null) {
-			Operators.error(actual, refuse(request, failure));
+			Operators.error(actual, reject(request, failure));
 			return;
 		}
 		SlotSubscriber<T> call = new SlotSubscriber<>(actual, this.own, needed, this.calls, single);
 		// Check this after the call is counted. A drain first refuses, then counts, so it
 		// misses no call that is answered
-		if (this.calls.isRefusing() && (request == null || !isBuiltIn(request))) {
-			call.refuse(refuse(request, draining()));
+		if (this.calls.isRejecting() && (request == null || !isBuiltIn(request))) {
+			call.reject(reject(request, draining()));
 			return;
 		}
-		answer(responder, call);
+		respond(responder, call);
 	}
 
-	private Throwable refuse(@Nullable Payload request, RpcException failure) {
-		Throwable sent = this.refusal.refuse(request, failure);
+	private Throwable reject(@Nullable Payload request, RpcException failure) {
+		Throwable sent = this.rejector.reject(request, failure);
 		if (request != null) {
 			request.release();
 		}
@@ -139,16 +139,16 @@ final class LimitedRSocket extends RSocketProxy {
 		return new NotExecutedException("The node is draining and accepts no new calls: call another node.", null);
 	}
 
-	private static <T> void answer(Supplier<Publisher<T>> responder, SlotSubscriber<T> call) {
-		Publisher<T> answer;
+	private static <T> void respond(Supplier<Publisher<T>> responder, SlotSubscriber<T> call) {
+		Publisher<T> response;
 		try {
-			answer = responder.get();
+			response = responder.get();
 		}
 		catch (Throwable ex) {
 			Operators.error(call, ex);
 			return;
 		}
-		answer.subscribe(call);
+		response.subscribe(call);
 	}
 
 	@Override
@@ -195,7 +195,7 @@ final class LimitedRSocket extends RSocketProxy {
 	 * Creates the errors for refused requests.
 	 */
 	@FunctionalInterface
-	interface Refusal {
+	interface Rejector {
 
 		/**
 		 * Refuse a request.
@@ -204,7 +204,7 @@ final class LimitedRSocket extends RSocketProxy {
 		 * @param failure the reason
 		 * @return the error that RSocket sends
 		 */
-		Throwable refuse(@Nullable Payload payload, RpcException failure);
+		Throwable reject(@Nullable Payload payload, RpcException failure);
 
 		/**
 		 * Refuse a fire-and-forget request. Like any other by default.
@@ -212,7 +212,7 @@ final class LimitedRSocket extends RSocketProxy {
 		 * @param failure the reason
 		 */
 		default void drop(Payload payload, RpcException failure) {
-			refuse(payload, failure);
+			reject(payload, failure);
 		}
 
 		/**

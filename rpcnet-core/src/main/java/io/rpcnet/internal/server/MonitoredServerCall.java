@@ -177,7 +177,7 @@ abstract class MonitoredServerCall implements MonitoredCall {
 				monitor().ended(this, failure, System.nanoTime() - this.started);
 			}
 			else if (failure != null) {
-				monitor().refused(this, failure);
+				monitor().rejected(this, failure);
 			}
 		}
 		catch (Throwable ex) {

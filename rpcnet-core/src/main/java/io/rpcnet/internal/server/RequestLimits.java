@@ -19,14 +19,14 @@ public final class RequestLimits {
 
 	private final @Nullable Slots concurrent;
 
-	private final OpenCalls open;
+	private final InFlightCalls open;
 
 	/**
 	 * Create the limits of a listener.
 	 * @param maxPerConnection how many requests and streams a connection may have open
 	 * @param maxConcurrent how many requests may be open in total, or null for no limit
 	 */
-	public RequestLimits(int maxPerConnection, @Nullable Integer maxConcurrent, OpenCalls open) {
+	public RequestLimits(int maxPerConnection, @Nullable Integer maxConcurrent, InFlightCalls open) {
 		this.maxPerConnection = maxPerConnection;
 		this.concurrent = (maxConcurrent != null) ? new Slots(maxConcurrent) : null;
 		this.open = open;
@@ -43,15 +43,15 @@ public final class RequestLimits {
 	 * @param own the slots of the connection
 	 * @param shared the slots of all connections, or null without such a limit
 	 */
-	record Connection(Slots own, @Nullable Slots shared, OpenCalls open) {
+	record Connection(Slots own, @Nullable Slots shared, InFlightCalls open) {
 
 		/**
 		 * Wrap the responder of the connection, so that it gets only requests within the
 		 * limits.
-		 * @param refusal creates the errors for all others
+		 * @param rejector creates the errors for all others
 		 */
-		RSocket limit(RSocket responder, LimitedRSocket.Refusal refusal) {
-			return new LimitedRSocket(responder, this.own, this.shared, this.open.connect(), refusal);
+		RSocket limit(RSocket responder, LimitedRSocket.Rejector rejector) {
+			return new LimitedRSocket(responder, this.own, this.shared, this.open.connect(), rejector);
 		}
 
 		/**

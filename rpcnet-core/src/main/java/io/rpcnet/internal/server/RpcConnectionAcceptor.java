@@ -28,11 +28,11 @@ public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits)
 	@Override
 	public Mono<RSocket> accept(ConnectionSetupPayload setup, RpcPeer peer) {
 		if (!CallMetadata.COMPOSITE_MIME_TYPE.equals(setup.metadataMimeType())) {
-			return Mono.error(refused("The metadata MIME type '%s' is not supported: set up the connection with %s."
+			return Mono.error(rejected("The metadata MIME type '%s' is not supported: set up the connection with %s."
 				.formatted(Printable.text(setup.metadataMimeType()), CallMetadata.COMPOSITE_MIME_TYPE)));
 		}
 		if (MetadataEntry.find(setup.sliceMetadata(), Attachment.MIME_TYPE) != null) {
-			return Mono.error(refused("Only directors accept attached workers: see 'rpcnet.director.attach'."));
+			return Mono.error(rejected("Only directors accept attached workers: see 'rpcnet.director.attach'."));
 		}
 		String mimeType = setup.dataMimeType().toLowerCase(Locale.ROOT);
 		RequestLimits.Connection connection = this.limits.connect();
@@ -67,7 +67,7 @@ public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits)
 		}
 	}
 
-	private static RuntimeException refused(String message) {
+	private static RuntimeException rejected(String message) {
 		RpcException failure = new RpcException(RpcStatus.INVALID_ARGUMENT, message);
 		// RSocket sends the message of this exception as the data of its ERROR frame
 		return new IllegalArgumentException(WireErrors.data(failure, null), failure);

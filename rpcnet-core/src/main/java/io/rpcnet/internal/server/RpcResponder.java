@@ -24,7 +24,7 @@ import io.rpcnet.internal.wire.CallMetadata;
  * request is refused. If the call is cancelled before its thread starts, the garbage
  * collector takes them. Response payloads belong to RSocket.
  */
-final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
+final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	private final ServerRuntime runtime;
 
@@ -69,7 +69,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 	}
 
 	@Override
-	public Throwable refuse(@Nullable Payload payload, RpcException failure) {
+	public Throwable reject(@Nullable Payload payload, RpcException failure) {
 		return ServerFailures.fail(identify(payload), failure);
 	}
 
@@ -110,7 +110,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 					: ServerCallMono.fireAndForget(call, payload);
 		}
 		catch (Throwable ex) {
-			return Mono.error(refuse(call, payload, Interaction.FIRE_AND_FORGET, ex));
+			return Mono.error(reject(call, payload, Interaction.FIRE_AND_FORGET, ex));
 		}
 	}
 
@@ -127,7 +127,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 					: ServerCallMono.requestResponse(call, payload);
 		}
 		catch (Throwable ex) {
-			return Mono.error(refuse(call, payload, Interaction.REQUEST_RESPONSE, ex));
+			return Mono.error(reject(call, payload, Interaction.REQUEST_RESPONSE, ex));
 		}
 	}
 
@@ -144,16 +144,16 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 					: ServerCallFlux.requestStream(call, payload);
 		}
 		catch (Throwable ex) {
-			return Flux.error(refuse(call, payload, Interaction.REQUEST_STREAM, ex));
+			return Flux.error(reject(call, payload, Interaction.REQUEST_STREAM, ex));
 		}
 	}
 
 	@Override
 	public Flux<Payload> requestChannel(Publisher<Payload> payloads) {
-		return Flux.from(payloads).switchOnFirst(this::answerChannel).contextWrite(ServerFailures::logDroppedErrors);
+		return Flux.from(payloads).switchOnFirst(this::respondToChannel).contextWrite(ServerFailures::logDroppedErrors);
 	}
 
-	private Publisher<Payload> answerChannel(Signal<? extends Payload> signal, Flux<Payload> payloads) {
+	private Publisher<Payload> respondToChannel(Signal<? extends Payload> signal, Flux<Payload> payloads) {
 		Payload first = signal.get();
 		if (first == null) {
 			return payloads;
@@ -170,7 +170,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 					: ServerCallFlux.requestChannel(call, first, payloads);
 		}
 		catch (Throwable ex) {
-			return Flux.error(refuse(call, first, Interaction.REQUEST_CHANNEL, ex));
+			return Flux.error(reject(call, first, Interaction.REQUEST_CHANNEL, ex));
 		}
 	}
 
@@ -203,10 +203,10 @@ final class RpcResponder implements RSocket, LimitedRSocket.Refusal {
 			// The payload is read later, when its buffer may hold another frame
 			BorrowedPayload.keep(payload);
 		}
-		return admitted ? null : call.verifyCaller().onErrorMap((ex) -> refuse(call, payload, interaction, ex));
+		return admitted ? null : call.verifyCaller().onErrorMap((ex) -> reject(call, payload, interaction, ex));
 	}
 
-	private static Throwable refuse(ServerCall call, Payload payload, Interaction interaction, Throwable failure) {
+	private static Throwable reject(ServerCall call, Payload payload, Interaction interaction, Throwable failure) {
 		payload.release();
 		return (interaction == Interaction.FIRE_AND_FORGET) ? ServerFailures.failOneWay(call, failure)
 				: ServerFailures.fail(call, failure);

@@ -95,8 +95,8 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	}
 
 	@Override
-	protected final void ended(boolean answered) {
-		if (!answered) {
+	protected final void ended(boolean responded) {
+		if (!responded) {
 			this.call.abandon();
 		}
 	}
@@ -147,9 +147,9 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected @Nullable Payload result(Object item) {
-			Payload answer = call().encodeResult(item);
+			Payload response = call().encodeResult(item);
 			call().recordSuccess();
-			return answer;
+			return response;
 		}
 
 		@Override

@@ -17,8 +17,8 @@ import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.security.RefusedCall;
-import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.security.RejectedCall;
+import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.wire.FailureOrigin;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
@@ -89,7 +89,7 @@ final class ServerFailures {
 	// Validation and method security reject a call inside the proxy of the service
 	private static boolean isRejection(RpcException failure) {
 		return (failure.status() == RpcStatus.INVALID_ARGUMENT && !failure.isBusinessError())
-				|| AccessFailures.isRefusal(failure);
+				|| AccessFailures.isRejection(failure);
 	}
 
 	/** End a one-way call that a drain has cut off. */
@@ -116,18 +116,18 @@ final class ServerFailures {
 	private static RpcException end(ServerCall call, Throwable failure) {
 		RpcException mapped = call.mapFailure(failure);
 		// The gate reports the callers that it does not admit
-		if (call.end(mapped.status(), mapped) && call.isAdmitted() && AccessFailures.isRefusal(mapped)) {
+		if (call.end(mapped.status(), mapped) && call.isAdmitted() && AccessFailures.isRejection(mapped)) {
 			reportAccessDenied(call, mapped.status());
 		}
 		return mapped;
 	}
 
 	private static void reportAccessDenied(ServerCall call, RpcStatus status) {
-		RefusedCall refused = new RefusedCall(call.route(), call.context().principal(), call.peer().certificate(),
+		RejectedCall rejected = new RejectedCall(call.route(), call.context().principal(), call.peer().certificate(),
 				call.peer().address(), status, AccessFailures.reason(status, call.route()), true);
-		for (RefusedCallListener listener : call.runtime().refusals()) {
+		for (RejectedCallListener listener : call.runtime().rejections()) {
 			try {
-				listener.refused(refused);
+				listener.rejected(rejected);
 			}
 			catch (Throwable ex) {
 				call.logThrown(ex);

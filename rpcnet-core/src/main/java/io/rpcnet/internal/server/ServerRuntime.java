@@ -9,7 +9,7 @@ import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
-import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.service.RpcServerInterceptor;
 
 /**
@@ -21,7 +21,7 @@ import io.rpcnet.service.RpcServerInterceptor;
  * @param tracer creates the spans of calls, or null without tracing
  * @param gate admits calls, or null to admit all
  * @param contexts creates the security contexts of calls, or null without Spring Security
- * @param refusals the listeners for callers that handlers refuse
+ * @param rejections the listeners for callers that handlers refuse
  * @param forwarder finds other nodes for calls to contracts of theirs, or null
  * @param label returns the label of this node, or null when it has none
  * @param callers counts the calls of those who connect
@@ -30,12 +30,12 @@ import io.rpcnet.service.RpcServerInterceptor;
  */
 public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interceptors, FailureMapper failures,
 		@Nullable CallTracer tracer, @Nullable CallGate gate, @Nullable CallerContexts contexts,
-		List<RefusedCallListener> refusals, @Nullable RouteForwarder forwarder, LabelSource label, Callers callers,
+		List<RejectedCallListener> rejections, @Nullable RouteForwarder forwarder, LabelSource label, Callers callers,
 		DroppedOneWayCalls dropped, @Nullable HandlerScope scope) {
 
 	public ServerRuntime {
 		interceptors = List.copyOf(interceptors);
-		refusals = List.copyOf(refusals);
+		rejections = List.copyOf(rejections);
 	}
 
 }

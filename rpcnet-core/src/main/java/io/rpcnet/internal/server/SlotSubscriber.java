@@ -86,7 +86,7 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 	/**
 	 * Refuse the call before the responder sees it.
 	 */
-	void refuse(Throwable failure) {
+	void reject(Throwable failure) {
 		end(ENDED, false);
 		Operators.error(this.actual, failure);
 	}

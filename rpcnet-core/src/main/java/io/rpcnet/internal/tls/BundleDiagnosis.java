@@ -67,7 +67,7 @@ record BundleDiagnosis(String bundle, String property, BundleFiles files) {
 	/**
 	 * Explain why the TLS library has refused the bundle.
 	 */
-	FailureAnalyzedException refused(Exception cause) {
+	FailureAnalyzedException rejected(Exception cause) {
 		return unusable(cause, OPTIONS);
 	}
 

@@ -26,7 +26,7 @@ final class OpenBundles {
 	/**
 	 * Refuse revoked certificates in all bundles that are opened from now on.
 	 */
-	void refuse(Supplier<RevokedCertificates> revoked) {
+	void reject(Supplier<RevokedCertificates> revoked) {
 		this.revoked = revoked;
 	}
 
@@ -85,7 +85,7 @@ final class OpenBundles {
 	private TlsMaterial read(String name, SslBundle bundle) {
 		TlsMaterial material = TlsMaterial.of(bundle);
 		material.chains().forEach((chain) -> chain.warnOfDates(name, Instant.now()));
-		return (this.revoked != null) ? material.refusing(this.revoked.get()) : material;
+		return (this.revoked != null) ? material.rejecting(this.revoked.get()) : material;
 	}
 
 	/**

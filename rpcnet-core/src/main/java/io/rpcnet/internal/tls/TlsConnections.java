@@ -28,7 +28,7 @@ final class TlsConnections {
 
 	private final Supplier<X509TrustManager> trust;
 
-	private final RefusalNotifier record;
+	private final RejectionNotifier record;
 
 	private final Set<SslHandler> open = ConcurrentHashMap.newKeySet();
 
@@ -41,7 +41,7 @@ final class TlsConnections {
 	 * @param trust returns the current trust manager
 	 * @param record gets the peers that are no longer trusted
 	 */
-	TlsConnections(Supplier<X509TrustManager> trust, RefusalNotifier record) {
+	TlsConnections(Supplier<X509TrustManager> trust, RejectionNotifier record) {
 		this.trust = trust;
 		this.record = record;
 	}
@@ -66,15 +66,16 @@ final class TlsConnections {
 			if (handshake.isSuccess()) {
 				open(handler, result != null, before);
 			}
-			else if (result != null && result.refusal() != null && !this.record.hasNoListeners()) {
-				record(channel, result.chain(), result.refusal());
+			else if (result != null && result.rejection() != null && !this.record.hasNoListeners()) {
+				record(channel, result.chain(), result.rejection());
 			}
 		});
 		return handler;
 	}
 
-	private void record(Channel channel, X509Certificate[] chain, CertificateException refusal) {
-		String reason = RefusalReasonFinder.of(chain, refusal, authorities(this.trust.get()), this.formerAuthorities);
+	private void record(Channel channel, X509Certificate[] chain, CertificateException rejection) {
+		String reason = RejectionReasonFinder.of(chain, rejection, authorities(this.trust.get()),
+				this.formerAuthorities);
 		if (reason != null) {
 			this.record.add(chain[0], channel.remoteAddress(), reason);
 		}
@@ -136,7 +137,7 @@ final class TlsConnections {
 			// certificate
 			handler.engine().getSession().invalidate();
 			Channel channel = channel(handler);
-			this.record.add(chain[0], channel.remoteAddress(), RefusalReasonFinder.of(ex));
+			this.record.add(chain[0], channel.remoteAddress(), RejectionReasonFinder.of(ex));
 			fire(channel,
 					new DistrustedPeer(String.valueOf(ex.getMessage()), ex instanceof RevokedCertificateException));
 			return false;

@@ -39,7 +39,7 @@ public final class TlsContext {
 
 	private volatile Handlers handlers;
 
-	private TlsContext(Handlers handlers, RefusalNotifier record) {
+	private TlsContext(Handlers handlers, RejectionNotifier record) {
 		this.handlers = handlers;
 		this.connections = new TlsConnections(() -> this.handlers.trust(), record);
 	}
@@ -72,7 +72,7 @@ public final class TlsContext {
 	 * @throws GeneralSecurityException if the JDK cannot use the certificates or keys
 	 * @throws SSLException if BoringSSL cannot use them
 	 */
-	static TlsContext of(TlsMaterial material, ClientAuth clientAuth, RefusalNotifier record, SslProvider provider)
+	static TlsContext of(TlsMaterial material, ClientAuth clientAuth, RejectionNotifier record, SslProvider provider)
 			throws GeneralSecurityException, SSLException {
 		return new TlsContext(
 				(provider == SslProvider.JDK) ? ofJdk(material, clientAuth) : ofOpenSsl(material, clientAuth), record);

@@ -66,7 +66,7 @@ public final class TlsContexts implements AutoCloseable {
 
 	private final TlsProviders providers = new TlsProviders();
 
-	private RefusalNotifier refusals = RefusalNotifier.NONE;
+	private RejectionNotifier rejections = RejectionNotifier.NONE;
 
 	private final Disposable.Swap revocationChecks = Disposables.swap();
 
@@ -219,11 +219,11 @@ public final class TlsContexts implements AutoCloseable {
 
 	private TlsContext build(BundleDiagnosis diagnosis, ClientAuth clientAuth, TlsMaterial material) {
 		try {
-			return TlsContext.of(material, clientAuth, this.refusals,
+			return TlsContext.of(material, clientAuth, this.rejections,
 					this.providers.choose(diagnosis.bundle(), material));
 		}
 		catch (SSLException | GeneralSecurityException | IllegalArgumentException ex) {
-			throw diagnosis.refused(ex);
+			throw diagnosis.rejected(ex);
 		}
 	}
 
@@ -259,8 +259,8 @@ public final class TlsContexts implements AutoCloseable {
 	 * @param resources loads the files that the settings name
 	 * @return this
 	 */
-	public TlsContexts refuse(Supplier<List<String>> settings, ResourceLoader resources) {
-		this.opened.refuse(SingletonSupplier.of(() -> {
+	public TlsContexts reject(Supplier<List<String>> settings, ResourceLoader resources) {
+		this.opened.reject(SingletonSupplier.of(() -> {
 			RevokedCertificates revoked = new RevokedCertificates(settings.get(), resources);
 			this.revocationChecks.update(revoked.follow(this::checkPeers));
 			return revoked;
@@ -275,8 +275,8 @@ public final class TlsContexts implements AutoCloseable {
 	 * may block
 	 * @return this
 	 */
-	public TlsContexts tell(Supplier<List<RefusedPeerListener>> listeners) {
-		this.refusals = new RefusalNotifier(listeners);
+	public TlsContexts reportTo(Supplier<List<RejectedPeerListener>> listeners) {
+		this.rejections = new RejectionNotifier(listeners);
 		return this;
 	}
 

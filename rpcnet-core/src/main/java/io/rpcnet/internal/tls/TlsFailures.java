@@ -91,9 +91,9 @@ public final class TlsFailures {
 	}
 
 	private static @Nullable String unexpected(Throwable failure) {
-		CertificateException refusal = find(failure, CertificateException.class);
-		String message = (refusal != null) ? String.valueOf(refusal.getMessage()) : "";
-		if (refusal instanceof UnexpectedPeerException) {
+		CertificateException rejection = find(failure, CertificateException.class);
+		String message = (rejection != null) ? String.valueOf(rejection.getMessage()) : "";
+		if (rejection instanceof UnexpectedPeerException) {
 			return "has an unexpected identity: %s.".formatted(message);
 		}
 		// The JDK has no special exception for a wrong host name

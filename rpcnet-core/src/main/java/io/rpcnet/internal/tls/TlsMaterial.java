@@ -76,16 +76,16 @@ record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager tr
 	 * @throws IllegalArgumentException if the bundle has its own trust manager, to which
 	 * no check can be added
 	 */
-	TlsMaterial refusing(RevokedCertificates revoked) {
+	TlsMaterial rejecting(RevokedCertificates revoked) {
 		if (revoked.isEmpty()) {
 			return this;
 		}
-		TlsMaterial refusing = checking(revoked::check);
-		if (refusing == null) {
+		TlsMaterial rejecting = checking(revoked::check);
+		if (rejecting == null) {
 			throw new IllegalArgumentException(
 					"'rpcnet.certificates.revoked' requires a trust manager that extends X509ExtendedTrustManager");
 		}
-		return refusing;
+		return rejecting;
 	}
 
 	/**

@@ -137,7 +137,7 @@ public final class WireErrors {
 	 * @param failure the failure from RSocket
 	 * @return whether the call may be sent to another node, even if it is not idempotent
 	 */
-	public static boolean isRefusedUnexecuted(Throwable failure) {
+	public static boolean isRejectedUnexecuted(Throwable failure) {
 		return failure instanceof RSocketErrorException error
 				&& REFUSALS.contains(RpcStatus.ofErrorCode(error.errorCode()))
 				&& !data(error).path("executed").asBoolean(true);

@@ -56,7 +56,7 @@ class AttemptTests {
 		}
 
 		@Override
-		public void nodeIsSilent() {
+		public void nodeIsUnresponsive() {
 		}
 
 	}

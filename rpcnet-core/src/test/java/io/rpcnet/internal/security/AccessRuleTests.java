@@ -38,7 +38,7 @@ class AccessRuleTests {
 
 	private @Nullable String refusal(@Nullable String name) {
 		CallerAuthentication principal = new CallerAuthentication(name, TOKEN, List.of());
-		return this.rule.refusal(new VerifiedCaller(principal, Set.of(), BearerToken.of(TOKEN), null), "Stock.count")
+		return this.rule.rejection(new VerifiedCaller(principal, Set.of(), BearerToken.of(TOKEN), null), "Stock.count")
 			.getMessage();
 	}
 

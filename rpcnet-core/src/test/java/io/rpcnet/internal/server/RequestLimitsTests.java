@@ -44,13 +44,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RequestLimitsTests {
 
-	private static final LimitedRSocket.Refusal REFUSAL = (payload, failure) -> WireErrors.encode(failure, "request-1");
+	private static final LimitedRSocket.Rejector REFUSAL = (payload, failure) -> WireErrors.encode(failure,
+			"request-1");
 
 	private final Pending pending = new Pending();
 
 	@Test
 	void whenConnectionHasTooManyThenOneMoreIsRefusedUntilOneEnds() {
-		RSocket connection = new RequestLimits(4, null, new OpenCalls()).connect().limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(4, null, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request("a.B.c")).subscribe();
 		Disposable stream = connection.requestStream(request("a.B.c")).subscribe();
 		connection.requestChannel(Flux.just(request("a.B.c"))).subscribe();
@@ -71,7 +72,7 @@ class RequestLimitsTests {
 
 	@Test
 	void otherConnectionsHaveSlotsOfTheirOwn() {
-		RequestLimits limits = new RequestLimits(1, null, new OpenCalls());
+		RequestLimits limits = new RequestLimits(1, null, new InFlightCalls());
 		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request("a.B.c")).subscribe();
 		assertRefused(connection.requestResponse(request("a.B.c")));
@@ -81,7 +82,7 @@ class RequestLimitsTests {
 
 	@Test
 	void whenAllHaveTooManyThenOneMoreRequestIsRefused() {
-		RequestLimits limits = new RequestLimits(100, 2, new OpenCalls());
+		RequestLimits limits = new RequestLimits(100, 2, new InFlightCalls());
 		limits.connect().limit(this.pending, REFUSAL).requestResponse(request("a.B.c")).subscribe();
 		limits.connect().limit(this.pending, REFUSAL).fireAndForget(request("a.B.c")).subscribe();
 		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
@@ -95,7 +96,7 @@ class RequestLimitsTests {
 
 	@Test
 	void streamsDoNotCountForAllConnections() {
-		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).connect().limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(100, 1, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestStream(request("a.B.c")).subscribe();
 		connection.requestChannel(Flux.just(request("a.B.c"))).subscribe();
 		connection.requestResponse(request("a.B.c")).subscribe();
@@ -106,7 +107,7 @@ class RequestLimitsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "rpcnet.Health.health", "rpcnet.Catalog.services" })
 	void builtInServicesAreAlwaysAnswered(String route) {
-		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).connect().limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(100, 1, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request(route)).subscribe();
 		connection.requestResponse(request("a.B.c")).subscribe();
 		connection.requestResponse(request(route)).subscribe();
@@ -116,7 +117,7 @@ class RequestLimitsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "rpcnet.call", "rpcnetwork.A.b", "A.rpcnet.b", "" })
 	void otherServicesWithSuchANameCount(String route) {
-		RSocket connection = new RequestLimits(100, 1, new OpenCalls()).connect().limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(100, 1, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request(route)).subscribe();
 		assertRefused(connection.requestResponse(request(route)));
 		assertRefused(connection.requestResponse(DefaultPayload.create("data", "no composite metadata")));
@@ -125,7 +126,7 @@ class RequestLimitsTests {
 
 	@Test
 	void whoeverHasAnAnswerMayCallAgain() {
-		RSocket connection = new RequestLimits(1, 1, new OpenCalls()).connect().limit(new RSocket() {
+		RSocket connection = new RequestLimits(1, 1, new InFlightCalls()).connect().limit(new RSocket() {
 
 			@Override
 			public Mono<Payload> requestResponse(Payload payload) {
@@ -140,7 +141,7 @@ class RequestLimitsTests {
 
 	@Test
 	void whenHandlerThrowsThenItsSlotsAreFree() {
-		RSocket connection = new RequestLimits(1, 1, new OpenCalls()).connect().limit(new RSocket() {
+		RSocket connection = new RequestLimits(1, 1, new InFlightCalls()).connect().limit(new RSocket() {
 
 			@Override
 			public Mono<Payload> requestResponse(Payload payload) {
@@ -157,7 +158,7 @@ class RequestLimitsTests {
 	@Tag("whole")
 	void noSlotIsLostOrGivenBackTwiceHoweverCallsEnd() throws Exception {
 		int size = 16;
-		RequestLimits limits = new RequestLimits(size, size, new OpenCalls());
+		RequestLimits limits = new RequestLimits(size, size, new InFlightCalls());
 		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
 		ExecutorService threads = Executors.newFixedThreadPool(8);
 		for (int round = 0; round < 3000; round++) {
@@ -179,7 +180,7 @@ class RequestLimitsTests {
 
 	@Test
 	void callsBeginAndEndBesideStreamsThatStayOpen() {
-		OpenCalls open = new OpenCalls();
+		InFlightCalls open = new InFlightCalls();
 		RSocket connection = new RequestLimits(100, null, open).connect().limit(this.pending, REFUSAL);
 		Flux.range(0, 4).subscribe((call) -> connection.requestResponse(request("a.B.c")).subscribe());
 		Sinks.One<Payload> calls = this.pending.next;
@@ -196,7 +197,7 @@ class RequestLimitsTests {
 	@Test
 	@Tag("whole")
 	void callsThatBeginAtOnceAreAllCounted() throws Exception {
-		OpenCalls open = new OpenCalls();
+		InFlightCalls open = new InFlightCalls();
 		RSocket connection = new RequestLimits(10_000, null, open).connect().limit(this.pending, REFUSAL);
 		ExecutorService threads = Executors.newFixedThreadPool(8);
 		for (int i = 0; i < 8; i++) {

@@ -25,7 +25,7 @@ public final class RevocableTls {
 
 	private final SslProvider provider;
 
-	private final RefusalNotifier record;
+	private final RejectionNotifier record;
 
 	private final RevokedCertificates revoked;
 
@@ -56,10 +56,10 @@ public final class RevocableTls {
 	 * @throws IOException if the file cannot be written
 	 * @throws GeneralSecurityException if the library cannot use the bundle
 	 */
-	public RevocableTls(SslBundle bundle, SslProvider provider, Path folder, List<RefusedPeerListener> listeners)
+	public RevocableTls(SslBundle bundle, SslProvider provider, Path folder, List<RejectedPeerListener> listeners)
 			throws IOException, GeneralSecurityException {
 		this.provider = provider;
-		this.record = new RefusalNotifier(() -> listeners);
+		this.record = new RejectionNotifier(() -> listeners);
 		this.file = Files.createTempFile(folder, "revoked", "");
 		this.revoked = new RevokedCertificates(List.of(this.file.toUri().toString()), new DefaultResourceLoader());
 		this.context = open(bundle);
@@ -67,7 +67,7 @@ public final class RevocableTls {
 
 	private TlsContext open(SslBundle bundle) throws IOException, GeneralSecurityException {
 		TlsMaterial material = TlsMaterial.of(bundle)
-			.refusing(this.revoked)
+			.rejecting(this.revoked)
 			.checking((chain) -> this.checked.accept(chain[0]));
 		return TlsContext.of(material, ClientAuth.REQUIRE, this.record, this.provider);
 	}

@@ -29,7 +29,7 @@ public final class TestTls {
 	public static TlsContext of(SslBundle bundle, ClientAuth clientAuth, SslProvider provider, String... identities) {
 		try {
 			PeerIdentities peers = new PeerIdentities("test.peer-identities", List.of(identities));
-			return TlsContext.of(peers.restrict(TlsMaterial.of(bundle)), clientAuth, RefusalNotifier.NONE, provider);
+			return TlsContext.of(peers.restrict(TlsMaterial.of(bundle)), clientAuth, RejectionNotifier.NONE, provider);
 		}
 		catch (GeneralSecurityException | SSLException ex) {
 			throw new IllegalStateException(ex);

@@ -16,7 +16,7 @@ class TlsConnectionsTests {
 	@Test
 	void trustManagerMayNameNoAuthorities() {
 		X509TrustManager trusting = new Trusting();
-		TlsConnections connections = new TlsConnections(() -> trusting, RefusalNotifier.NONE);
+		TlsConnections connections = new TlsConnections(() -> trusting, RejectionNotifier.NONE);
 		assertThatNoException().isThrownBy(() -> connections.rememberAuthorities(trusting));
 	}
 

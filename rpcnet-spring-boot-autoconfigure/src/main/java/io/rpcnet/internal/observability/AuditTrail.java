@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.Lifecycle;
 
 import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.security.RefusedCall;
-import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.security.RejectedCall;
+import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.tls.CertificateNames;
-import io.rpcnet.internal.tls.RefusedPeerListener;
+import io.rpcnet.internal.tls.RejectedPeerListener;
 
 /**
  * Records refused calls, peers and actions, and the actions of operators. Writes them to
@@ -30,7 +30,7 @@ import io.rpcnet.internal.tls.RefusedPeerListener;
  * Implements {@link Lifecycle} without a phase, so that it stops after the servers and
  * before the beans that store events are destroyed.
  */
-public final class AuditTrail implements RefusedCallListener, RefusedPeerListener, Lifecycle, AutoCloseable {
+public final class AuditTrail implements RejectedCallListener, RejectedPeerListener, Lifecycle, AutoCloseable {
 
 	static final String LOGGER = "io.rpcnet.audit";
 
@@ -68,11 +68,11 @@ public final class AuditTrail implements RefusedCallListener, RefusedPeerListene
 	}
 
 	@Override
-	public void refused(RefusedCall call) {
+	public void rejected(RejectedCall call) {
 		this.calls.add((others) -> record(call, others));
 	}
 
-	private void record(RefusedCall call, int others) {
+	private void record(RejectedCall call, int others) {
 		String name = name(call.caller());
 		String certificate = (call.certificate() != null) ? nameOf(call.certificate()) : null;
 		logger.info("{} a call to '{}' by {}{}: {}{}",
@@ -91,7 +91,7 @@ public final class AuditTrail implements RefusedCallListener, RefusedPeerListene
 	}
 
 	@Override
-	public void refused(X509Certificate certificate, SocketAddress address, String reason) {
+	public void rejected(X509Certificate certificate, SocketAddress address, String reason) {
 		this.peers.add((others) -> record(certificate, address, reason, others));
 	}
 
@@ -116,7 +116,7 @@ public final class AuditTrail implements RefusedCallListener, RefusedPeerListene
 	 * @param action the requested action
 	 * @param reason why it was refused
 	 */
-	public void refused(@Nullable Principal who, @Nullable SocketAddress address, String action, String reason) {
+	public void rejected(@Nullable Principal who, @Nullable SocketAddress address, String action, String reason) {
 		this.actions.add((others) -> record(name(who), address, action, reason, others));
 	}
 

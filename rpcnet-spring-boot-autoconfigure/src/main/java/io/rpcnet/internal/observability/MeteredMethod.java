@@ -183,7 +183,7 @@ final class MeteredMethod implements MethodMonitor {
 	}
 
 	@Override
-	public void refused(MonitoredCall call, RpcStatus failure) {
+	public void rejected(MonitoredCall call, RpcStatus failure) {
 		failures(failure).count();
 	}
 

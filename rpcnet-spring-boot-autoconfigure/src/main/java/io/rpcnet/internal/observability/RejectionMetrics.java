@@ -5,18 +5,18 @@ import java.util.Locale;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 
-import io.rpcnet.internal.security.RefusedCall;
-import io.rpcnet.internal.security.RefusedCallListener;
+import io.rpcnet.internal.security.RejectedCall;
+import io.rpcnet.internal.security.RejectedCallListener;
 
 /**
  * Counts calls that were refused, or would have been if rules were enforced.
  *
  * @param registry the registry for the meter
  */
-public record RejectionMetrics(MeterRegistry registry) implements RefusedCallListener {
+public record RejectionMetrics(MeterRegistry registry) implements RejectedCallListener {
 
 	@Override
-	public void refused(RefusedCall call) {
+	public void rejected(RejectedCall call) {
 		int dot = call.route().lastIndexOf('.');
 		Counter.builder("rpc.refusals")
 			.description("Calls that the caller is not authorized to make")

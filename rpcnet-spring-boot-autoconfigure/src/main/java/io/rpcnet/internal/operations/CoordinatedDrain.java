@@ -132,7 +132,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 	private void takeCalls() {
 		if (this.run != null) {
 			this.run = null;
-			this.node.calls().takeNew();
+			this.node.calls().acceptNew();
 			// Not only on the drain's thread, which the application's listeners may delay
 			this.node.notices().end();
 			this.executor.execute(this.node::retract);
@@ -214,7 +214,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 		// This wait counts towards the time limits, so that a drain takes no longer
 		private void awaitReceipts(BooleanSupplier received) {
 			if (received.getAsBoolean() || isLate(CoordinatedDrain.this.times.drainTimeout()) || !isCurrent()) {
-				refuseNew();
+				rejectNew();
 			}
 			else {
 				CoordinatedDrain.this.executor.schedule(() -> awaitReceipts(received), CHECK_INTERVAL.toMillis(),
@@ -227,12 +227,12 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 			return most.minusNanos(System.nanoTime() - this.begun);
 		}
 
-		private void refuseNew() {
+		private void rejectNew() {
 			synchronized (CoordinatedDrain.this) {
 				if (CoordinatedDrain.this.run != this) {
 					return;
 				}
-				CoordinatedDrain.this.node.calls().refuseNew();
+				CoordinatedDrain.this.node.calls().rejectNew();
 			}
 			look();
 		}

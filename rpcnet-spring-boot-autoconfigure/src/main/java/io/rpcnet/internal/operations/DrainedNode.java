@@ -13,7 +13,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.connection.DrainNotices;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.transport.RpcServer;
 
@@ -26,8 +26,8 @@ import io.rpcnet.transport.RpcServer;
  * @param calls the running calls
  * @param readiness receives whether the application accepts traffic
  */
-public record DrainedNode(@Nullable OwnNode member, @Nullable RpcServer server, DrainNotices notices, OpenCalls calls,
-		Consumer<Boolean> readiness) {
+public record DrainedNode(@Nullable OwnNode member, @Nullable RpcServer server, DrainNotices notices,
+		InFlightCalls calls, Consumer<Boolean> readiness) {
 
 	/**
 	 * The time for clients to send the calls for which they have already chosen this

@@ -117,7 +117,7 @@ public record NodeControl(@Nullable RpcDrain drain, @Nullable RpcCertificates ce
 	 */
 	void refuse(String action, Requester who, String reason) {
 		if (this.audit != null) {
-			this.audit.refused(who.user(), who.address(), action, reason);
+			this.audit.rejected(who.user(), who.address(), action, reason);
 		}
 	}
 

@@ -40,7 +40,7 @@ import io.rpcnet.internal.operations.NodeViews.Unreachable;
 import io.rpcnet.internal.operations.NodeViews.Worker;
 import io.rpcnet.internal.operations.NodeViews.Workers;
 import io.rpcnet.internal.server.Callers;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.service.RpcServices;
@@ -73,7 +73,7 @@ import io.rpcnet.transport.RpcServer;
  */
 public record NodeReport(Environment environment, Instant started, NodeProperties properties,
 		@Nullable ClusterMembership membership, Reachability reachability, FailedWorkers failedWorkers,
-		String namespace, @Nullable RpcServer server, @Nullable RpcServices exported, @Nullable OpenCalls openCalls,
+		String namespace, @Nullable RpcServer server, @Nullable RpcServices exported, @Nullable InFlightCalls openCalls,
 		@Nullable RpcDrain drain, Supplier<List<ChainCertificate>> usedCertificates,
 		Supplier<List<RpcCertificates.Update>> updates, IntSupplier openConnections,
 		Supplier<List<ClientConnections.Connection>> connections, @Nullable CountedCalls counted,
@@ -193,7 +193,7 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 	}
 
 	private InFlight inFlight() {
-		OpenCalls open = this.openCalls;
+		InFlightCalls open = this.openCalls;
 		return new InFlight((open != null) ? open.requests() : 0, (open != null) ? open.streams() : 0,
 				this.connections.get().stream().mapToInt(ClientConnections.Connection::inFlight).sum());
 	}

@@ -52,7 +52,7 @@ public enum OperatorRule {
 			throw new RpcException(RpcStatus.PERMISSION_DENIED, "This node cannot identify callers. Add "
 					+ "org.springframework.security:spring-security-oauth2-jose to its " + "dependencies.");
 		}
-		RpcException refusal = this.rule.refusal(caller, route);
+		RpcException refusal = this.rule.rejection(caller, route);
 		if (refusal != null) {
 			throw refusal;
 		}

@@ -34,7 +34,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.client.RpcClientFactory;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 
@@ -125,7 +125,7 @@ abstract class AbstractCallEndingsTests {
 		calls.forEach((call) -> trigger(call, ending));
 		await(() -> assertThat(calls)
 			.allSatisfy((call) -> assertThat(call.outcomes).as("%s", call.style).isNotEmpty()));
-		OpenCalls open = this.worker.getBean(OpenCalls.class);
+		InFlightCalls open = this.worker.getBean(InFlightCalls.class);
 		await(() -> assertThat(open.requests() + open.streams()).isZero());
 		assertAsyncMethodKeepsItsSlot(calls.get(Style.ASYNC.ordinal()));
 		calls.forEach((call) -> call.run.lastStep.complete(() -> "late"));
@@ -163,7 +163,8 @@ abstract class AbstractCallEndingsTests {
 
 	private void assertAsyncMethodKeepsItsSlot(Call call) {
 		if (!call.run.lastStep.isDone()) {
-			assertThat(this.worker.getBean(OpenCalls.class).cancelledHandlers()).containsKey("endings.Handlers.async");
+			assertThat(this.worker.getBean(InFlightCalls.class).cancelledHandlers())
+				.containsKey("endings.Handlers.async");
 		}
 	}
 

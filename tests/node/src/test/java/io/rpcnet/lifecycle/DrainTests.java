@@ -33,7 +33,7 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -92,8 +92,8 @@ class DrainTests {
 		}
 		this.drainOfOne.resume();
 		this.drainOfTwo.resume();
-		calls(this.one).takeNew();
-		calls(this.two).takeNew();
+		calls(this.one).acceptNew();
+		calls(this.two).acceptNew();
 		this.workOfOne.forget();
 		this.workOfTwo.forget();
 	}
@@ -153,7 +153,7 @@ class DrainTests {
 
 	@Test
 	void whenRequestComesTooLateThenItIsAnsweredElsewhere() {
-		calls(this.one).refuseNew();
+		calls(this.one).rejectNew();
 		assertThat(namesOf(CALLS)).containsExactly("two");
 		for (int i = 0; i < CALLS; i++) {
 			assertThat(this.work.nameIdempotently().block(SOON)).isEqualTo("two");
@@ -165,7 +165,7 @@ class DrainTests {
 	@Test
 	@Tag("whole")
 	void whenStreamIsSentElsewhereThenWhatWasAskedForIsAskedForAgain() {
-		calls(this.one).refuseNew();
+		calls(this.one).rejectNew();
 		for (int i = 0; i < CALLS; i++) {
 			StepVerifier.create(this.work.names(), 1)
 				.expectNext("two")
@@ -179,7 +179,7 @@ class DrainTests {
 	@Test
 	@Tag("whole")
 	void whenChannelIsSentElsewhereThenNothingOfItIsLost() {
-		calls(this.one).refuseNew();
+		calls(this.one).rejectNew();
 		AtomicInteger subscriptions = new AtomicInteger();
 		Flux<String> items = Flux.just("a", "b", "c").doOnSubscribe((subscription) -> subscriptions.incrementAndGet());
 		for (int i = 0; i < CALLS; i++) {
@@ -199,7 +199,7 @@ class DrainTests {
 	@Test
 	@Tag("whole")
 	void whenChannelIsSentElsewhereThenItsEndAndItsBuffersGoAlong() {
-		calls(this.one).refuseNew();
+		calls(this.one).rejectNew();
 		for (int i = 0; i < CALLS; i++) {
 			StepVerifier.create(this.work.echo(Flux.empty())).expectComplete().verify(SOON);
 			StepVerifier.create(this.work.echo(Flux.just("a").delayElements(Duration.ofMillis(1))))
@@ -221,8 +221,8 @@ class DrainTests {
 	@Test
 	@Tag("whole")
 	void whenAllRefuseAChannelThenTheCallersStreamIsCancelled() {
-		calls(this.one).refuseNew();
-		calls(this.two).refuseNew();
+		calls(this.one).rejectNew();
+		calls(this.two).rejectNew();
 		AtomicInteger cancelled = new AtomicInteger();
 		Flux<String> items = Flux.just("a").concatWith(Flux.never()).doOnCancel(cancelled::incrementAndGet);
 		assertThat(failure(this.work.echo(items).last().toFuture()))
@@ -233,8 +233,8 @@ class DrainTests {
 	@Test
 	@Tag("whole")
 	void whenAllRefuseThenCallIsUnavailable() {
-		calls(this.one).refuseNew();
-		calls(this.two).refuseNew();
+		calls(this.one).rejectNew();
+		calls(this.two).rejectNew();
 		assertThat(failure(this.work.name().toFuture())).satisfies((ex) -> {
 			assertThat(((RpcException) ex).status()).isEqualTo(RpcStatus.UNAVAILABLE);
 			assertThat(((RpcException) ex).isRetryable()).isTrue();
@@ -252,8 +252,8 @@ class DrainTests {
 	@Test
 	@Tag("whole")
 	void whenOnewayCallComesTooLateThenItIsExecuted() {
-		calls(this.one).refuseNew();
-		calls(this.two).refuseNew();
+		calls(this.one).rejectNew();
+		calls(this.two).rejectNew();
 		this.work.touch().block(SOON);
 		Awaitility.await().atMost(SOON).until(() -> this.workOfOne.touched.get() + this.workOfTwo.touched.get() == 1);
 	}
@@ -344,8 +344,8 @@ class DrainTests {
 		Awaitility.await().atMost(SOON).until(() -> this.drainOfOne.state() == RpcDrain.State.DRAINED);
 	}
 
-	private static OpenCalls calls(ConfigurableApplicationContext worker) {
-		return worker.getBean(OpenCalls.class);
+	private static InFlightCalls calls(ConfigurableApplicationContext worker) {
+		return worker.getBean(InFlightCalls.class);
 	}
 
 	private List<CompletableFuture<String>> hang(int calls) {

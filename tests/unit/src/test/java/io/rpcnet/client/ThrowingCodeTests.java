@@ -37,7 +37,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.service.RpcExceptionMapper;
 import io.rpcnet.service.RpcServerInterceptor;
 
@@ -80,7 +80,7 @@ class ThrowingCodeTests {
 	private static Side start(NodesExtension nodes, Class<?> server, Class<?> client) {
 		ConfigurableApplicationContext running = nodes.start(server, "--rpcnet.server.max-concurrent-requests=2");
 		nodes.join("one", running, Map.of(), "thrown.Remote");
-		return new Side(nodes.start(client).getBean(Remote.class), running.getBean(OpenCalls.class));
+		return new Side(nodes.start(client).getBean(Remote.class), running.getBean(InFlightCalls.class));
 	}
 
 	@BeforeEach
@@ -225,7 +225,7 @@ class ThrowingCodeTests {
 		}
 	}
 
-	record Side(Remote remote, OpenCalls open) {
+	record Side(Remote remote, InFlightCalls open) {
 
 	}
 

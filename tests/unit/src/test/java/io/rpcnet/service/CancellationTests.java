@@ -34,7 +34,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 
@@ -288,12 +288,12 @@ class CancellationTests {
 
 	/** A bank and its caller. */
 	private record Setup(ConfigurableApplicationContext server, Bank.Accounts accounts, Bank.Gate gate,
-			OpenCalls calls) {
+			InFlightCalls calls) {
 
 		static Setup start(NodesExtension nodes, String... arguments) {
 			ConfigurableApplicationContext server = nodes.start(Bank.class, arguments);
 			return new Setup(server, client(nodes, server.getBean(RpcServer.class).advertisedAddress()),
-					server.getBean(Bank.Gate.class), server.getBean(OpenCalls.class));
+					server.getBean(Bank.Gate.class), server.getBean(InFlightCalls.class));
 		}
 
 		static Bank.Accounts client(NodesExtension nodes, String address) {

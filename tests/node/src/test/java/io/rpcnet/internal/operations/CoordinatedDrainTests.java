@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.connection.DrainNotices;
-import io.rpcnet.internal.server.OpenCalls;
+import io.rpcnet.internal.server.InFlightCalls;
 import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
@@ -58,7 +58,7 @@ class CoordinatedDrainTests {
 
 		};
 		return new CoordinatedDrain(
-				new DrainedNode(node, new Server(), new DrainNotices(), new OpenCalls(), (ready) -> {
+				new DrainedNode(node, new Server(), new DrainNotices(), new InFlightCalls(), (ready) -> {
 					this.told.add(ready ? "ready" : "not ready");
 					this.ready.set(ready);
 				}), new LifecycleProperties(Duration.ofSeconds(1), Duration.ofSeconds(1)), Duration.ofSeconds(30));

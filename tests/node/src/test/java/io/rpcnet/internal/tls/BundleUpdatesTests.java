@@ -273,12 +273,12 @@ class BundleUpdatesTests {
 
 	}
 
-	static final class Refusals implements RefusedPeerListener {
+	static final class Refusals implements RejectedPeerListener {
 
 		private final List<String> told = new CopyOnWriteArrayList<>();
 
 		@Override
-		public void refused(X509Certificate certificate, SocketAddress address, String reason) {
+		public void rejected(X509Certificate certificate, SocketAddress address, String reason) {
 			this.told.add(reason);
 		}
 

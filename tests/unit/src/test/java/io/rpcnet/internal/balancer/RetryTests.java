@@ -344,7 +344,7 @@ class RetryTests {
 		}
 
 		@Override
-		public void refused(MonitoredCall call, RpcStatus failure) {
+		public void rejected(MonitoredCall call, RpcStatus failure) {
 		}
 
 	}

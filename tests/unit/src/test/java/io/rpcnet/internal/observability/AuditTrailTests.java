@@ -27,9 +27,9 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.audit.AuditTrailAutoConfiguration;
-import io.rpcnet.internal.security.RefusedCall;
-import io.rpcnet.internal.security.RefusedCallListener;
-import io.rpcnet.internal.tls.RefusedPeerListener;
+import io.rpcnet.internal.security.RejectedCall;
+import io.rpcnet.internal.security.RejectedCallListener;
+import io.rpcnet.internal.tls.RejectedPeerListener;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
@@ -55,13 +55,14 @@ class AuditTrailTests {
 				"rpcnet.server.ssl.enabled=false")
 		.withBean(Events.class, () -> this.events);
 
-	private static RefusedCall call(String reason) {
-		return new RefusedCall("shop.Ledger.rule", null, certificate, address, RpcStatus.UNAUTHENTICATED, reason, true);
+	private static RejectedCall call(String reason) {
+		return new RejectedCall("shop.Ledger.rule", null, certificate, address, RpcStatus.UNAUTHENTICATED, reason,
+				true);
 	}
 
 	@Test
 	void whenATokenIsBadThenTheEventNamesTheCertificate() {
-		this.contextRunner.run((context) -> context.getBean(RefusedCallListener.class).refused(call("expired")));
+		this.contextRunner.run((context) -> context.getBean(RejectedCallListener.class).rejected(call("expired")));
 		assertThat(this.events.all).singleElement().satisfies((event) -> {
 			assertThat(event.getType()).isEqualTo("RPC_CALL_REFUSED");
 			assertThat(event.getPrincipal()).isEmpty();
@@ -73,8 +74,8 @@ class AuditTrailTests {
 
 	@Test
 	void whenAPeerIsRefusedThenTheEventNamesItsCertificate() {
-		this.contextRunner.run(
-				(context) -> context.getBean(RefusedPeerListener.class).refused(certificate, address, "it is revoked"));
+		this.contextRunner.run((context) -> context.getBean(RejectedPeerListener.class)
+			.rejected(certificate, address, "it is revoked"));
 		assertThat(this.events.all).singleElement().satisfies((event) -> {
 			assertThat(event.getType()).isEqualTo("RPC_PEER_REFUSED");
 			assertThat(event.getPrincipal()).isEqualTo("till.shop.example.com");
@@ -87,8 +88,8 @@ class AuditTrailTests {
 	@Test
 	void whenManyAreRefusedThenEachIsCountedInTheEnd() {
 		this.contextRunner.run((context) -> {
-			RefusedCallListener trail = context.getBean(RefusedCallListener.class);
-			IntStream.range(0, 500).forEach((i) -> trail.refused(call("expired")));
+			RejectedCallListener trail = context.getBean(RejectedCallListener.class);
+			IntStream.range(0, 500).forEach((i) -> trail.rejected(call("expired")));
 		});
 		assertThat(this.events.all).hasSizeBetween(11, 100);
 		assertThat(this.events.all.stream().mapToInt((event) -> 1 + (int) event.getData().get("others")).sum())
@@ -99,7 +100,7 @@ class AuditTrailTests {
 	void whenTheApplicationStopsThenItWaitsForQueuedEvents() {
 		Thread stopping = Thread.currentThread();
 		this.events.before = () -> Awaitility.await().until(() -> stopping.getState() == Thread.State.TIMED_WAITING);
-		this.contextRunner.run((context) -> context.getBean(RefusedCallListener.class).refused(call("expired")));
+		this.contextRunner.run((context) -> context.getBean(RejectedCallListener.class).rejected(call("expired")));
 		assertThat(this.events.all).hasSize(1);
 		assertThat(this.events.failed).isZero();
 	}
@@ -123,8 +124,8 @@ class AuditTrailTests {
 
 	@Test
 	void textOfOthersIsPrintableInTheLogAndBoundedInEvents(CapturedOutput output) {
-		this.contextRunner.run(
-				(context) -> context.getBean(RefusedCallListener.class).refused(call("bad\nINFO " + "x".repeat(5000))));
+		this.contextRunner.run((context) -> context.getBean(RejectedCallListener.class)
+			.rejected(call("bad\nINFO " + "x".repeat(5000))));
 		assertThat(output).contains("bad\\nINFO xxx").doesNotContain("x".repeat(1001));
 		assertThat(this.events.all.get(0).getData().get("reason")).asString()
 			.startsWith("bad\nINFO xxx")

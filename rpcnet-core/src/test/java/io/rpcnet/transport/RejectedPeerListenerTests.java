@@ -31,9 +31,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests for {@code RefusedPeerListener}: which peers are reported.
+ * Tests for {@code RejectedPeerListener}: which peers are reported.
  */
-class RefusedPeerListenerTests {
+class RejectedPeerListenerTests {
 
 	private static final TestCertificates authority = new TestCertificates();
 

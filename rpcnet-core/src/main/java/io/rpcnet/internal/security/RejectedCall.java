@@ -19,7 +19,7 @@ import io.rpcnet.RpcStatus;
  * @param reason why it was refused, without any text from the application's code
  * @param enforced false if the call went on, because rules are not enforced
  */
-public record RefusedCall(String route, @Nullable Principal caller, @Nullable X509Certificate certificate,
+public record RejectedCall(String route, @Nullable Principal caller, @Nullable X509Certificate certificate,
 		SocketAddress peer, RpcStatus status, String reason, boolean enforced) {
 
 }

@@ -17,9 +17,9 @@ import org.springframework.boot.convert.DurationStyle;
  * Warns of durations without a unit that were probably meant in seconds. Boot reads them
  * as milliseconds.
  */
-public final class BareTimesBindHandler extends AbstractBindHandler {
+public final class UnitlessDurationBindHandler extends AbstractBindHandler {
 
-	private static final Logger logger = LoggerFactory.getLogger(BareTimesBindHandler.class);
+	private static final Logger logger = LoggerFactory.getLogger(UnitlessDurationBindHandler.class);
 
 	/** Shorter durations without a unit are taken for a mistake. */
 	private static final Duration SHORT = Duration.ofMillis(100);
@@ -32,7 +32,7 @@ public final class BareTimesBindHandler extends AbstractBindHandler {
 
 	private final RawPropertyText texts;
 
-	public BareTimesBindHandler(BindHandler parent, RawPropertyText texts) {
+	public UnitlessDurationBindHandler(BindHandler parent, RawPropertyText texts) {
 		super(parent);
 		this.texts = texts;
 	}

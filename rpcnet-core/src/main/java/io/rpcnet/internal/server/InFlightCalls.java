@@ -14,7 +14,7 @@ import io.rpcnet.RpcException;
 /**
  * The open calls of all connections, and whether new ones are accepted. Thread-safe.
  */
-public final class OpenCalls {
+public final class InFlightCalls {
 
 	private final AtomicInteger finished = new AtomicInteger();
 
@@ -27,7 +27,7 @@ public final class OpenCalls {
 
 	private volatile boolean draining;
 
-	private volatile boolean refusing;
+	private volatile boolean rejecting;
 
 	/**
 	 * Return how many requests with at most one response are open, including those to
@@ -84,28 +84,28 @@ public final class OpenCalls {
 	 * still handled, because their callers would not learn of a refusal. Open calls go
 	 * on.
 	 */
-	public void refuseNew() {
-		this.refusing = true;
+	public void rejectNew() {
+		this.rejecting = true;
 	}
 
 	/**
 	 * Accept new calls again, and stop counting those that end.
 	 */
-	public void takeNew() {
-		this.refusing = false;
+	public void acceptNew() {
+		this.rejecting = false;
 		this.draining = false;
 	}
 
 	/**
 	 * Return whether the node drains, even if it still accepts new calls.
-	 * @return true between {@link #drain()} and {@link #takeNew()}
+	 * @return true between {@link #drain()} and {@link #acceptNew()}
 	 */
 	public boolean isDraining() {
 		return this.draining;
 	}
 
-	boolean isRefusing() {
-		return this.refusing;
+	boolean isRejecting() {
+		return this.rejecting;
 	}
 
 	/**

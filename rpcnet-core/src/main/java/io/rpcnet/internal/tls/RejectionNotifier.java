@@ -21,12 +21,12 @@ import reactor.core.scheduler.Schedulers;
  * reported once an hour for each host, and only for a few hosts: certificates are public,
  * and anybody can send one, although only its owner can complete the handshake.
  */
-final class RefusalNotifier {
+final class RejectionNotifier {
 
 	/** Has no listeners. */
-	static final RefusalNotifier NONE = new RefusalNotifier(List::of);
+	static final RejectionNotifier NONE = new RejectionNotifier(List::of);
 
-	private static final Logger logger = LoggerFactory.getLogger(RefusedPeerListener.class);
+	private static final Logger logger = LoggerFactory.getLogger(RejectedPeerListener.class);
 
 	private static final long PERIOD = Duration.ofHours(1).toNanos();
 
@@ -34,7 +34,7 @@ final class RefusalNotifier {
 
 	private static final int MOST_HOSTS = 10;
 
-	private final Supplier<List<RefusedPeerListener>> listeners;
+	private final Supplier<List<RejectedPeerListener>> listeners;
 
 	private final Map<X509Certificate, Set<String>> told = new HashMap<>();
 
@@ -47,7 +47,7 @@ final class RefusalNotifier {
 	 * @param listeners returns the listeners; first called at the first refusal, on a
 	 * thread that may block
 	 */
-	RefusalNotifier(Supplier<List<RefusedPeerListener>> listeners) {
+	RejectionNotifier(Supplier<List<RejectedPeerListener>> listeners) {
 		this.listeners = listeners;
 	}
 
@@ -87,9 +87,9 @@ final class RefusalNotifier {
 
 	private void tell(X509Certificate certificate, SocketAddress address, String reason) {
 		try {
-			List<RefusedPeerListener> found = this.listeners.get();
+			List<RejectedPeerListener> found = this.listeners.get();
 			this.noListeners = found.isEmpty();
-			found.forEach((listener) -> listener.refused(certificate, address, reason));
+			found.forEach((listener) -> listener.rejected(certificate, address, reason));
 		}
 		catch (RuntimeException ex) {
 			logger.warn("A rejected certificate could not be recorded", ex);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * authority. The JDK reports an expired certificate before it checks the signature, so
  * the signature is checked here.
  */
-final class RefusalReasonFinder {
+final class RejectionReasonFinder {
 
 	private static final String REVOKED = "the certificate is revoked";
 
@@ -33,18 +33,18 @@ final class RefusalReasonFinder {
 
 	private static final String NO_MORE = "the certificate is no longer trusted";
 
-	private RefusalReasonFinder() {
+	private RejectionReasonFinder() {
 	}
 
 	/**
 	 * Return the reason for a peer that was accepted before, without text of its
 	 * certificate.
 	 */
-	static String of(CertificateException refusal) {
-		if (isRevoked(refusal)) {
+	static String of(CertificateException rejection) {
+		if (isRevoked(rejection)) {
 			return REVOKED;
 		}
-		return TlsFailures.hasCause(refusal, CertificateExpiredException.class) ? EXPIRED : NO_MORE;
+		return TlsFailures.hasCause(rejection, CertificateExpiredException.class) ? EXPIRED : NO_MORE;
 	}
 
 	/**
@@ -54,23 +54,23 @@ final class RefusalReasonFinder {
 	 * @param former the authorities that were trusted before
 	 * @return the reason, or null for a peer that would never have been accepted
 	 */
-	static @Nullable String of(X509Certificate[] chain, CertificateException refusal,
+	static @Nullable String of(X509Certificate[] chain, CertificateException rejection,
 			Collection<X509Certificate> current, Collection<X509Certificate> former) {
-		if (refusal instanceof RevokedCertificateException) {
+		if (rejection instanceof RevokedCertificateException) {
 			// The signature was checked before the list of revoked certificates
 			return REVOKED;
 		}
 		Date end = Arrays.stream(chain).map(X509Certificate::getNotAfter).min(Date::compareTo).orElseThrow();
-		boolean revoked = isRevoked(refusal);
+		boolean revoked = isRevoked(rejection);
 		if ((revoked || end.before(new Date())) && areSignedBy(current, chain, end)) {
 			return revoked ? REVOKED : EXPIRED;
 		}
 		return areSignedBy(former, chain, end) ? NO_MORE : null;
 	}
 
-	private static boolean isRevoked(CertificateException refusal) {
-		return refusal instanceof RevokedCertificateException
-				|| TlsFailures.hasCause(refusal, CertificateRevokedException.class);
+	private static boolean isRevoked(CertificateException rejection) {
+		return rejection instanceof RevokedCertificateException
+				|| TlsFailures.hasCause(rejection, CertificateRevokedException.class);
 	}
 
 	private static boolean areSignedBy(Collection<X509Certificate> authorities, X509Certificate[] chain, Date date) {

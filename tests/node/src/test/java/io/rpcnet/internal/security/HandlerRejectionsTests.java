@@ -46,9 +46,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * are told.
  */
 @Tag("whole")
-class HandlerRefusalsTests {
+class HandlerRejectionsTests {
 
-	private static final List<RefusedCall> refused = new CopyOnWriteArrayList<>();
+	private static final List<RejectedCall> refused = new CopyOnWriteArrayList<>();
 
 	private static TestIssuer issuer;
 
@@ -102,10 +102,10 @@ class HandlerRefusalsTests {
 	@Test
 	void whenAStreamIsRefusedMidwayOrNobodyWaitsThenItIsTold() {
 		assertThat(caller.stream("refusing.Shop.stream", null, "")).containsExactly("1", "PERMISSION_DENIED");
-		assertThat(refused).extracting(RefusedCall::route).containsExactly("refusing.Shop.stream");
+		assertThat(refused).extracting(RejectedCall::route).containsExactly("refusing.Shop.stream");
 		caller.tell("refusing.Shop.oneway", null, "");
 		Awaitility.await()
-			.untilAsserted(() -> assertThat(refused).extracting(RefusedCall::route).contains("refusing.Shop.oneway"));
+			.untilAsserted(() -> assertThat(refused).extracting(RejectedCall::route).contains("refusing.Shop.oneway"));
 	}
 
 	@Test
@@ -256,7 +256,7 @@ class HandlerRefusalsTests {
 	static class ShopApplication {
 
 		@Bean
-		RefusedCallListener refusals() {
+		RejectedCallListener refusals() {
 			return refused::add;
 		}
 

@@ -8,7 +8,7 @@ import java.security.cert.X509Certificate;
  * not trusted any more.
  */
 @FunctionalInterface
-public interface RefusedPeerListener {
+public interface RejectedPeerListener {
 
 	/**
 	 * Record that a peer was refused. Called once an hour for each certificate and host,
@@ -18,6 +18,6 @@ public interface RefusedPeerListener {
 	 * @param address the peer's address
 	 * @param reason the reason, without text of the certificate
 	 */
-	void refused(X509Certificate certificate, SocketAddress address, String reason);
+	void rejected(X509Certificate certificate, SocketAddress address, String reason);
 
 }
