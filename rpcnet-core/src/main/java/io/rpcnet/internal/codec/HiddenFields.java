@@ -23,7 +23,6 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectWriter;
-import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
@@ -35,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
+import io.rpcnet.internal.codec.PayloadModule.SerializerListener;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
@@ -96,17 +96,16 @@ final class HiddenFields {
 	/** Return a writer that reports the classes that it is the first to write. */
 	ObjectWriter observe(ObjectWriter writer, PayloadNames names) {
 		boolean observed = names.isSent() && !names.isBuiltIn() && this.application != ApplicationJackson.NONE;
-		return observed ? writer.withAttribute(Observer.class, new Observer(this, names.route())) : writer;
+		SerializerListener listener = (type) -> report(names.route(), type);
+		return observed ? writer.withAttribute(SerializerListener.class, listener) : writer;
 	}
 
-	/** Report a class if Jackson creates its serializer for an observed writer. */
-	static void report(SerializationConfig config, JavaType type) {
-		if (config.getAttributes().getAttribute(Observer.class) instanceof Observer observer
-				&& !Contract.isOfFramework(type.getRawClass())) {
-			observer.fields.waiting.add(new Payload(observer.route, type, null, false));
-			ObjectMapper rpc = observer.fields.checked;
+	private void report(String route, JavaType type) {
+		if (!Contract.isOfFramework(type.getRawClass())) {
+			this.waiting.add(new Payload(route, type, null, false));
+			ObjectMapper rpc = this.checked;
 			if (rpc != null) {
-				CompletableFuture.runAsync(() -> observer.fields.check(rpc));
+				CompletableFuture.runAsync(() -> check(rpc));
 			}
 		}
 	}
@@ -215,9 +214,6 @@ final class HiddenFields {
 	}
 
 	private record Payload(String route, Type type, @Nullable Class<?> view, boolean input) {
-	}
-
-	private record Observer(HiddenFields fields, String route) {
 	}
 
 	private static final class Collector extends JsonObjectFormatVisitor.Base {

@@ -64,7 +64,7 @@ enum LegacyTime {
 		@Override
 		String write(Object value) {
 			if (((Date) value).getTime() % 1000 != 0 && this.warned.compareAndSet(false, true)) {
-				LostContent.warn(Time.class, "milliseconds", "only whole seconds are sent", "Use LocalTime instead");
+				LostProperties.warn(Time.class, "milliseconds", "only whole seconds are sent", "Use LocalTime instead");
 			}
 			return value.toString();
 		}

@@ -66,10 +66,6 @@ final class LostContent {
 		this.mapper = mapper;
 	}
 
-	static void warn(Class<?> type, String property, String reason, String action) {
-		logger.warn("Values of {} arrive without '{}', because {}. {}", type.getName(), property, reason, action);
-	}
-
 	/**
 	 * Remember types to check.
 	 * @param types the types of payloads, and those inside them
@@ -148,7 +144,7 @@ final class LostContent {
 		Field field = FieldNames.ofProperty(owner, property.getName());
 		if ((property.getAnnotation(JsonProperty.class) != null || (ignored != null && ignored.allowSetters()))
 				&& field != null && isHidden(owner, property, field)) {
-			warn(owner.getBeanClass(), property.getName(),
+			LostProperties.warn(owner.getBeanClass(), property.getName(),
 					"it is write-only, so the client of '%s' does not send it".formatted(names.route()),
 					"Use a separate type for the argument, in which the property is not hidden");
 		}
@@ -160,7 +156,8 @@ final class LostContent {
 			Arrays.stream(owner.getDeclaredFields())
 				.filter((field) -> !field.isSynthetic() && field.getAnnotations().length == 0
 						&& (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-				.forEach((field) -> warn(type, field.getName(), "only the elements of a collection or map are sent",
+				.forEach((field) -> LostProperties.warn(type, field.getName(),
+						"only the elements of a collection or map are sent",
 						"Use a record with the elements and this field"));
 		}
 	}
@@ -221,7 +218,8 @@ final class LostContent {
 	private static void checkUnwritten(BeanDescription owner, SettableBeanProperty property) {
 		Field field = FieldNames.ofProperty(owner, property.getName());
 		if (field != null && !isHidden(owner, property, field)) {
-			warn(owner.getBeanClass(), field.getName(), "it has no getter", "Add a getter, or make the class a record");
+			LostProperties.warn(owner.getBeanClass(), field.getName(), "it has no getter",
+					"Add a getter, or make the class a record");
 		}
 	}
 
@@ -255,11 +253,12 @@ final class LostContent {
 			.findFirst()
 			.orElse(null);
 		if (renamed != null) {
-			warn(type, property.getName(), "the constructor parameter is named '%s'".formatted(renamed.getName()),
+			LostProperties.warn(type, property.getName(),
+					"the constructor parameter is named '%s'".formatted(renamed.getName()),
 					"Use the same name, or add @JsonProperty");
 		}
 		else if (field != null && unset.contains(field)) {
-			warn(type, field.getName(), "Jackson writes the property but does not read it",
+			LostProperties.warn(type, field.getName(), "Jackson writes the property but does not read it",
 					"Add it to the constructor or add a setter, and remove READ_ONLY if it has that");
 		}
 		else if (field == null && !unset.isEmpty()) {

@@ -7,6 +7,7 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.deser.std.StdScalarDeserializer;
 import tools.jackson.databind.module.SimpleModule;
@@ -70,6 +71,16 @@ final class PayloadModule extends SimpleModule {
 		public ByteBuf deserialize(JsonParser parser, DeserializationContext context) {
 			return Unpooled.wrappedBuffer(parser.getBinaryValue(context.getBase64Variant()));
 		}
+
+	}
+
+	/**
+	 * An attribute of a writer, which is called for each serializer of a class that
+	 * Jackson creates for that writer.
+	 */
+	public interface SerializerListener {
+
+		void serializerCreated(JavaType type);
 
 	}
 

@@ -21,6 +21,8 @@ import tools.jackson.databind.ser.PropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
+import io.rpcnet.internal.codec.PayloadModule.SerializerListener;
+
 /**
  * Warns when an object of a subclass is sent for the first time. The receiver creates an
  * object of the declared class, which lacks the fields of the subclass.
@@ -40,7 +42,9 @@ final class SubclassWarnings extends ValueSerializerModifier {
 	@Override
 	public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier description,
 			ValueSerializer<?> serializer) {
-		HiddenFields.report(config, description.getType());
+		if (config.getAttributes().getAttribute(SerializerListener.class) instanceof SerializerListener listener) {
+			listener.serializerCreated(description.getType());
+		}
 		Class<?> type = serializer.handledType();
 		return (serializer instanceof BeanSerializerBase bean && !type.isRecord() && !Libraries.contain(type))
 				? new Serializer(bean, this) : serializer;

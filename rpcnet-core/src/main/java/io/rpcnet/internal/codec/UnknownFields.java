@@ -90,7 +90,7 @@ final class UnknownFields extends DeserializationProblemHandler {
 			Object sent = context.readValue(copy, context.constructType(field.getGenericType()));
 			ReflectionUtils.makeAccessible(field);
 			if (sent != null && isComparable(sent.getClass()) && !sent.equals(field.get(owner))) {
-				LostContent.warn(owner.getClass(), field.getName(),
+				LostProperties.warn(owner.getClass(), field.getName(),
 						"each new instance initializes the field with a new value",
 						"Add it to the constructor, or add a setter");
 			}

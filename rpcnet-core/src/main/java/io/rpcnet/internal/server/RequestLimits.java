@@ -59,9 +59,9 @@ public final class RequestLimits {
 		 * still running.
 		 * @return frees the slots, to be run once
 		 */
-		Runnable hold(ServiceMethod called) {
+		Runnable hold(ContractMethod method, @Nullable HandlerLimit limit) {
 			this.own.takeBeyondLimit();
-			Runnable others = holdForFuture(called);
+			Runnable others = holdForFuture(method, limit);
 			return () -> {
 				this.own.giveBack();
 				others.run();
@@ -73,9 +73,7 @@ public final class RequestLimits {
 		 * complete, and must not use up a limit that the application has not set.
 		 * @return frees the slots, to be run once
 		 */
-		Runnable holdForFuture(ServiceMethod called) {
-			ContractMethod method = called.contractMethod();
-			HandlerLimits.Limit limit = called.limit();
+		Runnable holdForFuture(ContractMethod method, @Nullable HandlerLimit limit) {
 			boolean counted = method.interaction() != Interaction.REQUEST_CHANNEL
 					&& !Contract.isBuiltIn(method.route());
 			Slots total = counted ? this.shared : null;

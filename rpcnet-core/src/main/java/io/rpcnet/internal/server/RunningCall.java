@@ -18,8 +18,8 @@ import io.rpcnet.internal.call.UserCodeErrors;
  */
 abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 
-	private static final AtomicReferenceFieldUpdater<RunningCall, HandlerLimits.@Nullable Limit> TAKEN = AtomicReferenceFieldUpdater
-		.newUpdater(RunningCall.class, HandlerLimits.Limit.class, "taken");
+	private static final AtomicReferenceFieldUpdater<RunningCall, @Nullable HandlerLimit> TAKEN = AtomicReferenceFieldUpdater
+		.newUpdater(RunningCall.class, HandlerLimit.class, "taken");
 
 	private static final AtomicReferenceFieldUpdater<RunningCall, @Nullable Object> WORK = AtomicReferenceFieldUpdater
 		.newUpdater(RunningCall.class, Object.class, "work");
@@ -29,7 +29,7 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 	private volatile boolean abandoned;
 
 	/** The limit of the method or its contract, while this call holds a slot of it. */
-	private volatile HandlerLimits.@Nullable Limit taken;
+	private volatile @Nullable HandlerLimit taken;
 
 	/** The {@link HandlerTask} of a blocking handler, and then the future it returned. */
 	private volatile @Nullable Object work;
@@ -104,7 +104,7 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 
 	private void abandon(CompletionStage<?> future) {
 		if (WORK.compareAndSet(this, future, null)) {
-			Runnable release = this.limits.holdForFuture(serviceMethod());
+			Runnable release = this.limits.holdForFuture(serviceMethod().contractMethod(), serviceMethod().limit());
 			try {
 				if (serviceMethod().cancelsFuture() && SharedFutures.leave(future)) {
 					future.toCompletableFuture().cancel(true);
@@ -123,12 +123,12 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 	 * @return the failure if a limit is reached, or null
 	 */
 	final @Nullable RpcException takeSlot() {
-		HandlerLimits.Limit limit = serviceMethod().limit();
+		HandlerLimit limit = serviceMethod().limit();
 		// An interceptor may invoke the handler more than once
 		if (limit == null || this.taken != null) {
 			return null;
 		}
-		HandlerLimits.Limit reached = limit.tryTake();
+		HandlerLimit reached = limit.tryTake();
 		if (reached != null) {
 			return reject(reached.message());
 		}
@@ -142,7 +142,7 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 	}
 
 	final void giveBackSlot() {
-		HandlerLimits.Limit limit = (this.taken != null) ? TAKEN.getAndSet(this, null) : null;
+		HandlerLimit limit = (this.taken != null) ? TAKEN.getAndSet(this, null) : null;
 		if (limit != null) {
 			limit.giveBack();
 		}
@@ -160,7 +160,7 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 	 * @return frees the slots, to be run once when the handler has returned
 	 */
 	final Runnable holdSlots() {
-		return this.limits.hold(serviceMethod());
+		return this.limits.hold(serviceMethod().contractMethod(), serviceMethod().limit());
 	}
 
 	/** Interrupt the running handler of this cancelled call. */

@@ -70,7 +70,7 @@ final class ServiceMethod {
 
 	private volatile boolean rejectedEarly = true;
 
-	private volatile HandlerLimits.@Nullable Limit limit;
+	private volatile @Nullable HandlerLimit limit;
 
 	private volatile @Nullable ArgumentValidator validator;
 
@@ -173,12 +173,12 @@ final class ServiceMethod {
 		return this.rejectedEarly;
 	}
 
-	void limit(HandlerLimits.@Nullable Limit limit) {
+	void limit(@Nullable HandlerLimit limit) {
 		this.limit = limit;
 	}
 
 	/** Return the concurrency limits of the method and its contract, or null for none. */
-	HandlerLimits.@Nullable Limit limit() {
+	@Nullable HandlerLimit limit() {
 		return this.limit;
 	}
 
