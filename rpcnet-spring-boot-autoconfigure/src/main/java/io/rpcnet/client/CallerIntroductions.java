@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 import io.rpcnet.cluster.ClusterMembership;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.wire.CallerIntroduction;
 
 /**

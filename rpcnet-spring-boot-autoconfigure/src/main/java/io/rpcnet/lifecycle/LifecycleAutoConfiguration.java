@@ -24,7 +24,7 @@ import io.rpcnet.internal.connection.DrainNotices;
 import io.rpcnet.internal.operations.CoordinatedDrain;
 import io.rpcnet.internal.operations.DrainedNode;
 import io.rpcnet.internal.readiness.ClusterReadiness;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;

@@ -71,7 +71,7 @@ import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.page.WebUiResponses;
 import io.rpcnet.internal.server.Callers;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.internal.tls.ExpiryWatch;

@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.internal.export.HiddenServices;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 
 /**
  * Auto-configuration of the warning about services that are not exported. Not applied if

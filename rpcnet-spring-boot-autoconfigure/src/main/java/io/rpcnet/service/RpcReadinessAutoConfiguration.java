@@ -11,7 +11,7 @@ import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.readiness.ClusterReadiness;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 
 /**
  * Auto-configuration of the readiness of a node that has an RPC listener but belongs to

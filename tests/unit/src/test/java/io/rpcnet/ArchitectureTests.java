@@ -43,10 +43,11 @@ class ArchitectureTests {
 	 */
 	private static final List<Set<String>> LAYERS = List.of(Set.of("injection", "condition", "http.adapter"),
 			Set.of("http"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
-			Set.of("forward", "operations"), Set.of("client", "server", "cloud"),
-			Set.of("balancer", "export", "observability"), Set.of("readiness", "schema"),
-			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
-			Set.of("codec", "net", "security"), Set.of("call", "tls", "jwt"),
+			Set.of("forward", "operations"), Set.of("client", "server", "cloud"), Set.of("server.route"),
+			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
+			Set.of("readiness", "schema"), Set.of("connection", "cluster"),
+			Set.of("frame", "gossip", "credentials", "dev"), Set.of("codec", "net", "security"),
+			Set.of("codec.jackson", "call", "tls", "jwt"),
 			Set.of("log", "settings", "wire", "contract", "cbor", "thread"));
 
 	private static final String INTERNAL = "io.rpcnet.internal.";

@@ -17,6 +17,7 @@ import tools.jackson.databind.module.SimpleModule;
 
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
+import io.rpcnet.internal.codec.jackson.PageSizes;
 
 /**
  * What an application contributes to the CBOR and JSON formats.

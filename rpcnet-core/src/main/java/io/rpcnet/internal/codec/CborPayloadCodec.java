@@ -13,6 +13,7 @@ import io.rpcnet.internal.cbor.CborArrayCodec;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.CborValueCodec;
 import io.rpcnet.internal.cbor.PlainShapeFinder;
+import io.rpcnet.internal.codec.jackson.JacksonMappers;
 
 /**
  * The CBOR format. Plain types are prepared without Jackson, so that the start does not

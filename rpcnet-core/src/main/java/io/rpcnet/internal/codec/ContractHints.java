@@ -16,6 +16,9 @@ import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.util.ClassUtils;
 
+import io.rpcnet.internal.codec.jackson.PayloadModule;
+import io.rpcnet.internal.codec.jackson.Projections;
+import io.rpcnet.internal.codec.jackson.SpringDataTypes;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.DeclaredError;

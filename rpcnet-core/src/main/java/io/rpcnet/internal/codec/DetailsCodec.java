@@ -21,6 +21,7 @@ import io.rpcnet.InternalRpcException.EncodedDetails;
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.jackson.SealedTypes;
 
 /**
  * Encodes and decodes the details of errors. They are always JSON, by the rules of the

@@ -34,7 +34,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
-import io.rpcnet.internal.codec.PayloadModule.SerializerListener;
+import io.rpcnet.internal.codec.jackson.DeclaredType;
+import io.rpcnet.internal.codec.jackson.JacksonMappers;
+import io.rpcnet.internal.codec.jackson.Libraries;
+import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;

@@ -15,6 +15,7 @@ import tools.jackson.databind.exc.ValueInstantiationException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.codec.jackson.JacksonMappers;
 
 /**
  * Turns exceptions of Jackson into {@link RpcException}s. Their messages reach logs and

@@ -19,6 +19,11 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 
+import io.rpcnet.internal.codec.jackson.DeclaredType;
+import io.rpcnet.internal.codec.jackson.PageSizes;
+import io.rpcnet.internal.codec.jackson.SealedSerializers;
+import io.rpcnet.internal.codec.jackson.UnknownFields;
+
 /**
  * A format of Jackson, shared by its codecs.
  *

@@ -41,6 +41,11 @@ import tools.jackson.databind.ser.PropertyWriter;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
 
+import io.rpcnet.internal.codec.jackson.FieldNames;
+import io.rpcnet.internal.codec.jackson.GetterOnlyCollections;
+import io.rpcnet.internal.codec.jackson.Libraries;
+import io.rpcnet.internal.codec.jackson.LostProperties;
+
 /**
  * Compares what Jackson writes of a class with what it reads back, and warns about
  * content that would be lost: Jackson reports nothing, as it ignores fields that it does

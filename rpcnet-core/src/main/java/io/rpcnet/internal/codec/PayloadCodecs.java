@@ -23,6 +23,8 @@ import tools.jackson.databind.exc.MismatchedInputException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.codec.jackson.JacksonMappers;
+import io.rpcnet.internal.codec.jackson.StrictValues;
 import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 

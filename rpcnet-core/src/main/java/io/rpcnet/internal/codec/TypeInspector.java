@@ -19,6 +19,9 @@ import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.ClassIntrospector;
 
+import io.rpcnet.internal.codec.jackson.Libraries;
+import io.rpcnet.internal.codec.jackson.SealedTypes;
+
 /**
  * Rejects, at start, types that Jackson would reject during a call or write in a form
  * that nobody can read. It also checks all types that a type contains, at any depth.

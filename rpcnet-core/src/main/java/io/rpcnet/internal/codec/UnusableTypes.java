@@ -27,6 +27,10 @@ import tools.jackson.databind.deser.std.StdConvertingDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
 
+import io.rpcnet.internal.codec.jackson.LegacyTime;
+import io.rpcnet.internal.codec.jackson.Libraries;
+import io.rpcnet.internal.codec.jackson.OrderedCollections;
+import io.rpcnet.internal.codec.jackson.SealedSerializers;
 import io.rpcnet.internal.contract.Contract;
 
 /**

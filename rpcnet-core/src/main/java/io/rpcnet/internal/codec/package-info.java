@@ -1,6 +1,6 @@
 /**
  * Turns the values of a method into payloads. Open {@link PayloadCodecs} first, then
- * {@link MethodCodecs}. {@link JacksonMappers} is the entry to all Jackson code.
+ * {@link MethodCodecs}.
  */
 @NullMarked
 package io.rpcnet.internal.codec;

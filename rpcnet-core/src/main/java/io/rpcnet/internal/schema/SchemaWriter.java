@@ -34,7 +34,7 @@ import tools.jackson.databind.ser.jackson.RawSerializer;
 import tools.jackson.databind.ser.std.ReferenceTypeSerializer;
 import tools.jackson.databind.ser.std.StdConvertingSerializer;
 
-import io.rpcnet.internal.codec.ModelConverter;
+import io.rpcnet.internal.codec.jackson.ModelConverter;
 
 /**
  * Writes the schemas of one contract, on one thread. Objects, enums and polymorphic types

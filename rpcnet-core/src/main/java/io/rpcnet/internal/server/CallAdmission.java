@@ -16,6 +16,8 @@ import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.UnverifiedCaller;
+import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.NotExecutedException;

@@ -3,6 +3,7 @@ package io.rpcnet.internal.server;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.server.pool.LentThread;
 
 /**
  * What a call over HTTP has that a call over an RSocket connection lacks.

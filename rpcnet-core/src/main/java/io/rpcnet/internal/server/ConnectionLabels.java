@@ -6,6 +6,7 @@ import java.util.Map;
 import io.rpcnet.CallLabels;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.server.route.ServiceMethod;
 
 /**
  * The logging labels of the calls over one connection, created once per method. For the

@@ -19,6 +19,8 @@ import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.server.route.InvalidArguments;
+import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.FailureOrigin;
 import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.internal.wire.NotExecutedException;

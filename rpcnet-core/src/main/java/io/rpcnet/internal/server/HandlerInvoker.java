@@ -18,6 +18,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.BorrowedPayload;
 
 /**

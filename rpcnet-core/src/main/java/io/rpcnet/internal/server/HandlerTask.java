@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.MonoSink;
 
+import io.rpcnet.internal.server.pool.PoolTask;
+import io.rpcnet.internal.server.route.ServiceMethod;
+
 /**
  * One invocation of a blocking handler on the handler scheduler. If the call is cancelled
  * while the task is queued, the handler never starts. If the handler is already running,

@@ -16,6 +16,10 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.RejectedCall;
+import io.rpcnet.internal.server.limit.ConnectionCalls;
+import io.rpcnet.internal.server.limit.LimitedRSocket;
+import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.wire.CallMetadata;
 
 /**

@@ -13,6 +13,7 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.connection.Attachment;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;

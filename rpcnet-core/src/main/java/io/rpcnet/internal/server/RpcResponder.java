@@ -13,6 +13,8 @@ import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.server.limit.LimitedRSocket;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.CallMetadata;

@@ -11,6 +11,9 @@ import io.rpcnet.IncomingCall;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.server.limit.HandlerLimit;
+import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.server.route.ServiceMethod;
 
 /**
  * The part of a {@link ServerCall} that tracks the work of its handler: the slots that it

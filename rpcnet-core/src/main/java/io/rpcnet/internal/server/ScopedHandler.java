@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.RpcContext;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.WrappedFailures;
+import io.rpcnet.internal.server.route.ServiceMethod;
 
 /**
  * Invokes a blocking handler, and serializes its result or error, within a

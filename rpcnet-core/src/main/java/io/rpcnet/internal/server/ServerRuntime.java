@@ -10,6 +10,7 @@ import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.RejectedCallListener;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.service.RpcServerInterceptor;
 
 /**

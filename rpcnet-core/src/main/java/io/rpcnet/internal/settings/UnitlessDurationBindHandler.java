@@ -19,7 +19,8 @@ import org.springframework.boot.convert.DurationStyle;
  */
 public final class UnitlessDurationBindHandler extends AbstractBindHandler {
 
-	private static final Logger logger = LoggerFactory.getLogger(UnitlessDurationBindHandler.class);
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.settings.BareTimesBindHandler");
 
 	/** Shorter durations without a unit are taken for a mistake. */
 	private static final Duration SHORT = Duration.ofMillis(100);

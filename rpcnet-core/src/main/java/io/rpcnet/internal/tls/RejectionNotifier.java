@@ -26,7 +26,8 @@ final class RejectionNotifier {
 	/** Has no listeners. */
 	static final RejectionNotifier NONE = new RejectionNotifier(List::of);
 
-	private static final Logger logger = LoggerFactory.getLogger(RejectedPeerListener.class);
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.tls.RefusedPeerListener");
 
 	private static final long PERIOD = Duration.ofHours(1).toNanos();
 

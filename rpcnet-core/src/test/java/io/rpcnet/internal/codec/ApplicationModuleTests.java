@@ -22,6 +22,8 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
+import io.rpcnet.internal.codec.jackson.PayloadModule;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

@@ -17,6 +17,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.jackson.JacksonMappers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -43,7 +44,7 @@ public enum Format {
 		return JacksonPayloadCodec.cbor(JacksonMappers.findModules(), ApplicationJackson.NONE);
 	}
 
-	static JacksonPayloadCodec json() {
+	public static JacksonPayloadCodec json() {
 		return cbor().asJson();
 	}
 
@@ -90,7 +91,7 @@ public enum Format {
 		return value(type).decode(parse(json));
 	}
 
-	JsonNode tree(ByteBuf encoded) {
+	public JsonNode tree(ByteBuf encoded) {
 		return this.foreign.readTree(ByteBufUtil.getBytes(encoded));
 	}
 

@@ -113,7 +113,7 @@ public final class ImmutableSamples {
 			return Collections.unmodifiableList(this.articles);
 		}
 
-		void add(String article) {
+		public void add(String article) {
 			this.articles.add(article);
 		}
 

@@ -20,6 +20,7 @@ import org.springframework.core.ParameterizedTypeReference;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.jackson.JacksonMappers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -16,6 +16,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
 
+import io.rpcnet.internal.codec.jackson.FieldNames;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

@@ -6,12 +6,12 @@ import java.util.function.Supplier;
 /**
  * Lets the sender and the receiver of a value have different default time zones.
  */
-final class TimeZones {
+public final class TimeZones {
 
 	private TimeZones() {
 	}
 
-	static <T> T in(String zone, Supplier<T> action) {
+	public static <T> T in(String zone, Supplier<T> action) {
 		TimeZone original = TimeZone.getDefault();
 		TimeZone.setDefault(TimeZone.getTimeZone(zone));
 		try {

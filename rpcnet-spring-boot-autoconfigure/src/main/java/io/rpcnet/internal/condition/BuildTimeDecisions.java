@@ -13,7 +13,7 @@ import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.export.ServiceSearch;
 import io.rpcnet.internal.forward.AttachGrants;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.BoundProperties;
 
 /**

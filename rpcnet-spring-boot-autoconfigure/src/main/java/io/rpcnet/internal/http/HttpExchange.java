@@ -7,7 +7,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.server.LentThread;
+import io.rpcnet.internal.server.pool.LentThread;
 
 /**
  * An HTTP request and its response, on either web stack. No method blocks.

@@ -17,7 +17,7 @@ import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.security.AccessRules;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.settings.RelaxedName;
 

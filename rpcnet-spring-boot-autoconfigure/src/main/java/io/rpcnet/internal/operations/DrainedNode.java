@@ -13,7 +13,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.connection.DrainNotices;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.transport.RpcServer;
 

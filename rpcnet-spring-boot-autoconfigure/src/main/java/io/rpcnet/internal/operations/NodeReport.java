@@ -40,7 +40,7 @@ import io.rpcnet.internal.operations.NodeViews.Unreachable;
 import io.rpcnet.internal.operations.NodeViews.Worker;
 import io.rpcnet.internal.operations.NodeViews.Workers;
 import io.rpcnet.internal.server.Callers;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.service.RpcServices;

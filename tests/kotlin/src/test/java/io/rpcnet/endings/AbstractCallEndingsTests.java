@@ -34,7 +34,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.client.RpcClientFactory;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 

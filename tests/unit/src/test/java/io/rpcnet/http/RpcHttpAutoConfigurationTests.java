@@ -35,7 +35,7 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.http.catalog.HttpSettings;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -34,7 +34,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 

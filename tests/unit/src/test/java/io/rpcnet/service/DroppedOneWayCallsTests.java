@@ -30,7 +30,7 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 

@@ -8,7 +8,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 
-import io.rpcnet.internal.server.LentThread;
+import io.rpcnet.internal.server.pool.LentThread;
 
 /**
  * Reads a request body on the request thread. Each chunk is a task of its own, so that

@@ -34,7 +34,7 @@ import io.rpcnet.internal.http.HttpExchange;
 import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.HttpReply;
 import io.rpcnet.internal.http.RequestHead;
-import io.rpcnet.internal.server.LentThread;
+import io.rpcnet.internal.server.pool.LentThread;
 
 /**
  * An exchange within the dispatches of Spring MVC, as a controller has it.

@@ -31,7 +31,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.http.RequestHeadReader;
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 
 /**
  * Maps the requests of Spring MVC under the base path to the

@@ -18,7 +18,7 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.export.CatalogService;
 import io.rpcnet.internal.schema.ContractSchemas;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 
 /**
  * The contracts that this node offers over HTTP: its own, and on a director those that it

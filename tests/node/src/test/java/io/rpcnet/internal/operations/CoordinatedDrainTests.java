@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.connection.DrainNotices;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;

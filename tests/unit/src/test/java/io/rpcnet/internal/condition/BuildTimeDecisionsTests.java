@@ -14,7 +14,7 @@ import org.springframework.mock.env.MockEnvironment;
 
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.forward.AttachGrants;
-import io.rpcnet.internal.server.RouteTable;
+import io.rpcnet.internal.server.route.RouteTable;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;

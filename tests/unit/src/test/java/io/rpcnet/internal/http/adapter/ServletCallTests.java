@@ -37,7 +37,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.server.InFlightCalls;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.service.RpcServerInterceptor;
 
 import static io.rpcnet.Timeouts.SOON;

@@ -1,0 +1,259 @@
+package io.rpcnet.internal.codec.jackson;
+
+import java.util.Collection;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.util.JsonParserDelegate;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.jdk.StringCollectionSerializer;
+import tools.jackson.databind.ser.std.StdContainerSerializer;
+import tools.jackson.databind.type.CollectionType;
+import tools.jackson.databind.type.MapType;
+import tools.jackson.databind.type.ResolvedRecursiveType;
+import tools.jackson.dataformat.cbor.CBORFactory;
+import tools.jackson.dataformat.cbor.CBORGenerator;
+import tools.jackson.dataformat.cbor.CBORParser;
+
+/**
+ * Marks a value with a CBOR tag if it is declared as a sorted set or map and has a
+ * comparator. The receiver sorts unmarked content in its natural order. Where the tag
+ * cannot be written or read, a warning is logged once for each type or property.
+ */
+final class ComparatorMarks extends ValueSerializerModifier {
+
+	/**
+	 * "RPC" in ASCII. Jackson ignores tags that it does not support.
+	 */
+	static final int TAG = 0x525043;
+
+	private static final long serialVersionUID = 1L;
+
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.codec.ComparatorMarks");
+
+	// Not their subclasses, whose constructors choose the comparator on the receiver
+	private static final Set<Class<?>> SORTED = Set.of(SortedSet.class, NavigableSet.class, TreeSet.class,
+			ConcurrentSkipListSet.class, SortedMap.class, NavigableMap.class, TreeMap.class,
+			ConcurrentNavigableMap.class, ConcurrentSkipListMap.class);
+
+	private final transient Set<String> warned = ConcurrentHashMap.newKeySet();
+
+	@Override
+	public ValueSerializer<?> modifyCollectionSerializer(SerializationConfig config, CollectionType type,
+			BeanDescription.Supplier description, ValueSerializer<?> serializer) {
+		return type.isTypeOrSubTypeOf(SortedSet.class) ? marking(serializer, null) : serializer;
+	}
+
+	@Override
+	public ValueSerializer<?> modifyMapSerializer(SerializationConfig config, MapType type,
+			BeanDescription.Supplier description, ValueSerializer<?> serializer) {
+		return type.isTypeOrSubTypeOf(SortedMap.class) ? marking(serializer, null) : serializer;
+	}
+
+	private ValueSerializer<?> marking(ValueSerializer<?> serializer, @Nullable BeanProperty property) {
+		if (serializer instanceof StringCollectionSerializer) {
+			return new Strings(serializer, property, this);
+		}
+		return (serializer instanceof StdContainerSerializer<?> container) ? new Serializer(container, property, this)
+				: serializer;
+	}
+
+	/**
+	 * Return whether the array or map that starts at the current token is marked.
+	 */
+	static boolean isMarked(JsonParser parser) {
+		return source(parser) instanceof CBORParser cbor && cbor.getCurrentTags().contains(TAG);
+	}
+
+	/**
+	 * Return whether Jackson has buffered CBOR input, which drops its tags.
+	 */
+	static boolean isBuffered(JsonParser parser, DeserializationContext context) {
+		return context.tokenStreamFactory() instanceof CBORFactory && !(source(parser) instanceof CBORParser);
+	}
+
+	private static JsonParser source(JsonParser parser) {
+		return (parser instanceof JsonParserDelegate outer) ? source(outer.delegate()) : parser;
+	}
+
+	void warnOfBuffering(Collection<?> keys, JavaType type, @Nullable BeanProperty property) {
+		warn(keys, type, property,
+				"Jackson buffers the value, for example for @JsonUnwrapped or in a collection without a setter");
+	}
+
+	private void warn(Collection<?> keys, JavaType type, @Nullable BeanProperty property, String reason) {
+		String place = (property != null && property.getMember() != null)
+				? "'%s' of %s".formatted(property.getName(), property.getMember().getDeclaringClass().getName())
+				: type.toCanonical();
+		if (!this.warned.contains(place) && ArrivalOrder.changesIfSorted(keys) && this.warned.add(place)) {
+			logger.warn(
+					"The receiver sorts {} in its natural order, not by the sender's comparator, because {}. Declare it as Set, Map or List to keep the order",
+					place, reason);
+		}
+	}
+
+	private void mark(Object value, JsonGenerator generator, SerializationContext context,
+			@Nullable BeanProperty property) {
+		Collection<?> keys = keysWithComparator(value);
+		JavaType declared = (keys != null) ? DeclaredType.of(context, property) : null;
+		if (keys == null || keys.size() < 2 || declared == null || !declaresSorted(declared, value)) {
+			return;
+		}
+		if (generator instanceof CBORGenerator cbor) {
+			cbor.writeTag(TAG);
+		}
+		else {
+			warn(keys, declared, property, "only CBOR can preserve a comparator's order");
+		}
+	}
+
+	private static @Nullable Collection<?> keysWithComparator(Object value) {
+		if (value instanceof SortedMap<?, ?> map) {
+			return (map.comparator() != null) ? map.keySet() : null;
+		}
+		return (value instanceof SortedSet<?> set && set.comparator() != null) ? set : null;
+	}
+
+	// The value may be an element of the declared type, at any depth
+	private static boolean declaresSorted(JavaType type, Object value) {
+		if (SORTED.contains(type.getRawClass()) && type.getRawClass().isInstance(value)) {
+			return true;
+		}
+		JavaType content = type.hasRawClass(Iterable.class) ? type.containedType(0) : type.getContentType();
+		// A class can be a collection of itself
+		return content != null && !(content instanceof ResolvedRecursiveType) && declaresSorted(content, value);
+	}
+
+	/**
+	 * For sets of strings, whose serializer is not one of a container.
+	 */
+	private static final class Strings extends WrappingSerializer {
+
+		private final @Nullable BeanProperty property;
+
+		private final ComparatorMarks marks;
+
+		private Strings(ValueSerializer<?> standard, @Nullable BeanProperty property, ComparatorMarks marks) {
+			super(standard);
+			this.property = property;
+			this.marks = marks;
+		}
+
+		@Override
+		protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> standard) {
+			return new Strings(standard, this.property, this.marks);
+		}
+
+		@Override
+		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
+			return this.marks.marking(this._delegatee.createContextual(context, property), property);
+		}
+
+		@Override
+		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
+			this.marks.mark(value, generator, context, this.property);
+			super.serialize(value, generator, context);
+		}
+
+	}
+
+	/**
+	 * Not a {@link WrappingSerializer}: Jackson passes a property's {@code @JsonTypeInfo}
+	 * only to the serializers of containers.
+	 */
+	private static final class Serializer extends StdContainerSerializer<Object> {
+
+		private final StdContainerSerializer<Object> standard;
+
+		private final @Nullable BeanProperty property;
+
+		private final ComparatorMarks marks;
+
+		@SuppressWarnings("unchecked")
+		private Serializer(StdContainerSerializer<?> standard, @Nullable BeanProperty property, ComparatorMarks marks) {
+			super(standard);
+			this.standard = (StdContainerSerializer<Object>) standard;
+			this.property = property;
+			this.marks = marks;
+		}
+
+		@Override
+		public void resolve(SerializationContext context) {
+			this.standard.resolve(context);
+		}
+
+		@Override
+		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
+			return this.marks.marking(this.standard.createContextual(context, property), property);
+		}
+
+		@Override
+		public @Nullable ValueSerializer<?> withFormatOverrides(SerializationConfig config, JsonFormat.Value format) {
+			ValueSerializer<?> formatted = this.standard.withFormatOverrides(config, format);
+			return (formatted != null) ? this.marks.marking(formatted, this.property) : null;
+		}
+
+		@Override
+		protected StdContainerSerializer<?> _withValueTypeSerializer(TypeSerializer typeName) {
+			return new Serializer(this.standard.withValueTypeSerializer(typeName), this.property, this.marks);
+		}
+
+		@Override
+		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
+			this.marks.mark(value, generator, context, this.property);
+			this.standard.serialize(value, generator, context);
+		}
+
+		@Override
+		public void serializeWithType(Object value, JsonGenerator generator, SerializationContext context,
+				TypeSerializer typeName) {
+			this.standard.serializeWithType(value, generator, context, typeName);
+		}
+
+		@Override
+		public boolean isEmpty(SerializationContext context, Object value) {
+			return this.standard.isEmpty(context, value);
+		}
+
+		@Override
+		public boolean hasSingleElement(Object value) {
+			return this.standard.hasSingleElement(value);
+		}
+
+		@Override
+		public JavaType getContentType() {
+			return this.standard.getContentType();
+		}
+
+		@Override
+		public @Nullable ValueSerializer<?> getContentSerializer() {
+			return this.standard.getContentSerializer();
+		}
+
+	}
+
+}

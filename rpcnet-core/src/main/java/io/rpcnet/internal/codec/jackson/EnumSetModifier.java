@@ -1,0 +1,70 @@
+package io.rpcnet.internal.codec.jackson;
+
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.NullValueProvider;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.impl.NullsConstantProvider;
+import tools.jackson.databind.deser.jdk.CollectionDeserializer;
+import tools.jackson.databind.deser.jdk.EnumSetDeserializer;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.type.CollectionType;
+
+/**
+ * Skips unknown constants in sets of enums. Jackson reads them as null, which most sets
+ * reject.
+ */
+final class EnumSetModifier extends ValueDeserializerModifier {
+
+	@Override
+	public ValueDeserializer<?> modifyCollectionDeserializer(DeserializationConfig config, CollectionType type,
+			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
+		if (!type.getContentType().isEnumType() || !Set.class.isAssignableFrom(type.getRawClass())) {
+			return deserializer;
+		}
+		if (deserializer instanceof EnumSetDeserializer constants) {
+			return new Constants(constants);
+		}
+		return (deserializer.getClass() == CollectionDeserializer.class)
+				? new Elements((CollectionDeserializer) deserializer) : deserializer;
+	}
+
+	// An annotation of the application may define how null is handled
+	private static NullValueProvider skipping(NullValueProvider nulls, ValueDeserializer<?> element) {
+		return (nulls == element) ? NullsConstantProvider.skipper() : nulls;
+	}
+
+	private static final class Constants extends EnumSetDeserializer {
+
+		private Constants(EnumSetDeserializer base) {
+			super(base, null, null, null);
+		}
+
+		@Override
+		protected EnumSetDeserializer withResolved(ValueDeserializer<?> element, NullValueProvider nulls,
+				@Nullable Boolean unwrapSingle) {
+			return super.withResolved(element, skipping(nulls, element), unwrapSingle);
+		}
+
+	}
+
+	private static final class Elements extends CollectionDeserializer {
+
+		private Elements(CollectionDeserializer base) {
+			super(base);
+		}
+
+		@Override
+		protected CollectionDeserializer withResolved(@Nullable ValueDeserializer<?> delegate,
+				ValueDeserializer<?> element, @Nullable TypeDeserializer elementType, NullValueProvider nulls,
+				@Nullable Boolean unwrapSingle) {
+			return super.withResolved(delegate, element, elementType, skipping(nulls, element), unwrapSingle);
+		}
+
+	}
+
+}

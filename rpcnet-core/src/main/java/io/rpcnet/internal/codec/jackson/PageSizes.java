@@ -1,0 +1,56 @@
+package io.rpcnet.internal.codec.jackson;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.Environment;
+import org.springframework.data.web.PageableHandlerMethodArgumentResolver;
+import org.springframework.data.web.config.PageableHandlerMethodArgumentResolverCustomizer;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The sizes of the pages that handlers are asked for, by default those of controllers.
+ *
+ * @param standard the size if the caller sends none
+ * @param max the limit
+ */
+public record PageSizes(int standard, int max) {
+
+	/** As in Spring Data's web support. */
+	static final PageSizes DEFAULT = new PageSizes(20, 2000);
+
+	public static PageSizes of(@Nullable Integer ownMax, BeanFactory beans) {
+		if (ownMax != null && ownMax < 1) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.serialization.max-page-size", ownMax,
+					"It must be at least 1.");
+		}
+		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique();
+		PageSizes sizes = (environment != null)
+				? new PageSizes(
+						environment.getProperty("spring.data.web.pageable.default-page-size", Integer.class,
+								DEFAULT.standard),
+						environment.getProperty("spring.data.web.pageable.max-page-size", Integer.class, DEFAULT.max))
+				: DEFAULT;
+		if (PayloadModule.SPRING_DATA_PRESENT
+				&& ClassUtils.isPresent("org.springframework.web.method.support.HandlerMethodArgumentResolver",
+						PageSizes.class.getClassLoader())) {
+			sizes = new Resolver().customize(sizes, beans);
+		}
+		int max = (ownMax != null) ? ownMax : sizes.max;
+		return new PageSizes(Math.min(sizes.standard, max), max);
+	}
+
+	/** Reveals the limit that the application's customizers set for controllers. */
+	private static final class Resolver extends PageableHandlerMethodArgumentResolver {
+
+		private PageSizes customize(PageSizes sizes, BeanFactory beans) {
+			setMaxPageSize(sizes.max);
+			beans.getBeanProvider(PageableHandlerMethodArgumentResolverCustomizer.class)
+				.orderedStream()
+				.forEach((customizer) -> customizer.customize(this));
+			return new PageSizes(sizes.standard, getMaxPageSize());
+		}
+
+	}
+
+}

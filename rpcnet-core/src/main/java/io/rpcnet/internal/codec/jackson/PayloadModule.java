@@ -1,0 +1,87 @@
+package io.rpcnet.internal.codec.jackson;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import org.springframework.util.ClassUtils;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.deser.std.StdScalarDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.StdScalarSerializer;
+
+/**
+ * Adds generic sealed types, sets of enums with unknown constants, and Netty buffers
+ * inside other values. Such a buffer is binary data like a {@code byte[]}: copied, and
+ * never released.
+ */
+public final class PayloadModule extends SimpleModule {
+
+	public static final boolean SPRING_DATA_PRESENT = ClassUtils.isPresent("org.springframework.data.web.PagedModel",
+			PayloadModule.class.getClassLoader());
+
+	PayloadModule() {
+		super("RpcNet payloads");
+		addSerializer(new Serializer());
+		addDeserializer(ByteBuf.class, new Deserializer());
+		setDeserializerModifier(new EnumSetModifier());
+		addSerializer(new UuidSerializer());
+		ExactTimes.addTo(this);
+	}
+
+	@Override
+	public void setupModule(SetupContext context) {
+		// Modifiers run in reverse order: this one wraps what EnumSetModifier returns
+		OrderedCollections.addTo(context);
+		super.setupModule(context);
+		context.addSerializers(new SealedSerializers());
+		context.addDeserializerModifier(new GetterOnlyCollections());
+		context.addSerializerModifier(new SubclassWarnings());
+		LegacyTimeSerializers.addTo(context);
+		context.addDeserializerModifier(new LegacyTimeDeserializers());
+		context.addDeserializerModifier(new Projections());
+		if (SPRING_DATA_PRESENT) {
+			SpringDataTypes.addTo(context);
+		}
+	}
+
+	private static final class Serializer extends StdScalarSerializer<ByteBuf> {
+
+		private Serializer() {
+			super(ByteBuf.class);
+		}
+
+		@Override
+		public void serialize(ByteBuf value, JsonGenerator generator, SerializationContext context) {
+			generator.writeBinary(ByteBufUtil.getBytes(value, value.readerIndex(), value.readableBytes(), false));
+		}
+
+	}
+
+	private static final class Deserializer extends StdScalarDeserializer<ByteBuf> {
+
+		private Deserializer() {
+			super(ByteBuf.class);
+		}
+
+		@Override
+		public ByteBuf deserialize(JsonParser parser, DeserializationContext context) {
+			return Unpooled.wrappedBuffer(parser.getBinaryValue(context.getBase64Variant()));
+		}
+
+	}
+
+	/**
+	 * An attribute of a writer, which is called for each serializer of a class that
+	 * Jackson creates for that writer.
+	 */
+	public interface SerializerListener {
+
+		void serializerCreated(JavaType type);
+
+	}
+
+}

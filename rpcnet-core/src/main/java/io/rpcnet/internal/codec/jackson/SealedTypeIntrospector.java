@@ -1,0 +1,78 @@
+package io.rpcnet.internal.codec.jackson;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DatabindContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.introspect.PotentialCreator;
+import tools.jackson.databind.jsontype.NamedType;
+import tools.jackson.databind.jsontype.PolymorphicTypeValidator;
+import tools.jackson.databind.jsontype.TypeIdResolver;
+import tools.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
+import tools.jackson.databind.jsontype.impl.TypeNameIdResolver;
+
+/**
+ * Makes Jackson treat {@link SealedTypes sealed types} as if they had
+ * {@code @JsonTypeInfo}, and use the {@link FullestConstructor fullest constructor}.
+ */
+final class SealedTypeIntrospector extends JacksonAnnotationIntrospector {
+
+	private static final JsonTypeInfo.Value NAMED = JsonTypeInfo.Value.construct(JsonTypeInfo.Id.SIMPLE_NAME,
+			JsonTypeInfo.As.PROPERTY, SealedTypes.PROPERTY, null, false, true);
+
+	@Override
+	public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated annotated) {
+		JsonTypeInfo.Value declared = super.findPolymorphicTypeInfo(config, annotated);
+		return (declared == null && annotated instanceof AnnotatedClass type && SealedTypes.isNamed(type.getRawType()))
+				? NAMED : declared;
+	}
+
+	@Override
+	public @Nullable Object findTypeResolverBuilder(MapperConfig<?> config, Annotated annotated) {
+		Object declared = super.findTypeResolverBuilder(config, annotated);
+		JsonTypeInfo.Value info = super.findPolymorphicTypeInfo(config, annotated);
+		return (declared == null && info != null && info.getIdType() == JsonTypeInfo.Id.DEDUCTION) ? new Deduction()
+				: declared;
+	}
+
+	@Override
+	public @Nullable String findImplicitPropertyName(MapperConfig<?> config, AnnotatedMember member) {
+		String name = super.findImplicitPropertyName(config, member);
+		return (name != null && member instanceof AnnotatedParameter parameter)
+				? FieldNames.ofParameter(parameter, name) : name;
+	}
+
+	@Override
+	public @Nullable PotentialCreator findPreferredCreator(MapperConfig<?> config, AnnotatedClass type,
+			List<PotentialCreator> constructors, List<PotentialCreator> factories, Optional<PotentialCreator> empty) {
+		return FullestConstructor.find(config, constructors, empty.isPresent());
+	}
+
+	/**
+	 * Looks up a deduced class among the declared subtypes. Jackson would load it by its
+	 * name, which the mappers forbid.
+	 */
+	private static final class Deduction extends StdTypeResolverBuilder {
+
+		@Override
+		protected TypeIdResolver idResolver(DatabindContext context, JavaType base, PolymorphicTypeValidator validator,
+				Collection<NamedType> subtypes, boolean writing, boolean reading) {
+			List<NamedType> named = subtypes.stream()
+				.map((each) -> new NamedType(each.getType(), each.getType().getName()))
+				.toList();
+			return TypeNameIdResolver.construct(context.getConfig(), base, named, writing, reading);
+		}
+
+	}
+
+}

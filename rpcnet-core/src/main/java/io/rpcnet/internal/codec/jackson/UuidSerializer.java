@@ -1,0 +1,37 @@
+package io.rpcnet.internal.codec.jackson;
+
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.ser.jdk.UUIDSerializer;
+
+/**
+ * Writes a UUID as text where its type is not declared, for example in a
+ * {@code Map<String, Object>}. Jackson writes it to CBOR as bytes, which such a receiver
+ * cannot tell from any others.
+ */
+final class UuidSerializer extends UUIDSerializer {
+
+	private static final ValueSerializer<UUID> TEXT = new UuidSerializer(false);
+
+	UuidSerializer() {
+		this(null);
+	}
+
+	private UuidSerializer(@Nullable Boolean binary) {
+		super(binary);
+	}
+
+	@Override
+	public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
+		ValueSerializer<?> annotated = super.createContextual(context, property);
+		JavaType declared = DeclaredType.of(context, property);
+		return (annotated == this && declared != null && !DeclaredType.innermost(declared).hasRawClass(UUID.class))
+				? TEXT : annotated;
+	}
+
+}

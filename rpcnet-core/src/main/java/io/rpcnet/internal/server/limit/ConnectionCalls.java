@@ -1,0 +1,174 @@
+package io.rpcnet.internal.server.limit;
+
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open calls of one connection, so that a drain can count and cut them. Thread-safe.
+ * <p>
+ * Each call occupies a place until it ends. The next place is nearly always free, so
+ * calls share neither a lock nor a counter.
+ */
+public final class ConnectionCalls {
+
+	private static final int FIRST_PLACES = 8;
+
+	private final InFlightCalls open;
+
+	/** Each row but the first is as long as all before it, so growing moves no call. */
+	private volatile Row[] rows = { new Row(FIRST_PLACES) };
+
+	/** The place to try first. Two calls that begin at once may try the same one. */
+	private int next;
+
+	/** How many places were found taken since place 0 was last tried. */
+	private int taken;
+
+	private volatile boolean closed;
+
+	/** After the connection is closed, no call is open below this place. */
+	private int left;
+
+	ConnectionCalls(InFlightCalls open) {
+		this.open = open;
+	}
+
+	boolean isRejecting() {
+		return this.open.isRejecting();
+	}
+
+	/**
+	 * Give a call a place, and return it for {@link #end}.
+	 */
+	int begin(SlotSubscriber<?> call) {
+		while (true) {
+			Row[] current = this.rows;
+			int size = size(current);
+			int place = this.next++ & (size - 1);
+			if (place == 0) {
+				this.taken = 0;
+			}
+			if (row(current, place).take(place, call)) {
+				return place;
+			}
+			// Each round passes over the calls that stay open. When they take more than
+			// half of the places, the number of places doubles. So a call passes over one
+			// place on average, and there are at most four times as many places as open
+			// calls
+			if (++this.taken > size / 2) {
+				grow(current);
+			}
+		}
+	}
+
+	private static int size(Row[] rows) {
+		return FIRST_PLACES << (rows.length - 1);
+	}
+
+	private static Row row(Row[] rows, int place) {
+		return rows[Integer.SIZE - Integer.numberOfLeadingZeros(place / FIRST_PLACES)];
+	}
+
+	private synchronized void grow(Row[] from) {
+		if (this.rows == from) {
+			int size = size(from);
+			Row[] more = Arrays.copyOf(from, from.length + 1);
+			more[from.length] = new Row(size);
+			this.next = size;
+			this.taken = 0;
+			this.rows = more;
+		}
+	}
+
+	/**
+	 * Free the place of a call that has ended.
+	 */
+	void end(int place) {
+		row(this.rows, place).free(place);
+		if (this.closed) {
+			leaveWhenIdle();
+		}
+	}
+
+	/**
+	 * Count a call that ends, if the node drains. Return whether it was counted.
+	 */
+	boolean addFinished() {
+		return this.open.addFinished();
+	}
+
+	/**
+	 * Undo {@link #addFinished}.
+	 */
+	void removeFinished() {
+		this.open.removeFinished();
+	}
+
+	void forEach(Consumer<SlotSubscriber<?>> visitor) {
+		for (Row row : this.rows) {
+			row.forEach(visitor);
+		}
+	}
+
+	/**
+	 * Mark the connection as closed. Fire-and-forget requests go on.
+	 */
+	void close() {
+		// Set this first: a call that ends frees its place, then reads it, so one of the
+		// two sees that no call is left
+		this.closed = true;
+		leaveWhenIdle();
+	}
+
+	private synchronized void leaveWhenIdle() {
+		Row[] current = this.rows;
+		while (this.left < size(current) && !row(current, this.left).isOpen(this.left)) {
+			this.left++;
+		}
+		if (this.left == size(current)) {
+			this.open.disconnect(this);
+		}
+	}
+
+	/**
+	 * A row of places, whose length is a power of two.
+	 */
+	private static final class Row extends AtomicReferenceArray<@Nullable SlotSubscriber<?>> {
+
+		private Row(int length) {
+			super(length);
+		}
+
+		private int index(int place) {
+			return place & (length() - 1);
+		}
+
+		private boolean take(int place, SlotSubscriber<?> call) {
+			int index = index(place);
+			return get(index) == null && compareAndSet(index, null, call);
+		}
+
+		private boolean isOpen(int place) {
+			SlotSubscriber<?> call = get(index(place));
+			return call != null && !call.isOver();
+		}
+
+		private void free(int place) {
+			setRelease(index(place), null);
+		}
+
+		private void forEach(Consumer<SlotSubscriber<?>> visitor) {
+			for (int i = 0; i < length(); i++) {
+				SlotSubscriber<?> call = get(i);
+				if (call != null && !call.isOver()) {
+					visitor.accept(call);
+				}
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,187 @@
+package io.rpcnet.internal.server.limit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+import io.rpcnet.RpcException;
+
+/**
+ * The open calls of all connections, and whether new ones are accepted. Thread-safe.
+ */
+public final class InFlightCalls {
+
+	private final AtomicInteger finished = new AtomicInteger();
+
+	private final Set<ConnectionCalls> connections = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, Integer> cancelledHandlers = new ConcurrentHashMap<>();
+
+	/** The interrupts that wait until the current thread has cut all calls. */
+	private final ThreadLocal<List<Runnable>> deferredInterrupts = new ThreadLocal<>();
+
+	private volatile boolean draining;
+
+	private volatile boolean rejecting;
+
+	/**
+	 * Return how many requests with at most one response are open, including those to
+	 * built-in services.
+	 * @return the number
+	 */
+	public int requests() {
+		return count(SlotSubscriber::isSingle);
+	}
+
+	/**
+	 * Return how many streams and channels are open.
+	 * @return the number
+	 */
+	public int streams() {
+		return count((call) -> !call.isSingle());
+	}
+
+	/**
+	 * Return the blocking handlers and futures that are still running although their call
+	 * has ended. A handler is added here before its call stops being open.
+	 * @return the number of handlers, by route
+	 */
+	public Map<String, Integer> cancelledHandlers() {
+		return new TreeMap<>(this.cancelledHandlers);
+	}
+
+	void addCancelledHandler(String route) {
+		this.cancelledHandlers.merge(route, 1, Integer::sum);
+	}
+
+	void removeCancelledHandler(String route) {
+		this.cancelledHandlers.computeIfPresent(route, (key, count) -> (count > 1) ? count - 1 : null);
+	}
+
+	/**
+	 * Start to count the calls that end, because the node drains.
+	 */
+	public void drain() {
+		this.finished.set(0);
+		this.draining = true;
+	}
+
+	/**
+	 * Return how many calls have ended since draining began, without those that were cut.
+	 * @return the number
+	 */
+	public int finished() {
+		return this.finished.get();
+	}
+
+	/**
+	 * Refuse new calls. Built-in services still respond, and fire-and-forget requests are
+	 * still handled, because their callers would not learn of a refusal. Open calls go
+	 * on.
+	 */
+	public void rejectNew() {
+		this.rejecting = true;
+	}
+
+	/**
+	 * Accept new calls again, and stop counting those that end.
+	 */
+	public void acceptNew() {
+		this.rejecting = false;
+		this.draining = false;
+	}
+
+	/**
+	 * Return whether the node drains, even if it still accepts new calls.
+	 * @return true between {@link #drain()} and {@link #acceptNew()}
+	 */
+	public boolean isDraining() {
+		return this.draining;
+	}
+
+	boolean isRejecting() {
+		return this.rejecting;
+	}
+
+	/**
+	 * Cut all open requests with at most one response.
+	 * @param failure the failure that their callers receive
+	 * @return how many there were
+	 */
+	public int cutRequests(RpcException failure) {
+		return cut(SlotSubscriber::isSingle, failure);
+	}
+
+	/**
+	 * Cut all open streams and channels.
+	 * @param failure the failure that their callers receive
+	 * @return how many there were
+	 */
+	public int cutStreams(RpcException failure) {
+		return cut((call) -> !call.isSingle(), failure);
+	}
+
+	private int cut(Predicate<SlotSubscriber<?>> which, RpcException failure) {
+		List<Runnable> interrupts = new ArrayList<>();
+		this.deferredInterrupts.set(interrupts);
+		try {
+			return count((call) -> which.test(call) && call.cut(failure));
+		}
+		finally {
+			this.deferredInterrupts.remove();
+			interrupts.forEach(Runnable::run);
+		}
+	}
+
+	/**
+	 * Interrupt the handler of a cancelled call. During a cut, do so after the last call.
+	 * Otherwise, the freed thread would start a queued handler that is about to be cut.
+	 */
+	public void interrupt(Runnable interrupt) {
+		List<Runnable> deferred = this.deferredInterrupts.get();
+		if (deferred != null) {
+			deferred.add(interrupt);
+		}
+		else {
+			interrupt.run();
+		}
+	}
+
+	private int count(Predicate<SlotSubscriber<?>> which) {
+		AtomicInteger number = new AtomicInteger();
+		this.connections.forEach((connection) -> connection.forEach((call) -> {
+			if (which.test(call)) {
+				number.incrementAndGet();
+			}
+		}));
+		return number.get();
+	}
+
+	public ConnectionCalls connect() {
+		ConnectionCalls connection = new ConnectionCalls(this);
+		this.connections.add(connection);
+		return connection;
+	}
+
+	void disconnect(ConnectionCalls connection) {
+		this.connections.remove(connection);
+	}
+
+	boolean addFinished() {
+		if (this.draining) {
+			this.finished.incrementAndGet();
+			return true;
+		}
+		return false;
+	}
+
+	void removeFinished() {
+		this.finished.decrementAndGet();
+	}
+
+}

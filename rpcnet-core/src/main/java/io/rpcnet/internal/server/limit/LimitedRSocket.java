@@ -1,0 +1,230 @@
+package io.rpcnet.internal.server.limit;
+
+import java.util.function.Supplier;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rsocket.Payload;
+import io.rsocket.RSocket;
+import io.rsocket.util.RSocketProxy;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.server.limit.RequestLimits.Slots;
+import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.NotExecutedException;
+
+/**
+ * Answers the requests of a connection that get a slot. Refuses all others before it
+ * reads their payload.
+ */
+public final class LimitedRSocket extends RSocketProxy {
+
+	private final Slots own;
+
+	private final @Nullable Slots shared;
+
+	private final ConnectionCalls calls;
+
+	private final Rejector rejector;
+
+	/**
+	 * Create the limited side of a connection.
+	 * @param own the slots of the connection
+	 * @param shared the slots of all connections, or null without such a limit
+	 * @param rejector creates the errors for refused requests
+	 */
+	public LimitedRSocket(RSocket responder, Slots own, @Nullable Slots shared, ConnectionCalls calls,
+			Rejector rejector) {
+		super(responder);
+		this.own = own;
+		this.shared = shared;
+		this.calls = calls;
+		this.rejector = rejector;
+	}
+
+	@Override
+	public Mono<Void> fireAndForget(Payload payload) {
+		return new Mono<>() {
+
+			@Override
+			public void subscribe(CoreSubscriber<? super Void> actual) {
+				Slots needed = shared(payload);
+				if (LimitedRSocket.this.rejector.reportsOneWayFailures()) {
+					respond(() -> LimitedRSocket.super.fireAndForget(payload), payload, needed, true, actual);
+					return;
+				}
+				RpcException failure = takeSlots(needed);
+				if (failure == null) {
+					respond(() -> LimitedRSocket.super.fireAndForget(payload), new SlotSubscriber<>(actual,
+							LimitedRSocket.this.own, needed, LimitedRSocket.this.calls, true));
+				}
+				else {
+					LimitedRSocket.this.rejector.drop(payload, failure);
+					payload.release();
+					Operators.complete(actual);
+				}
+			}
+
+		};
+	}
+
+	@Override
+	public Mono<Payload> requestResponse(Payload payload) {
+		return new Mono<>() {
+
+			@Override
+			public void subscribe(CoreSubscriber<? super Payload> actual) {
+				respond(() -> LimitedRSocket.super.requestResponse(payload), payload, shared(payload), true, actual);
+			}
+
+		};
+	}
+
+	@Override
+	public Flux<Payload> requestStream(Payload payload) {
+		return new Flux<>() {
+
+			@Override
+			public void subscribe(CoreSubscriber<? super Payload> actual) {
+				respond(() -> LimitedRSocket.super.requestStream(payload), payload, null, false, actual);
+			}
+
+		};
+	}
+
+	@Override
+	public Flux<Payload> requestChannel(Publisher<Payload> payloads) {
+		return new Flux<>() {
+
+			@Override
+			public void subscribe(CoreSubscriber<? super Payload> actual) {
+				respond(() -> LimitedRSocket.super.requestChannel(payloads), null, null, false, actual);
+			}
+
+		};
+	}
+
+	private <T> void respond(Supplier<Publisher<T>> responder, @Nullable Payload request, @Nullable Slots needed,
+			boolean single, CoreSubscriber<? super T> actual) {
+		RpcException failure = takeSlots(needed);
+		if (failure != null) {
+			Operators.error(actual, reject(request, failure));
+			return;
+		}
+		SlotSubscriber<T> call = new SlotSubscriber<>(actual, this.own, needed, this.calls, single);
+		// Check this after the call is counted. A drain first refuses, then counts, so it
+		// misses no call that is answered
+		if (this.calls.isRejecting() && (request == null || !isBuiltIn(request))) {
+			call.reject(reject(request, draining()));
+			return;
+		}
+		respond(responder, call);
+	}
+
+	private Throwable reject(@Nullable Payload request, RpcException failure) {
+		Throwable sent = this.rejector.reject(request, failure);
+		if (request != null) {
+			request.release();
+		}
+		return sent;
+	}
+
+	private static RpcException draining() {
+		return new NotExecutedException("The node is draining and accepts no new calls: call another node.", null);
+	}
+
+	private static <T> void respond(Supplier<Publisher<T>> responder, SlotSubscriber<T> call) {
+		Publisher<T> response;
+		try {
+			response = responder.get();
+		}
+		catch (Throwable ex) {
+			Operators.error(call, ex);
+			return;
+		}
+		response.subscribe(call);
+	}
+
+	@Override
+	public void dispose() {
+		this.calls.close();
+		super.dispose();
+	}
+
+	private @Nullable RpcException takeSlots(@Nullable Slots needed) {
+		if (!this.own.take()) {
+			return NotExecutedException.withoutRoom(("The connection has %d in-flight requests, the limit set by "
+					+ "'rpcnet.server.max-requests-per-connection'")
+				.formatted(this.own.size()));
+		}
+		if (needed != null && !needed.take()) {
+			this.own.giveBack();
+			return NotExecutedException.withoutRoom(
+					"The server is handling %d requests, the limit set by 'rpcnet.server.max-concurrent-requests'"
+						.formatted(needed.size()));
+		}
+		return null;
+	}
+
+	private @Nullable Slots shared(Payload payload) {
+		return (this.shared != null && !isBuiltIn(payload)) ? this.shared : null;
+	}
+
+	private static boolean isBuiltIn(Payload payload) {
+		try {
+			String route = CallMetadata.decodeRoute(metadata(payload));
+			return route.startsWith(Contract.BUILT_IN) && route.lastIndexOf('.') >= Contract.BUILT_IN.length();
+		}
+		catch (RuntimeException ex) {
+			// The responder reports what is wrong with the metadata
+			return false;
+		}
+	}
+
+	private static ByteBuf metadata(Payload payload) {
+		return payload.hasMetadata() ? payload.sliceMetadata() : Unpooled.EMPTY_BUFFER;
+	}
+
+	/**
+	 * Creates the errors for refused requests.
+	 */
+	@FunctionalInterface
+	public interface Rejector {
+
+		/**
+		 * Refuse a request.
+		 * @param payload the request's payload, not released here, or null when it is
+		 * unknown
+		 * @param failure the reason
+		 * @return the error that RSocket sends
+		 */
+		Throwable reject(@Nullable Payload payload, RpcException failure);
+
+		/**
+		 * Refuse a fire-and-forget request. Like any other by default.
+		 * @param payload the request's payload, not released here
+		 * @param failure the reason
+		 */
+		default void drop(Payload payload, RpcException failure) {
+			reject(payload, failure);
+		}
+
+		/**
+		 * Return whether the caller of a one-way call learns of its rejection. Such a
+		 * call is limited and drained like a call with a response.
+		 * @return false by default, as for RSocket's fire-and-forget
+		 */
+		default boolean reportsOneWayFailures() {
+			return false;
+		}
+
+	}
+
+}

@@ -1,0 +1,139 @@
+package io.rpcnet.internal.server.limit;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.rsocket.RSocket;
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
+
+/**
+ * Limits how many requests may be open, per connection and in total. Streams and built-in
+ * services do not count towards the total.
+ */
+public final class RequestLimits {
+
+	private final int maxPerConnection;
+
+	private final @Nullable Slots concurrent;
+
+	private final InFlightCalls open;
+
+	/**
+	 * Create the limits of a listener.
+	 * @param maxPerConnection how many requests and streams a connection may have open
+	 * @param maxConcurrent how many requests may be open in total, or null for no limit
+	 */
+	public RequestLimits(int maxPerConnection, @Nullable Integer maxConcurrent, InFlightCalls open) {
+		this.maxPerConnection = maxPerConnection;
+		this.concurrent = (maxConcurrent != null) ? new Slots(maxConcurrent) : null;
+		this.open = open;
+	}
+
+	/** Create the limits of a new connection. */
+	public Connection connect() {
+		return new Connection(new Slots(this.maxPerConnection), this.concurrent, this.open);
+	}
+
+	/**
+	 * The limits of one connection.
+	 *
+	 * @param own the slots of the connection
+	 * @param shared the slots of all connections, or null without such a limit
+	 */
+	public record Connection(Slots own, @Nullable Slots shared, InFlightCalls open) {
+
+		/**
+		 * Wrap the responder of the connection, so that it gets only requests within the
+		 * limits.
+		 * @param rejector creates the errors for all others
+		 */
+		public RSocket limit(RSocket responder, LimitedRSocket.Rejector rejector) {
+			return new LimitedRSocket(responder, this.own, this.shared, this.open.connect(), rejector);
+		}
+
+		/**
+		 * Take the slots of a call that is about to free them, for its handler that is
+		 * still running.
+		 * @return frees the slots, to be run once
+		 */
+		public Runnable hold(ContractMethod method, @Nullable HandlerLimit limit) {
+			this.own.takeBeyondLimit();
+			Runnable others = holdForFuture(method, limit);
+			return () -> {
+				this.own.giveBack();
+				others.run();
+			};
+		}
+
+		/**
+		 * Take the same slots, except that of the connection. A future may never
+		 * complete, and must not use up a limit that the application has not set.
+		 * @return frees the slots, to be run once
+		 */
+		public Runnable holdForFuture(ContractMethod method, @Nullable HandlerLimit limit) {
+			boolean counted = method.interaction() != Interaction.REQUEST_CHANNEL
+					&& !Contract.isBuiltIn(method.route());
+			Slots total = counted ? this.shared : null;
+			if (total != null) {
+				total.takeBeyondLimit();
+			}
+			if (limit != null) {
+				limit.takeBeyondLimit();
+			}
+			this.open.addCancelledHandler(method.route());
+			return () -> {
+				if (total != null) {
+					total.giveBack();
+				}
+				if (limit != null) {
+					limit.giveBack();
+				}
+				this.open.removeCancelledHandler(method.route());
+			};
+		}
+
+	}
+
+	/**
+	 * A number of slots. A request holds one from its subscription to its end.
+	 * Thread-safe.
+	 */
+	public static final class Slots {
+
+		private final int size;
+
+		private final AtomicInteger taken = new AtomicInteger();
+
+		public Slots(int size) {
+			this.size = size;
+		}
+
+		int size() {
+			return this.size;
+		}
+
+		boolean take() {
+			int before = this.taken.get();
+			while (before < this.size) {
+				if (this.taken.compareAndSet(before, before + 1)) {
+					return true;
+				}
+				before = this.taken.get();
+			}
+			return false;
+		}
+
+		void takeBeyondLimit() {
+			this.taken.incrementAndGet();
+		}
+
+		void giveBack() {
+			this.taken.decrementAndGet();
+		}
+
+	}
+
+}

@@ -1,0 +1,97 @@
+package io.rpcnet.internal.server.pool;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.task.TaskExecutor;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.core.task.support.ExecutorServiceAdapter;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Creates the schedulers of handlers that may block. Cancelling a task interrupts its
+ * thread. Disposing a scheduler interrupts no task.
+ */
+public final class HandlerSchedulers {
+
+	private static final String NAME = "rpcnet-handler";
+
+	private static final int IDLE_SECONDS = 60;
+
+	private static final int RESERVE_THREADS = 8;
+
+	private static final int COMPENSATING_THREADS = 256;
+
+	private HandlerSchedulers() {
+	}
+
+	public static Scheduler virtual() {
+		TaskExecutor threads = new VirtualThreadTaskExecutor(NAME + "-");
+		int carriers = Integer.getInteger("jdk.virtualThreadScheduler.parallelism",
+				Runtime.getRuntime().availableProcessors());
+		return new VirtualHandlers(threads, new CarrierQueue(carriers),
+				Schedulers.fromExecutorService(executor(threads), NAME));
+	}
+
+	/** Return whether a scheduler is RpcNet's own for virtual threads. */
+	public static boolean isVirtual(Scheduler scheduler) {
+		return scheduler instanceof VirtualHandlers;
+	}
+
+	/** Return whether a scheduler lets a {@link LentThread} run handlers. */
+	public static boolean usesLentThreads(Scheduler scheduler) {
+		return scheduler instanceof HandlerPool || isVirtual(scheduler);
+	}
+
+	/**
+	 * Create a pool of platform threads.
+	 * @param maxThreads a hard limit, or null for the default size and further threads on
+	 * demand
+	 * @param queueCapacity how many calls may wait for each thread
+	 */
+	public static Scheduler bounded(@Nullable Integer maxThreads, int queueCapacity) {
+		int threads = (maxThreads != null) ? maxThreads : Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE;
+		ThreadFactory factory = threadFactory();
+		return new HandlerPool(
+				new HandlerQueue(threads, (maxThreads != null) ? 0 : RESERVE_THREADS,
+						(maxThreads != null) ? 0 : COMPENSATING_THREADS, (long) threads * queueCapacity,
+						Runtime.getRuntime().availableProcessors()),
+				factory, Duration.ofSeconds(IDLE_SECONDS),
+				Schedulers.newBoundedElastic(threads, queueCapacity, factory, IDLE_SECONDS));
+	}
+
+	// Handler threads start each other, and must inherit nothing from a handler
+	private static ThreadFactory threadFactory() {
+		AtomicInteger number = new AtomicInteger();
+		ClassLoader loader = Thread.currentThread().getContextClassLoader();
+		return (task) -> {
+			Thread thread = new Thread(null, task, NAME + "-" + number.incrementAndGet(), 0, false);
+			thread.setDaemon(true);
+			thread.setPriority(Thread.NORM_PRIORITY);
+			thread.setContextClassLoader(loader);
+			return thread;
+		};
+	}
+
+	private static ExecutorService executor(TaskExecutor threads) {
+		return new ExecutorServiceAdapter(threads) {
+
+			@Override
+			public void shutdown() {
+				// Virtual threads end with their tasks
+			}
+
+			@Override
+			public List<Runnable> shutdownNow() {
+				return List.of();
+			}
+
+		};
+	}
+
+}

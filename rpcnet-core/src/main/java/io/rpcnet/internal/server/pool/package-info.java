@@ -1,0 +1,8 @@
+/**
+ * Runs blocking handlers on threads, and rejects the calls that would miss their
+ * deadline. Open {@link HandlerSchedulers} first, then {@link HandlerPool}.
+ */
+@NullMarked
+package io.rpcnet.internal.server.pool;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package io.rpcnet.internal.server.route;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
+
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.service.HandlerProperties;
+
+/**
+ * Decides which blocking handlers are interrupted when their call is cancelled.
+ * <p>
+ * By default, none is in an application with a database: {@code @Transactional} commits
+ * when a handler throws the checked {@link InterruptedException}, and an interrupt closes
+ * the files of an embedded database.
+ */
+public final class InterruptPolicy {
+
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.server.InterruptPolicy");
+
+	private static final List<String> DATABASE_TYPES = List.of("javax.sql.DataSource",
+			"org.springframework.transaction.TransactionManager");
+
+	private final boolean byDefault;
+
+	private final HandlerSettings settings;
+
+	private InterruptPolicy(boolean byDefault, HandlerSettings settings) {
+		this.byDefault = byDefault;
+		this.settings = settings;
+	}
+
+	/**
+	 * Read the policy. Log it if the default applies because of a database, or is risky.
+	 * @param virtual whether blocking handlers run on virtual threads
+	 */
+	public static InterruptPolicy read(HandlerProperties properties, HandlerSettings settings,
+			ConfigurableListableBeanFactory beans, RouteTable routes, boolean virtual) {
+		Boolean configured = properties.interruptOnCancel();
+		String database = (configured != null) ? null : findDatabaseBean(beans);
+		InterruptPolicy policy = new InterruptPolicy((configured != null) ? configured : (database == null), settings);
+		boolean defaulted = configured == null && routes.applicationMethods()
+			.anyMatch((method) -> method.mayBlock() && policy.configured(method.contractMethod()) == null);
+		if (defaulted && database == null && virtual) {
+			logger.warn("Blocking handlers run on virtual threads, and are interrupted when their call is cancelled "
+					+ "or times out. An interrupt closes the socket that a virtual thread is using, even if other "
+					+ "calls share it. Set 'rpcnet.server.handlers.interrupt-on-cancel' to false if handlers share "
+					+ "connections, or to true to remove this warning");
+		}
+		else if (defaulted && database != null) {
+			logger.info("Blocking handlers are not interrupted when their call is cancelled, because the application "
+					+ "has a DataSource or a transaction manager (bean '{}'). To interrupt them, set "
+					+ "'rpcnet.server.handlers.interrupt-on-cancel' to true", database);
+		}
+		return policy;
+	}
+
+	private static @Nullable String findDatabaseBean(ConfigurableListableBeanFactory beans) {
+		ClassLoader loader = beans.getBeanClassLoader();
+		return DATABASE_TYPES.stream()
+			.filter((type) -> ClassUtils.isPresent(type, loader))
+			.map((type) -> ClassUtils.resolveClassName(type, loader))
+			.flatMap((type) -> Arrays
+				.stream(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false)))
+			.findFirst()
+			.orElse(null);
+	}
+
+	/** Return whether the handler of a method is interrupted. */
+	boolean interrupts(ContractMethod method) {
+		return Objects.requireNonNullElse(configured(method), this.byDefault);
+	}
+
+	private @Nullable Boolean configured(ContractMethod method) {
+		if (this.settings.isEmpty()) {
+			return null;
+		}
+		Boolean own = this.settings.method(method.service(), method.name()).interruptOnCancel();
+		return (own != null) ? own : this.settings.contract(method.service()).interruptOnCancel();
+	}
+
+}

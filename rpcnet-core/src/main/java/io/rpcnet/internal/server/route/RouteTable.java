@@ -1,0 +1,344 @@
+package io.rpcnet.internal.server.route;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import reactor.core.scheduler.Scheduler;
+
+import io.rpcnet.RpcContract;
+import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.NonBlockingMethods;
+import io.rpcnet.internal.contract.ValidatedMethod;
+import io.rpcnet.internal.export.ControllerFeatures;
+import io.rpcnet.internal.export.Health;
+import io.rpcnet.internal.export.ServiceBean;
+import io.rpcnet.internal.security.AccessRule;
+import io.rpcnet.internal.security.AccessRules;
+import io.rpcnet.internal.security.ExportedContract;
+import io.rpcnet.internal.settings.RelaxedName;
+import io.rpcnet.internal.wire.RouteNames;
+
+/**
+ * The routes that this node serves, fixed at startup.
+ */
+public final class RouteTable {
+
+	private static final String OWN_ROUTE = "Rename one contract with @RpcContract(name = …), give it another version, "
+			+ "or remove one of the services.";
+
+	private static final String OWN_INTERFACE = "If '%s' is not meant to be called remotely, put @RpcContract on "
+			+ "the remote interfaces of both services, so that only those interfaces are exported. "
+			+ "Otherwise, remove the interface from one of the services.";
+
+	/** The versions of each route, the oldest first. */
+	private final Map<String, List<ServiceMethod>> routes = new HashMap<>();
+
+	private final List<Contract> contracts = new ArrayList<>();
+
+	/** The contracts that access rules apply to. */
+	private final List<Ruled> ruled = new ArrayList<>();
+
+	private RouteNames names = RouteNames.NONE;
+
+	private final List<PayloadCodec> formats;
+
+	private final Scheduler handlers;
+
+	private final CallMonitor monitor;
+
+	private final MethodMonitor unknownRoute;
+
+	/**
+	 * Create the table.
+	 * @param formats the payload formats that every route supports
+	 * @param handlers the scheduler of methods that may block
+	 * @throws FailureAnalyzedException if a contract cannot be exported or has a reserved
+	 * name, or two services export the same route
+	 */
+	public RouteTable(List<ServiceBean> services, List<PayloadCodec> formats, Scheduler handlers, CallMonitor monitor) {
+		this.formats = formats;
+		this.handlers = handlers;
+		this.monitor = monitor;
+		this.unknownRoute = monitor.monitor(Side.SERVER, CallMonitor.UNKNOWN, CallMonitor.UNKNOWN,
+				Interaction.REQUEST_RESPONSE);
+		for (ServiceBean service : services) {
+			List<Contract> exported = service.contracts();
+			service.warnIfUnannotated(exported);
+			Set<ContractMethod> nonBlocking = NonBlockingMethods.find(service.type().get(), service.factory(),
+					exported);
+			for (Contract contract : exported) {
+				requireNotReserved(contract);
+				contract.methods().forEach((method) -> ControllerFeatures.check(method, service.type().get()));
+				add(contract, service.bean(), nonBlocking);
+				this.ruled.add(new Ruled(contract, () -> service.export(contract, exported)));
+			}
+		}
+		this.names = new RouteNames(this.routes.keySet());
+	}
+
+	private static void requireNotReserved(Contract contract) {
+		if (contract.isBuiltIn()) {
+			throw new FailureAnalyzedException(
+					"The contract of %s is named '%s'. Names that begin with '%s' are reserved for built-in services."
+						.formatted(contract.type().getName(), contract.name(), Contract.BUILT_IN),
+					"Choose another name in @RpcContract(name = …).");
+		}
+	}
+
+	/**
+	 * Add a built-in service. It is called like any other, but {@link #contracts} leaves
+	 * it out.
+	 */
+	public void addBuiltIn(Object service) {
+		List<Contract> contracts = Contract.exportedBy(service.getClass());
+		contracts.forEach((contract) -> {
+			add(contract, service, Set.of());
+			// Any peer that can connect may ask for the health of this node
+			if (contract.type() != Health.class) {
+				this.ruled
+					.add(new Ruled(contract, () -> new ServiceBean(contract.name(), service, service::getClass, null)
+						.export(contract, contracts)));
+			}
+		});
+		this.names = new RouteNames(this.routes.keySet());
+	}
+
+	/**
+	 * Add a built-in service with rules of its own. The settings and annotations of the
+	 * application do not change them.
+	 * @param rules the rule of each method, by name
+	 */
+	public void addBuiltIn(Object service, Map<String, AccessRule> rules) {
+		Contract.exportedBy(service.getClass()).forEach((contract) -> {
+			add(contract, service, Set.of());
+			protect(contract, (method) -> Objects.requireNonNull(rules.get(method.name()), method::route));
+		});
+		this.names = new RouteNames(this.routes.keySet());
+	}
+
+	private void add(Contract contract, Object service, Set<ContractMethod> nonBlocking) {
+		this.contracts.add(contract);
+		contract.methods()
+			.forEach((method) -> add(contract, new ServiceMethod(method, contract.version(), service,
+					nonBlocking.contains(method), this.formats, this.handlers, this.monitor)));
+	}
+
+	private void add(Contract contract, ServiceMethod added) {
+		ContractMethod method = added.contractMethod();
+		ServiceMethod owner = find(method.route(), contract.version());
+		if (owner != null) {
+			throw new FailureAnalyzedException(
+					"Route '%s' (version %d) is exported by both '%s' and '%s'. A route can have only one owner."
+						.formatted(method.route(), contract.version(), name(owner.service()), name(added.service())),
+					(isBeside(contract.type(), owner.service()) && isBeside(contract.type(), added.service()))
+							? OWN_INTERFACE.formatted(contract.type().getSimpleName()) : OWN_ROUTE);
+		}
+		List<ServiceMethod> versions = this.routes.computeIfAbsent(method.route(), (route) -> new ArrayList<>());
+		versions.add(added);
+		versions.sort(Comparator.comparingInt(ServiceMethod::version));
+	}
+
+	private static boolean isBeside(Class<?> type, Object service) {
+		List<Contract> exported = Contract.exportedBy(AopUtils.getTargetClass(service));
+		return !type.isAnnotationPresent(RpcContract.class) && exported.size() > 1
+				&& exported.stream().anyMatch((contract) -> contract.type() == type);
+	}
+
+	private static String name(Object service) {
+		return AopUtils.getTargetClass(service).getName();
+	}
+
+	/**
+	 * Return the method of a route, or null when there is no such route or version.
+	 * @param route the route, as {@code Contract.method}
+	 * @param version the contract's version, or 0 for the newest
+	 */
+	public @Nullable ServiceMethod find(String route, int version) {
+		List<ServiceMethod> versions = this.routes.getOrDefault(route, List.of());
+		for (int i = versions.size() - 1; i >= 0; i--) {
+			ServiceMethod method = versions.get(i);
+			if (version == 0 || version == method.version()) {
+				return method;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Return a similar route of the same contract, or null if there is none.
+	 */
+	public @Nullable String similar(String route) {
+		String contract = contractOf(route) + ".";
+		List<String> others = this.routes.keySet()
+			.stream()
+			.filter((other) -> other.startsWith(contract) && !other.equals(route))
+			.toList();
+		return RelaxedName.similar(route, others);
+	}
+
+	private static String contractOf(String route) {
+		return route.substring(0, Math.max(0, route.lastIndexOf('.')));
+	}
+
+	/**
+	 * Return whether this node exports the contract of a route, in any version, or the
+	 * route names a built-in service.
+	 */
+	public boolean hasContractOf(String route) {
+		if (this.routes.containsKey(route) || Contract.isBuiltIn(route)) {
+			return true;
+		}
+		String contract = contractOf(route);
+		return this.contracts.stream().anyMatch((own) -> own.name().equals(contract));
+	}
+
+	/**
+	 * Apply the access rules, now and whenever they change.
+	 */
+	public void protect(AccessRules rules) {
+		rules.read(() -> this.ruled.stream().map((each) -> each.exported().get()).toList(), () -> this.ruled
+			.forEach((each) -> protect(each.contract(), (method) -> rules.of(each.contract(), method))));
+	}
+
+	private void protect(Contract contract, Function<ContractMethod, AccessRule> rules) {
+		contract.methods().forEach((method) -> {
+			ServiceMethod found = find(method.route(), contract.version());
+			if (found != null) {
+				found.protect(rules.apply(method));
+			}
+		});
+	}
+
+	/**
+	 * Choose which blocking handlers are interrupted when their call is cancelled, how
+	 * many calls each method handles at once, and whether slow queues reject calls.
+	 */
+	public void apply(InterruptPolicy policy, HandlerLimits limits, boolean earlyRejection) {
+		methods().forEach((method) -> {
+			method.interruptOnCancel(policy.interrupts(method.contractMethod()));
+			method.limit(limits.of(method.contractMethod()));
+			method.rejectEarly(earlyRejection);
+		});
+	}
+
+	/**
+	 * Validate arguments with the application's validator, if it has one.
+	 * @throws FailureAnalyzedException if invalid constraints would fail every call
+	 */
+	public void validateArguments(BeanFactory beans) {
+		if (ValidatedMethod.VALIDATION_PRESENT) {
+			contracts().forEach((contract) -> ArgumentValidator.install(contract, this, beans));
+		}
+	}
+
+	/**
+	 * Return whether a route leads to a service.
+	 */
+	public boolean leadsTo(Object service) {
+		return methods().anyMatch((method) -> method.service() == service);
+	}
+
+	Stream<ServiceMethod> methods() {
+		return this.routes.values().stream().flatMap(List::stream);
+	}
+
+	/** Return the methods of the application's services. */
+	Stream<ServiceMethod> applicationMethods() {
+		return methods().filter((method) -> !Contract.isBuiltIn(method.contractMethod().route()));
+	}
+
+	/**
+	 * Return the monitor of calls whose route does not exist.
+	 */
+	public MethodMonitor unknownRoute() {
+		return this.unknownRoute;
+	}
+
+	/**
+	 * Return the monitor of all calls.
+	 */
+	public CallMonitor monitor() {
+		return this.monitor;
+	}
+
+	/**
+	 * Return the names of the routes, so that decoded requests share their strings.
+	 */
+	public RouteNames names() {
+		return this.names;
+	}
+
+	/**
+	 * Load what some payloads need and startup has skipped, on another thread.
+	 */
+	public void prepareFormats() {
+		PayloadCodecs.prepareAside(this.formats);
+	}
+
+	/**
+	 * Prepare a format for the methods of a contract, so that no call has to.
+	 */
+	public void prepareFormat(Contract contract, String mimeType) {
+		for (ContractMethod method : contract.methods()) {
+			Objects.requireNonNull(find(method.route(), contract.version())).codec(mimeType);
+		}
+	}
+
+	/**
+	 * Return the contracts of the application, which other nodes learn about.
+	 */
+	public List<Contract> contracts() {
+		return this.contracts.stream().filter((contract) -> !contract.isBuiltIn()).toList();
+	}
+
+	/**
+	 * Return all contracts, built-in ones included, sorted by name, then by version.
+	 */
+	public List<Contract> allContracts() {
+		return this.contracts.stream()
+			.sorted(Comparator.comparing(Contract::name).thenComparing(Contract::version))
+			.toList();
+	}
+
+	/**
+	 * Return the class of the service that implements one of these contracts.
+	 */
+	public Class<?> serviceType(Contract contract) {
+		return AopUtils.getTargetClass(service(contract));
+	}
+
+	/** Return the bean that implements an exported contract. */
+	public Object service(Contract contract) {
+		ServiceMethod method = find(contract.methods().get(0).route(), contract.version());
+		return Objects.requireNonNull(method, contract::name).service();
+	}
+
+	/**
+	 * A contract that needs access rules.
+	 *
+	 * @param exported describes it to the rules
+	 */
+	private record Ruled(Contract contract, Supplier<ExportedContract> exported) {
+
+	}
+
+}

@@ -1,0 +1,283 @@
+package io.rpcnet.internal.server.route;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+
+import io.rpcnet.CallLabels;
+import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.call.Coroutines;
+import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.call.Publishers;
+import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.codec.MethodCodec;
+import io.rpcnet.internal.codec.MethodCodecs;
+import io.rpcnet.internal.codec.MethodErrors;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.security.AccessRule;
+import io.rpcnet.internal.server.limit.HandlerLimit;
+import io.rpcnet.internal.server.pool.HandlerExecutor;
+
+/**
+ * A method of a service, ready to be invoked. Its method handle is bound to the bean and
+ * its codecs are prepared, so a call needs no lookup.
+ */
+public final class ServiceMethod {
+
+	private final ContractMethod method;
+
+	private final int version;
+
+	private final Object service;
+
+	private final boolean mayBlock;
+
+	private final MethodHandle handle;
+
+	private final MethodCodecs codecs;
+
+	private final HandlerExecutor executor;
+
+	private final boolean async;
+
+	private final MethodMonitor monitor;
+
+	private final String contract;
+
+	private final String name;
+
+	private volatile @Nullable AccessRule rule;
+
+	private volatile boolean interruptedOnCancel;
+
+	private volatile boolean rejectedEarly = true;
+
+	private volatile @Nullable HandlerLimit limit;
+
+	private volatile @Nullable ArgumentValidator validator;
+
+	ServiceMethod(ContractMethod method, int version, Object service, boolean nonBlocking, List<PayloadCodec> formats,
+			Scheduler handlers, CallMonitor monitor) {
+		this.method = method;
+		this.version = version;
+		this.service = service;
+		this.mayBlock = !nonBlocking && !method.result().style().isReactive();
+		this.handle = handle(method.javaMethod(), service);
+		this.codecs = new MethodCodecs(method, formats, new JsonViews(method, AopUtils.getTargetClass(service)));
+		this.codecs.check(method);
+		// Only methods that use the pool get a place in its queue
+		this.executor = this.mayBlock ? HandlerExecutor.of(handlers, method.service())
+				: (handler, call, lent) -> handlers.schedule(handler);
+		this.async = method.result().style() == ResultStyle.FUTURE && isAsync(method.javaMethod(), service);
+		this.monitor = monitor.monitor(Side.SERVER, method);
+		this.contract = method.service();
+		this.name = method.name();
+	}
+
+	private static MethodHandle handle(Method method, Object service) {
+		Method invocable = AopUtils.selectInvocableMethod(method, service.getClass());
+		// Services and their interfaces may be package-private
+		invocable.setAccessible(true);
+		try {
+			MethodHandle direct = MethodHandles.lookup()
+				.unreflect(invocable)
+				.bindTo(service)
+				.asFixedArity()
+				.asSpreader(Object[].class, invocable.getParameterCount())
+				.asType(MethodType.methodType(Object.class, Object[].class));
+			return OmittedArguments.accept(direct, method, service);
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException("Method %s is not accessible".formatted(method), ex);
+		}
+	}
+
+	private static boolean isAsync(Method method, Object service) {
+		Class<?> type = AopUtils.getTargetClass(service);
+		return AnnotatedElementUtils.hasAnnotation(AopUtils.getMostSpecificMethod(method, type), Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(type, Async.class);
+	}
+
+	public ContractMethod contractMethod() {
+		return this.method;
+	}
+
+	public int version() {
+		return this.version;
+	}
+
+	Object service() {
+		return this.service;
+	}
+
+	/** Return whether the handler runs on the handler scheduler. */
+	public boolean mayBlock() {
+		return this.mayBlock;
+	}
+
+	/** Return whether a cancellation could interrupt a thread, or cancel a future. */
+	boolean isInterruptible() {
+		return this.mayBlock || this.method.result().style() == ResultStyle.FUTURE;
+	}
+
+	public Interaction interaction() {
+		return this.method.interaction();
+	}
+
+	/**
+	 * Apply another access rule to new calls.
+	 */
+	void protect(AccessRule rule) {
+		this.rule = rule;
+	}
+
+	/**
+	 * Return the access rule, or null when every caller is admitted without a check.
+	 */
+	public @Nullable AccessRule rule() {
+		return this.rule;
+	}
+
+	public MethodMonitor monitor() {
+		return this.monitor;
+	}
+
+	public HandlerExecutor executor() {
+		return this.executor;
+	}
+
+	void rejectEarly(boolean reject) {
+		this.rejectedEarly = reject;
+	}
+
+	/** Return whether a call that would miss its deadline is rejected. */
+	public boolean isRejectedEarly() {
+		return this.rejectedEarly;
+	}
+
+	void limit(@Nullable HandlerLimit limit) {
+		this.limit = limit;
+	}
+
+	/** Return the concurrency limits of the method and its contract, or null for none. */
+	public @Nullable HandlerLimit limit() {
+		return this.limit;
+	}
+
+	void validate(ArgumentValidator validator) {
+		this.validator = validator;
+	}
+
+	/** Return the caller's stream as the handler gets it. */
+	public Flux<Object> validated(Flux<Object> items) {
+		ArgumentValidator present = this.validator;
+		return (present != null) ? present.validate(items) : items;
+	}
+
+	private @Nullable Object[] validated(@Nullable Object[] arguments) {
+		ArgumentValidator present = this.validator;
+		if (present != null) {
+			present.validate(arguments);
+		}
+		return arguments;
+	}
+
+	void interruptOnCancel(boolean interrupt) {
+		this.interruptedOnCancel = interrupt;
+	}
+
+	/** Return whether cancelling a call interrupts the method if it blocks. */
+	public boolean isInterruptedOnCancel() {
+		return this.interruptedOnCancel;
+	}
+
+	/**
+	 * Return whether cancelling a call cancels the future of its handler. That skips the
+	 * remaining stages, but would not stop an {@code @Async} method, and hide its end.
+	 */
+	public boolean cancelsFuture() {
+		return this.interruptedOnCancel && !this.async;
+	}
+
+	/** Return whether cancelling a call stops its handler. */
+	public boolean isStoppedOnCancel() {
+		return (this.method.result().style() == ResultStyle.FUTURE) ? cancelsFuture()
+				: !this.mayBlock || this.interruptedOnCancel;
+	}
+
+	/**
+	 * Return the logging labels of calls to this method over a connection.
+	 * @param peer the address of the peer
+	 * @param worker the label of this node, or null when it has none
+	 */
+	public CallLabels labels(String peer, @Nullable String worker) {
+		return new CallLabels(this.contract, this.name, peer, worker);
+	}
+
+	public @Nullable MethodCodec codec(String mimeType) {
+		return this.codecs.find(mimeType);
+	}
+
+	public MethodErrors errors() {
+		return this.codecs.errors();
+	}
+
+	public Set<String> mimeTypes() {
+		return this.codecs.mimeTypes();
+	}
+
+	/** Invoke a Kotlin suspend function when the result is subscribed to. */
+	public Mono<Object> invokeSuspending(Supplier<@Nullable Object[]> arguments) {
+		return Mono.defer(() -> Coroutines.call(this.handle, validated(arguments.get())));
+	}
+
+	/** Invoke the Java method on this thread. */
+	public @Nullable Object invoke(@Nullable Object[] arguments) {
+		try {
+			return (Object) this.handle.invokeExact(validated(arguments));
+		}
+		catch (Throwable ex) {
+			throw UserCodeErrors.propagate(ex);
+		}
+	}
+
+	/** Adapt the return value of the Java method. */
+	public Publisher<Object> publisher(@Nullable Object result) {
+		ResultStyle style = this.method.result().style();
+		if (style == ResultStyle.PLAIN || (style == ResultStyle.FUTURE && result == null)) {
+			return Mono.justOrEmpty(result);
+		}
+		// The call decides whether to cancel the future
+		if (style == ResultStyle.FUTURE && result instanceof CompletionStage<?> stage) {
+			return Mono.fromFuture(stage.toCompletableFuture(), true);
+		}
+		ReactiveAdapter adapter = this.method.result().adapter();
+		if (result == null || adapter == null) {
+			throw new IllegalStateException(
+					"%s returned null instead of a %s".formatted(this.method.javaMethod().toGenericString(),
+							this.method.javaMethod().getReturnType().getSimpleName()));
+		}
+		return Publishers.of(adapter, result);
+	}
+
+}
