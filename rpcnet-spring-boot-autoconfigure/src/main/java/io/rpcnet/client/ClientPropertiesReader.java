@@ -7,8 +7,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.util.unit.DataSize;
 
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.balancer.Balancing;
@@ -18,6 +16,7 @@ import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.CallerIntroduction;
@@ -36,8 +35,6 @@ record ClientPropertiesReader(RpcClientProperties properties) {
 	private static final String DIRECTORS = "rpcnet.client.directors";
 
 	private static final Duration LONGEST_SLOW_START = Duration.ofDays(1);
-
-	private static final DataSize SMALLEST_PAYLOAD = DataSize.ofBytes(1024);
 
 	boolean isEncrypted(ServerProperties server) {
 		Boolean enabled = this.properties.ssl().enabled();
@@ -60,29 +57,20 @@ record ClientPropertiesReader(RpcClientProperties properties) {
 	 */
 	RpcConnectionFactory connectionFactory(ClientSettings settings, Supplier<EventLoops> loops,
 			@Nullable TlsContext tls, Supplier<CallerIntroduction> introduction) {
+		int maxPayload = PropertyChecks.bytes(this.properties.maxPayloadSize(), "rpcnet.client.max-payload-size",
+				Integer.MAX_VALUE);
 		return new RpcConnectionFactory(loops, () -> tls, settings.dataMimeType(),
-				ContractSettingsReader.positive(this.properties.keepaliveInterval(),
-						"rpcnet.client.keepalive-interval"),
-				ContractSettingsReader.positive(this.properties.keepaliveMaxLifetime(),
-						"rpcnet.client.keepalive-max-lifetime"),
-				RpcConnectionFactory.clientLimits(maxPayload()), introduction);
-	}
-
-	private int maxPayload() {
-		DataSize size = this.properties.maxPayloadSize();
-		if (size.compareTo(SMALLEST_PAYLOAD) < 0 || size.toBytes() > Integer.MAX_VALUE) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.client.max-payload-size", size,
-					"It must be from %s to 2147483647B.".formatted(SMALLEST_PAYLOAD));
-		}
-		return (int) size.toBytes();
+				PropertyChecks.positive(this.properties.keepaliveInterval(), "rpcnet.client.keepalive-interval"),
+				PropertyChecks.positive(this.properties.keepaliveMaxLifetime(), "rpcnet.client.keepalive-max-lifetime"),
+				RpcConnectionFactory.clientLimits(maxPayload), introduction);
 	}
 
 	Balancing balancing(NodeProperties node) {
 		RpcClientProperties.LoadBalancing balancing = this.properties.loadBalancing();
-		if (balancing.slowStart().isNegative() || balancing.slowStart().compareTo(LONGEST_SLOW_START) > 0) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.client.load-balancing.slow-start",
-					balancing.slowStart(), "It must be from 0, which disables slow start, to 24h.");
-		}
+		PropertyChecks.require(
+				!balancing.slowStart().isNegative() && balancing.slowStart().compareTo(LONGEST_SLOW_START) <= 0,
+				"rpcnet.client.load-balancing.slow-start", balancing.slowStart(),
+				"It must be from 0, which disables slow start, to 24h.");
 		if (balancing.preferZone() && node.zone() == null) {
 			logger.warn("'rpcnet.client.load-balancing.prefer-zone' has no effect: also set 'rpcnet.node.zone'.");
 		}
@@ -96,10 +84,10 @@ record ClientPropertiesReader(RpcClientProperties properties) {
 		// An attached worker can reach only its directors
 		List<HostAndPort> addresses = this.properties.directors().isEmpty() ? AttachedSettingsReader.directors(node)
 				: ContractSettingsReader.addresses(this.properties.directors(), DIRECTORS);
-		if (!addresses.isEmpty() && this.properties.discovery() != RpcClientProperties.Discovery.GOSSIP) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.client.discovery", this.properties.discovery(),
-					"It has no effect if '%s' is set: remove one of the two.".formatted(DIRECTORS));
-		}
+		PropertyChecks.require(
+				addresses.isEmpty() || this.properties.discovery() == RpcClientProperties.Discovery.GOSSIP,
+				"rpcnet.client.discovery", this.properties.discovery(),
+				"It has no effect if '%s' is set: remove one of the two.".formatted(DIRECTORS));
 		return addresses;
 	}
 

@@ -20,6 +20,7 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.forward.OverflowSettings;
+import io.rpcnet.internal.settings.PropertyChecks;
 
 /**
  * Reads the properties of a director, and rejects invalid values.
@@ -100,10 +101,8 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 		String[] overflow = this.properties.overflow().toArray(String[]::new);
 		for (String name : overflow) {
 			check(OVERFLOW, name);
-			if (!name.contains("*") && !PatternMatchUtils.simpleMatch(forward, name)) {
-				throw new InvalidConfigurationPropertyValueException(OVERFLOW, name,
-						"Only contracts listed in '%s' can fail over to another region.".formatted(FORWARD));
-			}
+			PropertyChecks.require(name.contains("*") || PatternMatchUtils.simpleMatch(forward, name), OVERFLOW, name,
+					"Only contracts listed in '%s' can fail over to another region.".formatted(FORWARD));
 		}
 		if (overflow.length > 0 && this.properties.regions().isEmpty()) {
 			throw new FailureAnalyzedException(
@@ -129,25 +128,18 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 				throw new InvalidConfigurationPropertyValueException(key + ".name", name,
 						"Each region needs a unique name that consists of letters, digits, '.', '_' and '-'.");
 			}
-			if (region.directors().isEmpty()) {
-				throw new InvalidConfigurationPropertyValueException(key + ".directors", null,
-						"Expected the addresses of the region's directors, or of a load "
-								+ "balancer in front of them, as host:port.");
-			}
+			PropertyChecks.require(!region.directors().isEmpty(), key + ".directors", null,
+					"Expected the addresses of the region's directors, or of a load balancer in front of them, as host:port.");
 			read.add(new OverflowSettings.Region(name, region.directors(), key, region.ssl().bundle()));
 		}
 		return read;
 	}
 
 	private static void check(String key, String name) {
-		if (!NAME.matcher(name).matches()) {
-			throw new InvalidConfigurationPropertyValueException(key, name,
-					"Expected contract names, in which '*' matches any characters.");
-		}
-		if (Contract.isBuiltIn(name)) {
-			throw new InvalidConfigurationPropertyValueException(key, name,
-					"Built-in services are never forwarded: each node serves them itself.");
-		}
+		PropertyChecks.require(NAME.matcher(name).matches(), key, name,
+				"Expected contract names, in which '*' matches any characters.");
+		PropertyChecks.require(!Contract.isBuiltIn(name), key, name,
+				"Built-in services are never forwarded: each node serves them itself.");
 	}
 
 }

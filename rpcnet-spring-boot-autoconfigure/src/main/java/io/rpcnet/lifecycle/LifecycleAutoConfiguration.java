@@ -11,7 +11,6 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -25,6 +24,7 @@ import io.rpcnet.internal.operations.CoordinatedDrain;
 import io.rpcnet.internal.operations.DrainedNode;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -66,10 +66,8 @@ public final class LifecycleAutoConfiguration {
 	}
 
 	private static void requireNotNegative(Duration timeout, String key) {
-		if (timeout.isNegative()) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.lifecycle." + key, timeout,
-					"It must be zero or longer: calls that are still in flight after this time are cut off.");
-		}
+		PropertyChecks.require(!timeout.isNegative(), "rpcnet.lifecycle." + key, timeout,
+				"It must be zero or longer: calls that are still in flight after this time are cut off.");
 	}
 
 	private static void publish(ApplicationEventPublisher publisher, boolean ready) {

@@ -2,7 +2,6 @@ package io.rpcnet.observability;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
@@ -11,6 +10,7 @@ import io.rpcnet.CallLabels;
 import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.observability.AccessLog;
+import io.rpcnet.internal.settings.PropertyChecks;
 
 /**
  * Auto-configuration of the access log.
@@ -28,10 +28,8 @@ public final class AccessLogAutoConfiguration {
 	AccessLog rpcAccessLog(AccessLogProperties properties, Environment environment) {
 		CallLabels.useServiceKey(isEcs(environment) ? SERVICE_IN_ECS : CallLabels.SERVICE);
 		Printable.useStructured(isStructured(environment));
-		if (properties.slow().isNegative()) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.access-log.slow", properties.slow(),
-					"It must not be negative.");
-		}
+		PropertyChecks.require(!properties.slow().isNegative(), "rpcnet.access-log.slow", properties.slow(),
+				"It must not be negative.");
 		return new AccessLog(properties.info(), properties.slow());
 	}
 

@@ -68,6 +68,7 @@ import io.rpcnet.internal.server.route.HandlerSettings;
 import io.rpcnet.internal.server.route.InterruptPolicy;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.server.route.RoutedServices;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
@@ -88,8 +89,10 @@ public final class RpcServiceAutoConfiguration {
 	@Bean(destroyMethod = "dispose", defaultCandidate = false)
 	@ConditionalOnMissingBean(name = "rpcHandlerScheduler")
 	Scheduler rpcHandlerScheduler(Environment environment, HandlerProperties properties) {
-		HandlerSettings.requirePositive(properties.maxThreads(), "rpcnet.server.handlers.max-threads");
-		HandlerSettings.requirePositive(properties.queueCapacity(), "rpcnet.server.handlers.queue-capacity");
+		if (properties.maxThreads() != null) {
+			PropertyChecks.positive(properties.maxThreads(), "rpcnet.server.handlers.max-threads");
+		}
+		PropertyChecks.positive(properties.queueCapacity(), "rpcnet.server.handlers.queue-capacity");
 		return Threading.VIRTUAL.isActive(environment) ? HandlerSchedulers.virtual()
 				: HandlerSchedulers.bounded(properties.maxThreads(), properties.queueCapacity());
 	}

@@ -4,7 +4,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.cluster.ClusterAutoConfiguration;
@@ -25,10 +24,7 @@ public final class SnapshotAutoConfiguration {
 	@Bean
 	SnapshotKeeper rpcSnapshots(SnapshotProperties properties, ClusterProperties cluster,
 			ObjectProvider<ClusterMembership> membership) {
-		if (properties.interval().isNegative() || properties.interval().isZero()) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.cluster.snapshot.interval",
-					properties.interval(), "Expected a duration longer than zero.");
-		}
+
 		return new SnapshotKeeper(properties, cluster.namespace(), membership::getObject);
 	}
 

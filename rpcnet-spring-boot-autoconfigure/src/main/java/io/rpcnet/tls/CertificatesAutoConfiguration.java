@@ -4,11 +4,11 @@ import java.time.InstantSource;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.tls.ExpiryWatch;
 
 /**
@@ -24,20 +24,11 @@ public final class CertificatesAutoConfiguration {
 	@Bean
 	@Lazy
 	ExpiryWatch rpcExpiryWatch(CertificateProperties properties, ApplicationEventPublisher publisher) {
-		validate(properties);
+		PropertyChecks.require(!properties.warnBefore().isNegative(), "rpcnet.certificates.warn-before",
+				properties.warnBefore(),
+				"It must be zero or longer. With zero, the warning is logged only once a certificate has expired.");
+		PropertyChecks.positive(properties.checkInterval(), "rpcnet.certificates.check-interval");
 		return new ExpiryWatch(properties, InstantSource.system(), publisher::publishEvent);
-	}
-
-	private static void validate(CertificateProperties properties) {
-		if (properties.warnBefore().isNegative()) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.certificates.warn-before",
-					properties.warnBefore(), "It must be zero or longer. With zero, the warning is logged "
-							+ "only once a certificate has expired.");
-		}
-		if (properties.checkInterval().isNegative() || properties.checkInterval().isZero()) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.certificates.check-interval",
-					properties.checkInterval(), "It must be longer than zero.");
-		}
 	}
 
 }

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
-import org.springframework.util.unit.DataSize;
 
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.cluster.AttachedSettingsReader;
@@ -25,6 +24,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.settings.LocalPorts;
 import io.rpcnet.internal.settings.OneMachine;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 
@@ -38,13 +38,9 @@ final class ListenerSettingsReader {
 	/** About 100 years, which still fits into a long as nanoseconds. */
 	private static final Duration ENDLESS = Duration.ofDays(36_500);
 
-	private static final DataSize SMALLEST_PAYLOAD = DataSize.ofBytes(1024);
+	private static final String PREFIX = "rpcnet.server.";
 
-	private static final DataSize LARGEST_PAYLOAD = DataSize.ofBytes(Integer.MAX_VALUE);
-
-	private static final DataSize SMALLEST_FRAME = DataSize.ofBytes(1024);
-
-	private static final DataSize LONGEST_FRAME = DataSize.ofBytes(FrameLengthCodec.FRAME_LENGTH_MASK);
+	private static final int LONGEST_FRAME = FrameLengthCodec.FRAME_LENGTH_MASK;
 
 	private ListenerSettingsReader() {
 	}
@@ -98,52 +94,37 @@ final class ListenerSettingsReader {
 	}
 
 	private static @Nullable String host(@Nullable String host, Environment environment) {
-		require(host == null || AdvertisedAddress.isHost(host), "advertised-address", host,
+		PropertyChecks.require(host == null || AdvertisedAddress.isHost(host), PREFIX + "advertised-address", host,
 				"Expected a host name or an IP address, without a port.");
 		return (host != null) ? host : OneMachine.host("rpcnet.server", environment);
 	}
 
 	private static int port(int port, String key, int lowest) {
-		require(port >= lowest && port <= 65535, key, port, "It must be from %d to 65535.".formatted(lowest));
+		PropertyChecks.require(port >= lowest && port <= 65535, PREFIX + key, port,
+				"It must be from %d to 65535.".formatted(lowest));
 		return port;
 	}
 
 	private static ListenerLimits limits(ServerProperties properties) {
 		if (properties.maxConcurrentRequests() != null) {
-			atLeastOne(properties.maxConcurrentRequests(), "max-concurrent-requests");
+			PropertyChecks.positive(properties.maxConcurrentRequests(), PREFIX + "max-concurrent-requests");
 		}
 		FrameLimits frames = new FrameLimits(
-				size(properties.maxFrameSize(), "max-frame-size", SMALLEST_FRAME, LONGEST_FRAME),
-				size(properties.maxPayloadSize(), "max-payload-size", SMALLEST_PAYLOAD, LARGEST_PAYLOAD),
-				size(properties.maxMetadataSize(), "max-metadata-size", SMALLEST_PAYLOAD, LONGEST_FRAME),
-				atLeastOne(properties.maxRequestsPerConnection(), "max-requests-per-connection"), FrameLimits.SERVER);
-		return new ListenerLimits(frames, atLeastOne(properties.maxConnections(), "max-connections"),
+				PropertyChecks.bytes(properties.maxFrameSize(), PREFIX + "max-frame-size", LONGEST_FRAME),
+				PropertyChecks.bytes(properties.maxPayloadSize(), PREFIX + "max-payload-size", Integer.MAX_VALUE),
+				PropertyChecks.bytes(properties.maxMetadataSize(), PREFIX + "max-metadata-size", LONGEST_FRAME),
+				PropertyChecks.positive(properties.maxRequestsPerConnection(), PREFIX + "max-requests-per-connection"),
+				FrameLimits.SERVER);
+		return new ListenerLimits(frames,
+				PropertyChecks.positive(properties.maxConnections(), PREFIX + "max-connections"),
 				positive(properties.handshakeTimeout(), "handshake-timeout"),
 				positive(properties.setupTimeout(), "setup-timeout"),
 				positive(properties.idleTimeout(), "idle-timeout"), (properties.maxConnectionAge() != null)
 						? positive(properties.maxConnectionAge(), "max-connection-age") : null);
 	}
 
-	private static int size(DataSize size, String key, DataSize smallest, DataSize largest) {
-		require(size.compareTo(smallest) >= 0 && size.compareTo(largest) <= 0, key, size,
-				"It must be from %s to %s.".formatted(smallest, largest));
-		return (int) size.toBytes();
-	}
-
-	private static int atLeastOne(int number, String key) {
-		require(number >= 1, key, number, "It must be at least 1.");
-		return number;
-	}
-
 	private static Duration positive(Duration duration, String key) {
-		require(duration.compareTo(Duration.ZERO) > 0, key, duration, "It must be longer than zero.");
-		return (duration.compareTo(ENDLESS) < 0) ? duration : ENDLESS;
-	}
-
-	private static void require(boolean valid, String key, @Nullable Object value, String reason) {
-		if (!valid) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.server." + key, value, reason);
-		}
+		return (PropertyChecks.positive(duration, PREFIX + key).compareTo(ENDLESS) < 0) ? duration : ENDLESS;
 	}
 
 }

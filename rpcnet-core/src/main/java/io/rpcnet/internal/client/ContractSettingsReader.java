@@ -1,6 +1,5 @@
 package io.rpcnet.internal.client;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 
@@ -51,8 +51,8 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 	 * @param imported gives the imported contracts, if there are keys
 	 */
 	public ClientSettings read(Map<String, Object> keys, Supplier<List<Contract>> imported) {
-		ClientSettings common = new ClientSettings(positive(this.client.timeout(), CLIENT + ".timeout"),
-				positive(this.client.waitForWorker(), CLIENT + ".wait-for-worker"),
+		ClientSettings common = new ClientSettings(PropertyChecks.positive(this.client.timeout(), CLIENT + ".timeout"),
+				PropertyChecks.positive(this.client.waitForWorker(), CLIENT + ".wait-for-worker"),
 				format(this.client.dataMimeType(), CLIENT + ".data-mime-type"), RetryPolicyReader.read(this.client),
 				Map.of());
 		if (keys.isEmpty()) {
@@ -83,8 +83,8 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 				"retries");
 		requireNoTagsOfAddresses(set, path);
 		return new ContractSettings(common.timeout(),
-				(set.timeout() != null) ? positive(set.timeout(), path + ".timeout") : null,
-				(set.waitForWorker() != null) ? positive(set.waitForWorker(), path + ".wait-for-worker")
+				(set.timeout() != null) ? PropertyChecks.positive(set.timeout(), path + ".timeout") : null,
+				(set.waitForWorker() != null) ? PropertyChecks.positive(set.waitForWorker(), path + ".wait-for-worker")
 						: common.waitForWorker(),
 				(set.dataMimeType() != null) ? format(set.dataMimeType(), path + ".data-mime-type")
 						: common.dataMimeType(),
@@ -117,7 +117,7 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 	private static RpcClientProperties.Method checked(RpcClientProperties.Method method,
 			@Nullable ContractMethod declared, String path) {
 		if (method.timeout() != null) {
-			positive(method.timeout(), path + ".timeout");
+			PropertyChecks.positive(method.timeout(), path + ".timeout");
 		}
 		tags(method.tags(), path);
 		RetryPolicyReader.read(RetryPolicy.DEFAULT, method, path);
@@ -200,13 +200,6 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 		}
 		throw new InvalidConfigurationPropertyValueException(key, mimeType,
 				"No payload format has this MIME type. Supported: %s.".formatted(String.join(", ", known)));
-	}
-
-	public static Duration positive(Duration duration, String key) {
-		if (duration.isNegative() || duration.isZero()) {
-			throw new InvalidConfigurationPropertyValueException(key, duration, "It must be longer than zero.");
-		}
-		return duration;
 	}
 
 }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.internal.settings.PropertyChecks;
 
 /**
  * Reads the settings of retries, and rejects impossible values. Those of a method
@@ -49,10 +50,10 @@ final class RetryPolicyReader {
 					"Expected a percentage from 0 to 100.");
 		}
 		if (backoff != null) {
-			ContractSettingsReader.positive(backoff, path + RETRY + ".backoff");
+			PropertyChecks.positive(backoff, path + RETRY + ".backoff");
 		}
 		if (attemptTimeout != null) {
-			ContractSettingsReader.positive(attemptTimeout, path + ATTEMPT_TIMEOUT);
+			PropertyChecks.positive(attemptTimeout, path + ATTEMPT_TIMEOUT);
 		}
 		return new RetryPolicy((maxAttempts != null) ? maxAttempts : common.maxAttempts(),
 				(backoff != null) ? backoff : common.backoff(),

@@ -26,6 +26,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.cluster.EarlierMembers;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.snapshot.SnapshotProperties;
 
@@ -62,7 +63,7 @@ public final class SnapshotKeeper implements EarlierMembers, SmartLifecycle {
 	 */
 	public SnapshotKeeper(SnapshotProperties properties, String namespace, Supplier<ClusterMembership> membership) {
 		this.file = (properties.path() != null) ? new SnapshotFile(properties.path()) : null;
-		this.interval = properties.interval();
+		this.interval = PropertyChecks.positive(properties.interval(), "rpcnet.cluster.snapshot.interval");
 		this.namespace = namespace;
 		this.membership = membership;
 		if (this.file != null && !load(this.file, PATH)) {

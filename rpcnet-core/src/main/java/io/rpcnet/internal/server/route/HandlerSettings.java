@@ -10,6 +10,7 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.service.HandlerProperties;
@@ -82,9 +83,9 @@ public final class HandlerSettings {
 	 * Check a property that must be unset or at least 1.
 	 * @param key the full name of the property
 	 */
-	public static void requirePositive(@Nullable Integer value, String key) {
-		if (value != null && value < 1) {
-			throw new InvalidConfigurationPropertyValueException(key, value, "It must be at least 1.");
+	private static void requirePositive(@Nullable Integer value, String key) {
+		if (value != null) {
+			PropertyChecks.positive(value, key);
 		}
 	}
 

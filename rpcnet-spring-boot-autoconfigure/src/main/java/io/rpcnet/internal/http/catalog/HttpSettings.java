@@ -16,6 +16,7 @@ import org.springframework.util.unit.DataSize;
 import io.rpcnet.RpcContext;
 import io.rpcnet.http.HttpProperties;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.settings.PropertyChecks;
 
 /**
  * The validated configuration of calls over HTTP.
@@ -73,9 +74,7 @@ public record HttpSettings(HttpProperties properties, String path, int maxPayloa
 	}
 
 	private static void requirePositive(Duration time, String name) {
-		if (time.toMillis() <= 0) {
-			throw new InvalidConfigurationPropertyValueException(name, time, "It must be at least 1ms.");
-		}
+		PropertyChecks.require(time.toMillis() > 0, name, time, "It must be at least 1ms.");
 	}
 
 	/** Return whether {@code rpcnet.http.contracts} matches a contract. */
