@@ -1,7 +1,6 @@
 package io.rpcnet.client;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +9,6 @@ import java.util.function.BooleanSupplier;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
@@ -67,10 +65,8 @@ final class PeerIdentityPolicyReader {
 		if (!BoundProperties.areSet("rpcnet.director", environment)) {
 			return this;
 		}
-		String[] forward = Binder.get(environment)
-			.bind("rpcnet.director.forward", String[].class)
-			.orElse(new String[0]);
-		this.forwarding = forward.length > 0;
+		List<String> forward = BoundProperties.list("rpcnet.director.forward", environment);
+		this.forwarding = !forward.isEmpty();
 		Map<String, DirectorProperties.Contract> bound = RelaxedNameSource.bind(environment, DIRECTOR,
 				DirectorProperties.Contract.class);
 		RelaxedNameSource.keys(environment, DIRECTOR).forEach((name, set) -> {
@@ -103,14 +99,14 @@ final class PeerIdentityPolicyReader {
 		return this;
 	}
 
-	private static void requireForwarded(String name, String path, String[] forward) {
-		String[] patterns = Arrays.stream(forward)
+	private static void requireForwarded(String name, String path, List<String> forward) {
+		String[] patterns = forward.stream()
 			.map((pattern) -> pattern.replaceAll("[^A-Za-z0-9*]", "").toLowerCase(Locale.ROOT))
 			.toArray(String[]::new);
 		if (name.contains("*") || !PatternMatchUtils.simpleMatch(patterns, RelaxedName.of(name).letters())) {
 			throw new FailureAnalyzedException(
 					"'%s' does not name one of the contracts in 'rpcnet.director.forward', %s.".formatted(path,
-							List.of(forward)),
+							forward),
 					"Use the full name of a forwarded contract, without '*'. In YAML, write a name with dots as "
 							+ "\"[text.WordCount]\". In an environment variable, write it as TEXTWORDCOUNT.");
 		}

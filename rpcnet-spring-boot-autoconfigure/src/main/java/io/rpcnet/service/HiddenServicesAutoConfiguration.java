@@ -3,15 +3,14 @@ package io.rpcnet.service;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
+import io.rpcnet.internal.condition.OnRpcServerCondition;
 import io.rpcnet.internal.export.HiddenServices;
 import io.rpcnet.internal.server.route.RouteTable;
 
@@ -37,11 +36,8 @@ public final class HiddenServicesAutoConfiguration {
 
 		@Override
 		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			Environment environment = context.getEnvironment();
-			boolean none = "client".equalsIgnoreCase(environment.getProperty("rpcnet.node.role"))
-					|| !environment.getProperty("rpcnet.server.enabled", Boolean.class, true);
-			return new ConditionOutcome(!none,
-					ConditionMessage.of("the properties %s services", none ? "exclude" : "allow"));
+			ConditionOutcome configured = OnRpcServerCondition.byProperties(context.getEnvironment());
+			return (configured != null) ? configured : ConditionOutcome.match("the properties allow services");
 		}
 
 	}

@@ -1,14 +1,14 @@
 package io.rpcnet.internal.condition;
 
-import org.springframework.boot.autoconfigure.condition.ConditionMessage;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.transport.RpcServer;
@@ -30,22 +30,28 @@ public final class OnClusterCondition extends SpringBootCondition implements Con
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		ConditionMessage.Builder message = ConditionMessage.forCondition("Cluster membership");
-		if (!BoundProperties.list(AttachedSettingsReader.KEY, context.getEnvironment()).isEmpty()) {
-			return ConditionOutcome.noMatch(message.because(AttachedSettingsReader.KEY + " is set"));
+		Environment environment = context.getEnvironment();
+		ConditionOutcome attached = OnAttachedCondition.byProperties(environment);
+		ConditionOutcome configured = attached.isMatch() ? ConditionOutcome.noMatch(attached.getConditionMessage())
+				: byProperties(environment);
+		if (configured != null) {
+			return configured;
 		}
-		Boolean enabled = Binder.get(context.getEnvironment()).bind(ENABLED, Boolean.class).orElse(null);
+		return (hasServer(context) || DevelopmentMode.isEnabled(environment))
+				? ConditionOutcome.match("an RPC listener or development mode enables cluster membership")
+				: ConditionOutcome.noMatch("there is no RPC listener, and '" + SEEDS + "' is not set");
+	}
+
+	/**
+	 * Return the outcome that the cluster's properties determine, or null if none is set.
+	 */
+	static @Nullable ConditionOutcome byProperties(Environment environment) {
+		Boolean enabled = Binder.get(environment).bind(ENABLED, Boolean.class).orElse(null);
 		if (enabled != null) {
-			return new ConditionOutcome(enabled, message.because(ENABLED + " is " + enabled));
+			return new ConditionOutcome(enabled, "'" + ENABLED + "' is " + enabled);
 		}
-		if (hasServer(context)) {
-			return ConditionOutcome.match(message.because("there is an RPC listener"));
-		}
-		if (DevelopmentMode.isEnabled(context.getEnvironment())) {
-			return ConditionOutcome.match(message.because("development mode enables service discovery"));
-		}
-		return new ConditionOutcome(!BoundProperties.list(SEEDS, context.getEnvironment()).isEmpty(),
-				message.because("there is no RPC listener, so " + SEEDS + " determines membership"));
+		return BoundProperties.list(SEEDS, environment).isEmpty() ? null
+				: ConditionOutcome.match("'" + SEEDS + "' is set");
 	}
 
 	private static boolean hasServer(ConditionContext context) {

@@ -3,7 +3,6 @@ package io.rpcnet.internal.condition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
@@ -27,10 +26,8 @@ final class OnRpcNodeCondition extends SpringBootCondition implements Configurat
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		ListableBeanFactory beans = context.getBeanFactory();
 		boolean match = has(RpcServer.class, beans) || has(ClusterMembership.class, beans);
-		return new ConditionOutcome(match,
-				ConditionMessage.forCondition(ConditionalOnRpcNode.class)
-					.because(match ? "there is an RPC listener or cluster membership"
-							: "there is neither an RPC listener nor cluster membership"));
+		return new ConditionOutcome(match, match ? "there is an RPC listener or cluster membership"
+				: "there is neither an RPC listener nor cluster membership");
 	}
 
 	static boolean has(Class<?> type, @Nullable ListableBeanFactory beans) {

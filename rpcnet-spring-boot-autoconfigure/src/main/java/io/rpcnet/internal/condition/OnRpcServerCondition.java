@@ -1,11 +1,12 @@
 package io.rpcnet.internal.condition;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.internal.export.ServiceSearch;
@@ -14,7 +15,7 @@ import io.rpcnet.internal.export.ServiceSearch;
  * Implements {@link ConditionalOnRpcServer}. Evaluated after the application's own beans
  * are registered.
  */
-final class OnRpcServerCondition extends SpringBootCondition implements ConfigurationCondition {
+public final class OnRpcServerCondition extends SpringBootCondition implements ConfigurationCondition {
 
 	@Override
 	public ConfigurationPhase getConfigurationPhase() {
@@ -23,21 +24,29 @@ final class OnRpcServerCondition extends SpringBootCondition implements Configur
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		ConditionMessage.Builder message = ConditionMessage.forCondition(ConditionalOnRpcServer.class);
-		if ("client".equalsIgnoreCase(context.getEnvironment().getProperty("rpcnet.node.role"))) {
-			return ConditionOutcome.noMatch(message.because("the node's role is 'client'"));
+		ConditionOutcome configured = byProperties(context.getEnvironment());
+		return (configured != null) ? configured : byServices(context.getBeanFactory());
+	}
+
+	/**
+	 * Return the outcome that the properties determine, or null if the services decide.
+	 */
+	public static @Nullable ConditionOutcome byProperties(Environment environment) {
+		if ("client".equalsIgnoreCase(environment.getProperty("rpcnet.node.role"))) {
+			return ConditionOutcome.noMatch("'rpcnet.node.role' is 'client'");
 		}
-		Boolean enabled = context.getEnvironment().getProperty("rpcnet.server.enabled", Boolean.class);
+		Boolean enabled = environment.getProperty("rpcnet.server.enabled", Boolean.class);
 		if (enabled != null) {
-			return new ConditionOutcome(enabled, message.because("'rpcnet.server.enabled' is " + enabled));
+			return new ConditionOutcome(enabled, "'rpcnet.server.enabled' is " + enabled);
 		}
-		if (OnForwardingCondition.isMatch(context.getEnvironment())) {
-			return ConditionOutcome.match(message.because("'" + OnForwardingCondition.FORWARD + "' lists a contract"));
-		}
-		ConfigurableListableBeanFactory beans = context.getBeanFactory();
-		boolean found = beans != null && ServiceSearch.in(beans).hasService();
-		return new ConditionOutcome(found, found ? message.because("there is a bean with @RpcService")
-				: message.because("no bean has @RpcService, and 'rpcnet.server.enabled' is not set"));
+		ConditionOutcome forwarding = OnForwardingCondition.byProperties(environment);
+		return forwarding.isMatch() ? forwarding : null;
+	}
+
+	static ConditionOutcome byServices(@Nullable ConfigurableListableBeanFactory beans) {
+		return (beans != null && ServiceSearch.in(beans).hasService()) ? ConditionOutcome
+			.match("it has a service, 'rpcnet.node.role' is not 'client', and 'rpcnet.server.enabled' is not false")
+				: ConditionOutcome.noMatch("no bean has @RpcService, and 'rpcnet.server.enabled' is not set");
 	}
 
 }

@@ -6,7 +6,6 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.SpringProperties;
-import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.internal.settings.BoundProperties;
@@ -17,14 +16,10 @@ import io.rpcnet.internal.settings.BoundProperties;
  */
 public final class OnSettingsCondition extends SpringBootCondition {
 
-	static boolean isMatch(Environment environment) {
-		return SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)
-				|| BoundProperties.areSet("rpcnet", environment);
-	}
-
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		boolean match = isMatch(context.getEnvironment());
+		boolean match = SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)
+				|| BoundProperties.areSet("rpcnet", context.getEnvironment());
 		return new ConditionOutcome(match, ConditionMessage.of("properties under 'rpcnet': %s", match));
 	}
 

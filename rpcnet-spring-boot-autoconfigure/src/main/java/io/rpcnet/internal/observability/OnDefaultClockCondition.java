@@ -1,7 +1,6 @@
 package io.rpcnet.internal.observability;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
@@ -25,14 +24,12 @@ public final class OnDefaultClockCondition extends SpringBootCondition implement
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		ConditionMessage.Builder message = ConditionMessage.forCondition("Spring Boot's default clock");
+
 		ConfigurableListableBeanFactory beans = context.getBeanFactory();
-		if (beans == null || !beans.containsBeanDefinition(CLOCK)
-				|| !METRICS.equals(beans.getBeanDefinition(CLOCK).getFactoryBeanName())) {
-			return ConditionOutcome
-				.noMatch(message.because("there is no clock bean, or the application defines its own"));
-		}
-		return ConditionOutcome.match(message.because("found bean '" + CLOCK + "'"));
+		boolean match = beans != null && beans.containsBeanDefinition(CLOCK)
+				&& METRICS.equals(beans.getBeanDefinition(CLOCK).getFactoryBeanName());
+		return new ConditionOutcome(match,
+				"Spring Boot's default clock is " + (match ? "in use" : "missing or replaced"));
 	}
 
 }
