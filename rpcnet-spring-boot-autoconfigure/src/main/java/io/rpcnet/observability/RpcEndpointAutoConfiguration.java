@@ -182,8 +182,8 @@ public final class RpcEndpointAutoConfiguration {
 		}
 
 		@Bean
-		RpcUiEndpoint rpcUiEndpoint(WebUiResponses answers, CorsEndpointProperties cors) {
-			return new RpcUiEndpoint(answers, request(cors)::ofThisThread);
+		RpcUiEndpoint rpcUiEndpoint(WebUiResponses responses, CorsEndpointProperties cors) {
+			return new RpcUiEndpoint(responses, request(cors)::ofThisThread);
 		}
 
 		private static CurrentRequest request(CorsEndpointProperties cors) {
@@ -198,8 +198,8 @@ public final class RpcEndpointAutoConfiguration {
 		static class ReactivePageConfiguration {
 
 			@Bean
-			RpcUiReactiveEndpoint rpcUiReactiveEndpoint(WebUiResponses answers, CorsEndpointProperties cors) {
-				return new RpcUiReactiveEndpoint(answers, request(cors).ofThisSubscriber());
+			RpcUiReactiveEndpoint rpcUiReactiveEndpoint(WebUiResponses responses, CorsEndpointProperties cors) {
+				return new RpcUiReactiveEndpoint(responses, request(cors).ofThisSubscriber());
 			}
 
 			// No autowire candidate: an application may inject its only WebFilter

@@ -9,7 +9,6 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
-import org.springframework.util.MimeTypeUtils;
 
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.internal.operations.Requester;
@@ -18,39 +17,32 @@ import io.rpcnet.internal.operations.Requester;
  * Actuator endpoint with the page that shows the running cluster. Nobody has access by
  * default, because it shows what other nodes tell this one.
  *
- * @param answers the page and its parts
+ * @param responses the page and its parts
  * @param requester finds the sender of the current thread's request
  */
 @WebEndpoint(id = "rpcnetui", defaultAccess = Access.NONE)
-public record RpcUiEndpoint(WebUiResponses answers, Supplier<Requester> requester) {
+public record RpcUiEndpoint(WebUiResponses responses, Supplier<Requester> requester) {
 
 	@ReadOperation(produces = ClusterPage.CONTENT_TYPE)
 	WebEndpointResponse<?> page() {
-		return response(this.answers.page(this.requester.get()));
+		return this.responses.page(this.requester.get());
 	}
 
 	@ReadOperation
 	WebEndpointResponse<?> part(@Selector String part) {
-		return response(this.answers.part(part, this.requester.get()));
+		return this.responses.part(part, this.requester.get());
 	}
 
 	@WriteOperation
 	WebEndpointResponse<?> act(@Selector String action, @Nullable String route, @Nullable Integer version,
 			@Nullable Boolean stream, @Nullable String arguments) {
-		return response(this.answers.act(action, call(route, version, stream, arguments), this.requester.get()));
+		return this.responses.act(action, call(route, version, stream, arguments), this.requester.get());
 	}
 
 	static @Nullable MethodCall call(@Nullable String route, @Nullable Integer version, @Nullable Boolean stream,
 			@Nullable String arguments) {
 		return (route != null)
 				? new MethodCall(route, (version != null) ? version : 1, Boolean.TRUE.equals(stream), arguments) : null;
-	}
-
-	static WebEndpointResponse<?> response(WebUiResponses.Answer answer) {
-		return (answer.contentType() != null)
-				? new WebEndpointResponse<>(answer.body(), answer.status(),
-						MimeTypeUtils.parseMimeType(answer.contentType()))
-				: new WebEndpointResponse<>(answer.body(), answer.status());
 	}
 
 }

@@ -17,32 +17,31 @@ import io.rpcnet.internal.operations.Requester;
 /**
  * The {@link RpcUiEndpoint} of reactive web servers.
  *
- * @param answers the page and its parts
+ * @param responses the page and its parts
  * @param requester finds the sender of the subscriber's request
  */
 @EndpointWebExtension(endpoint = RpcUiEndpoint.class)
-public record RpcUiReactiveEndpoint(WebUiResponses answers, Mono<Requester> requester) {
+public record RpcUiReactiveEndpoint(WebUiResponses responses, Mono<Requester> requester) {
 
 	@ReadOperation(produces = ClusterPage.CONTENT_TYPE)
 	Mono<WebEndpointResponse<?>> page() {
-		return answer(this.answers::page);
+		return respond(this.responses::page);
 	}
 
 	@ReadOperation
 	Mono<WebEndpointResponse<?>> part(@Selector String part) {
-		return answer((who) -> this.answers.part(part, who));
+		return respond((who) -> this.responses.part(part, who));
 	}
 
 	@WriteOperation
 	Mono<WebEndpointResponse<?>> act(@Selector String action, @Nullable String route, @Nullable Integer version,
 			@Nullable Boolean stream, @Nullable String arguments) {
-		return answer((who) -> this.answers.act(action, RpcUiEndpoint.call(route, version, stream, arguments), who));
+		return respond((who) -> this.responses.act(action, RpcUiEndpoint.call(route, version, stream, arguments), who));
 	}
 
 	// Waits for other nodes, which would block an event loop
-	private Mono<WebEndpointResponse<?>> answer(Function<Requester, WebUiResponses.Answer> answer) {
-		return this.requester.publishOn(Schedulers.boundedElastic())
-			.map((who) -> RpcUiEndpoint.response(answer.apply(who)));
+	private Mono<WebEndpointResponse<?>> respond(Function<Requester, WebEndpointResponse<?>> response) {
+		return this.requester.publishOn(Schedulers.boundedElastic()).map(response);
 	}
 
 }

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.MimeType;
+import org.springframework.util.MimeTypeUtils;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.cli.json.Json;
@@ -20,23 +23,19 @@ import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.Requester;
 
 /**
- * What the page and its parts answer. Blocks. The nodes are asked every two seconds at
- * most, however many people look.
+ * Creates the responses of the web UI. Blocks. The nodes are queried at most every two
+ * seconds, however many browsers show the page.
  */
 public final class WebUiResponses {
 
 	/** Less than the time after which a page asks again, so that one page sees news. */
 	private static final Duration FRESH = Duration.ofMillis(1900);
 
-	private static final String JSON = "application/json";
+	private static final MimeType HTML = MimeType.valueOf(ClusterPage.CONTENT_TYPE);
 
-	private static final int OK = 200;
-
-	private static final int BAD_REQUEST = 400;
+	private static final MimeType TEXT = MimeType.valueOf("text/plain;charset=UTF-8");
 
 	private static final int FORBIDDEN = 403;
-
-	private static final int NOT_FOUND = 404;
 
 	private final Supplier<NodeReport> report;
 
@@ -49,7 +48,7 @@ public final class WebUiResponses {
 	private final @Nullable MethodForm form;
 
 	/**
-	 * Create the answers.
+	 * Create the responses.
 	 * @param nodes asks the nodes
 	 * @param control returns the actions of this node, or null if nobody may run them by
 	 * HTTP
@@ -64,17 +63,18 @@ public final class WebUiResponses {
 		this.form = development ? new MethodForm(nodes, this.catalog, servers) : null;
 	}
 
-	Answer page(Requester who) {
-		return (who.concealment() != null) ? text(FORBIDDEN, who.concealment())
-				: new Answer(OK, ClusterPage.CONTENT_TYPE, ClusterPage.html());
+	WebEndpointResponse<?> page(Requester who) {
+		return (who.concealment() != null)
+				? new WebEndpointResponse<>(who.concealment().getBytes(StandardCharsets.UTF_8), FORBIDDEN, TEXT)
+				: new WebEndpointResponse<>(ClusterPage.html(), HTML);
 	}
 
-	Answer part(String name, Requester who) {
+	WebEndpointResponse<?> part(String name, Requester who) {
 		if (who.concealment() != null) {
-			return refusal(who.concealment());
+			return failure(FORBIDDEN, who.concealment());
 		}
 		return switch (name) {
-			case "cluster" -> new Answer(OK, JSON, this.nodes.block());
+			case "cluster" -> new WebEndpointResponse<>(this.nodes.block(), MimeTypeUtils.APPLICATION_JSON);
 			case "catalog" -> json(this.catalog.describe());
 			// No error for a user without any, because browsers would log it
 			case "abilities" -> json(abilities(who));
@@ -82,13 +82,10 @@ public final class WebUiResponses {
 		};
 	}
 
-	private static Answer text(int status, String text) {
-		return new Answer(status, "text/plain;charset=UTF-8", text.getBytes(StandardCharsets.UTF_8));
-	}
-
 	// Bypasses the application's mapper, which could round numbers
-	private static Answer json(Json body) {
-		return new Answer(OK, JSON, body.toString().getBytes(StandardCharsets.UTF_8));
+	private static WebEndpointResponse<?> json(Json body) {
+		return new WebEndpointResponse<>(body.toString().getBytes(StandardCharsets.UTF_8),
+				MimeTypeUtils.APPLICATION_JSON);
 	}
 
 	/**
@@ -105,57 +102,46 @@ public final class WebUiResponses {
 			.with("contracts", mayCall ? this.catalog.describe().at("contracts") : Json.of(List.of()));
 	}
 
-	private static Answer runbook(String name) {
+	private static WebEndpointResponse<?> runbook(String name) {
 		String html = Runbooks.find(name);
-		return (html != null) ? new Answer(OK, ClusterPage.CONTENT_TYPE, html.getBytes(StandardCharsets.UTF_8))
-				: new Answer(NOT_FOUND, null, Map.of("message", "There is no such page."));
+		return (html != null) ? new WebEndpointResponse<>(html.getBytes(StandardCharsets.UTF_8), HTML)
+				: failure(WebEndpointResponse.STATUS_NOT_FOUND, "There is no such page.");
 	}
 
-	Answer act(String action, @Nullable MethodCall call, Requester who) {
+	WebEndpointResponse<?> act(String action, @Nullable MethodCall call, Requester who) {
 		String reason = (who.refusal() != null) ? who.refusal() : who.concealment();
 		if (reason != null) {
-			return refusal(reason);
+			return failure(FORBIDDEN, reason);
 		}
 		return switch (action) {
 			case "call" -> call(call, who);
 			case "drain", "resume" -> control(action, who);
-			default -> new Answer(NOT_FOUND, null, Map.of("message", "There is no such action."));
+			default -> failure(WebEndpointResponse.STATUS_NOT_FOUND, "There is no such action.");
 		};
 	}
 
-	private Answer call(@Nullable MethodCall call, Requester who) {
+	private WebEndpointResponse<?> call(@Nullable MethodCall call, Requester who) {
 		if (this.form == null || !who.isHere()) {
-			return refusal("Methods can be called only in development mode and from the node's own machine, "
+			return failure(FORBIDDEN, "Methods can be called only in development mode and from the node's own machine, "
 					+ "because the page makes calls with the node's certificate.");
 		}
 		return (call != null) ? json(this.form.call(call))
-				: new Answer(BAD_REQUEST, null, Map.of("message", "Send 'route' and 'arguments' as JSON."));
+				: failure(WebEndpointResponse.STATUS_BAD_REQUEST, "Send 'route' and 'arguments' as JSON.");
 	}
 
-	private Answer control(String action, Requester who) {
+	private WebEndpointResponse<?> control(String action, Requester who) {
 		NodeControl control = this.control.get();
 		if (control == null) {
-			return refusal("The 'rpcnet' endpoint must be exposed over HTTP, and "
+			return failure(FORBIDDEN, "The 'rpcnet' endpoint must be exposed over HTTP, and "
 					+ "'management.endpoint.rpcnet.access' must be 'unrestricted'.");
 		}
 		Object result = control.change(action, null, null, who);
-		return (result != null) ? new Answer(OK, null, result)
-				: new Answer(NOT_FOUND, null, Map.of("message", "This node cannot be drained."));
+		return (result != null) ? new WebEndpointResponse<>(result)
+				: failure(WebEndpointResponse.STATUS_NOT_FOUND, "This node cannot be drained.");
 	}
 
-	private static Answer refusal(String reason) {
-		return new Answer(FORBIDDEN, null, Map.of("message", reason));
-	}
-
-	/**
-	 * An answer.
-	 *
-	 * @param status the HTTP status
-	 * @param contentType the type of the body, or null for an object to write as JSON
-	 * @param body the body
-	 */
-	record Answer(int status, @Nullable String contentType, @Nullable Object body) {
-
+	private static WebEndpointResponse<?> failure(int status, String message) {
+		return new WebEndpointResponse<>(Map.of("message", message), status);
 	}
 
 }
