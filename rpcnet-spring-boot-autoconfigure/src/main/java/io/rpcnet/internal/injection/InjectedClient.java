@@ -33,6 +33,11 @@ import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans, TaggedClients taggedClients) {
 
 	/**
+	 * Part of the name of each class that Mockito generates. Mockito is not a dependency.
+	 */
+	private static final String MOCKITO_CLASS = "$MockitoMock$";
+
+	/**
 	 * Find or create the client.
 	 * @return the client
 	 */
@@ -53,7 +58,7 @@ public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans
 		boolean bean = registered && (tags.isEmpty() || !this.beans.isFactoryBean(name));
 		Object client = bean ? this.beans.getBean(name) : create(contract, tags);
 		// Post-processing has created a second spy, but the test stubs that of the bean
-		boolean spied = registered && AopProxyUtils.ultimateTargetClass(client).getName().contains("$MockitoMock$");
+		boolean spied = registered && AopProxyUtils.ultimateTargetClass(client).getName().contains(MOCKITO_CLASS);
 		return spied ? this.beans.getBean(name) : this.taggedClients.checkCaching(client, contract, tags);
 	}
 

@@ -1,9 +1,5 @@
 package io.rpcnet.internal.injection;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.BeanFactoryAware;
-import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -17,7 +13,7 @@ import io.rpcnet.client.RpcClientFactory;
  *
  * @param <T> the contract
  */
-public final class RpcClientFactoryBean<T> implements FactoryBean<T>, BeanFactoryAware, BeanNameAware {
+public final class RpcClientFactoryBean<T> implements FactoryBean<T> {
 
 	/** The name of the bean with the connections of all clients. */
 	public static final String CONNECTIONS = "rpcNodeConnections";
@@ -26,33 +22,20 @@ public final class RpcClientFactoryBean<T> implements FactoryBean<T>, BeanFactor
 
 	private final ObjectProvider<RpcClientFactory> factory;
 
-	private @Nullable ConfigurableBeanFactory beans;
+	private final ConfigurableBeanFactory beans;
 
-	private @Nullable String name;
-
-	RpcClientFactoryBean(Class<T> contract, ObjectProvider<RpcClientFactory> factory) {
+	RpcClientFactoryBean(Class<T> contract, ObjectProvider<RpcClientFactory> factory, ConfigurableBeanFactory beans) {
 		this.contract = contract;
 		this.factory = factory;
-	}
-
-	@Override
-	public void setBeanFactory(BeanFactory beans) {
-		this.beans = (beans instanceof ConfigurableBeanFactory known) ? known : null;
-	}
-
-	@Override
-	public void setBeanName(String name) {
-		this.name = name;
+		this.beans = beans;
 	}
 
 	@Override
 	public T getObject() {
 		T client = require(this.factory, this.contract).create(this.contract);
-		if (this.beans != null && this.name != null) {
-			// Spring destroys dependent beans first: users of the client must end before
-			// the connections, even if they were created earlier
-			this.beans.registerDependentBean(CONNECTIONS, this.name);
-		}
+		// Spring destroys dependent beans first: users of the client must be destroyed
+		// before the connections, even if they were created earlier
+		this.beans.registerDependentBean(CONNECTIONS, ImportedContract.clientBeanName(this.contract));
 		return client;
 	}
 
