@@ -34,7 +34,7 @@ record CertificateSet(X509Certificate authority, List<X509Certificate> chain, Pr
 	private static final String KEY_FILE = "node-key.pem";
 
 	/**
-	 * The files of a set. The key must be the last, see {@link PrivateFolder.Workplace}.
+	 * The files of a set. The key must be the last, see {@link PrivateFolder#replace}.
 	 */
 	static final List<String> FILES = List.of(AUTHORITY_FILE, CHAIN_FILE, KEY_FILE);
 

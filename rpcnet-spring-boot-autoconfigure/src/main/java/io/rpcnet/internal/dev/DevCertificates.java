@@ -61,7 +61,10 @@ public record DevCertificates(@Nullable Path configured, Keytool keytool, Clock 
 	public CertificateSet get() {
 		Path directory = directory();
 		try {
-			return readOrMake(PrivateFolder.open(directory));
+			PrivateFolder folder = PrivateFolder.open(directory);
+			return folder.alone(() -> logger
+				.info("Waiting for another process that is creating development certificates in {}", folder.path()),
+					this::readOrMake);
 		}
 		catch (IOException ex) {
 			throw new FailureAnalyzedException(
@@ -71,24 +74,21 @@ public record DevCertificates(@Nullable Path configured, Keytool keytool, Clock 
 	}
 
 	private CertificateSet readOrMake(PrivateFolder folder) throws IOException {
-		return folder.alone(() -> logger
-			.info("Waiting for another process that is creating development certificates in {}", folder.path()), () -> {
-				CertificateSet kept = CertificateSet.read(folder.path());
-				boolean usable = kept != null && kept.isUsable(this.clock.instant(), RENEW_BEFORE);
-				return (kept != null && usable) ? kept : make(folder, kept != null);
-			});
+		CertificateSet kept = CertificateSet.read(folder.path());
+		if (kept != null && kept.isUsable(this.clock.instant(), RENEW_BEFORE)) {
+			return kept;
+		}
+		CertificateSet made = folder.replace(CertificateSet.FILES, this::make);
+		logger.info((kept != null)
+				? "Replaced the development certificates in {}. Restart the processes that still use the old ones"
+				: "Created development certificates in {}", folder.path());
+		return made;
 	}
 
-	private CertificateSet make(PrivateFolder folder, boolean replaced) throws IOException {
-		try (PrivateFolder.Workplace work = folder.newWorkplace()) {
-			CertificateSet made = this.keytool.make(work.folder().path(), VALIDITY);
-			made.write(work.folder());
-			work.publish(CertificateSet.FILES);
-			logger.info(replaced
-					? "Replaced the development certificates in {}. Restart the processes that still use the old ones"
-					: "Created development certificates in {}", folder.path());
-			return made;
-		}
+	private CertificateSet make(PrivateFolder folder) throws IOException {
+		CertificateSet made = this.keytool.make(folder.path(), VALIDITY);
+		made.write(folder);
+		return made;
 	}
 
 }

@@ -67,7 +67,7 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 			PrivateFolder folder = PrivateFolder.open(this.certificates.directory().resolve("nodes"));
 			// Whoever comes second finds the first
 			return folder.alone(() -> {
-			}, () -> {
+			}, (locked) -> {
 				close();
 				List<HostAndPort> others = others(namespace, folder);
 				// Nodes with other addresses may have the same port

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.dev;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -135,7 +134,7 @@ record PrivateFolder(Path path) {
 					waiting.run();
 					channel.lock();
 				}
-				return action.run();
+				return action.run(this);
 			}
 		}
 	}
@@ -153,10 +152,14 @@ record PrivateFolder(Path path) {
 	}
 
 	/**
-	 * Create a temporary folder for new files. The caller must hold the lock of this
-	 * folder.
+	 * Replace files with those that an action writes to a temporary directory, which is
+	 * then deleted. The caller must hold the lock.
+	 * <p>
+	 * The last file is deleted first and moved last. A reader that finds it therefore
+	 * finds a complete set, even without the lock. After a crash it is missing, which
+	 * shows that the set is incomplete.
 	 */
-	Workplace newWorkplace() throws IOException {
+	<T> T replace(List<String> names, Action<T> writer) throws IOException {
 		// Left by processes that were killed
 		try (DirectoryStream<Path> left = Files.newDirectoryStream(this.path, WORKPLACE_PREFIX + "*")) {
 			for (Path workplace : left) {
@@ -164,8 +167,20 @@ record PrivateFolder(Path path) {
 			}
 		}
 		Path workplace = Files.createTempDirectory(this.path, WORKPLACE_PREFIX, attributes(this.path, FOLDER));
-		setPermissions(workplace, FOLDER);
-		return new Workplace(new PrivateFolder(workplace));
+		try {
+			setPermissions(workplace, FOLDER);
+			T written = writer.run(new PrivateFolder(workplace));
+			for (int i = names.size() - 1; i >= 0; i--) {
+				Files.deleteIfExists(this.path.resolve(names.get(i)));
+			}
+			for (String name : names) {
+				Files.move(workplace.resolve(name), this.path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+			}
+			return written;
+		}
+		finally {
+			FileSystemUtils.deleteRecursively(workplace);
+		}
 	}
 
 	/**
@@ -174,46 +189,7 @@ record PrivateFolder(Path path) {
 	@FunctionalInterface
 	interface Action<T> {
 
-		T run() throws IOException;
-
-	}
-
-	/**
-	 * A temporary folder inside the private one. Closing it deletes it.
-	 */
-	final class Workplace implements Closeable {
-
-		private final PrivateFolder folder;
-
-		private Workplace(PrivateFolder folder) {
-			this.folder = folder;
-		}
-
-		PrivateFolder folder() {
-			return this.folder;
-		}
-
-		/**
-		 * Move new files to the private folder, where they replace the old ones.
-		 * <p>
-		 * The last file is deleted first and moved last. A reader that finds it therefore
-		 * finds a complete set, even without the lock. After a crash it is missing, which
-		 * shows that the set is incomplete.
-		 */
-		void publish(List<String> names) throws IOException {
-			for (int i = names.size() - 1; i >= 0; i--) {
-				Files.deleteIfExists(PrivateFolder.this.path.resolve(names.get(i)));
-			}
-			for (String name : names) {
-				Files.move(this.folder.path.resolve(name), PrivateFolder.this.path.resolve(name),
-						StandardCopyOption.ATOMIC_MOVE);
-			}
-		}
-
-		@Override
-		public void close() throws IOException {
-			FileSystemUtils.deleteRecursively(this.folder.path);
-		}
+		T run(PrivateFolder folder) throws IOException;
 
 	}
 
