@@ -3,18 +3,16 @@ package io.rpcnet.internal.operations;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
-import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /**
- * Connections that stay open for a while, because who looks at a cluster asks again soon,
- * and a handshake takes more time than a question. Thread-safe.
+ * Keeps connections open for a short time after their last use. Operators query a cluster
+ * repeatedly, and a handshake takes longer than a request. Thread-safe.
  */
 final class ConnectionCache {
 
@@ -37,14 +35,13 @@ final class ConnectionCache {
 	 */
 	Mono<RSocket> to(String address) {
 		return Mono.defer(() -> this.kept.compute(address,
-				(key, known) -> (known != null && known.use()) ? known : new Kept(key)).connection);
+				(key, known) -> (known != null && !known.isClosed()) ? known : new Kept(key)).connection);
 	}
 
 	/** Return whether a request to an address needs no handshake. */
 	boolean isOpen(String address) {
 		Kept known = this.kept.get(address);
-		RSocket open = (known != null) ? known.open : null;
-		return open != null && !open.isDisposed();
+		return known != null && known.open != null && !known.isClosed();
 	}
 
 	/**
@@ -52,73 +49,30 @@ final class ConnectionCache {
 	 * may still be open.
 	 */
 	void discard(String address, RSocket closing) {
-		this.kept.computeIfPresent(address, (key, known) -> {
-			if (known.open != closing) {
-				return known;
-			}
-			known.watch.dispose();
-			return null;
-		});
+		this.kept.computeIfPresent(address, (key, known) -> (known.open != closing) ? known : null);
 	}
 
-	private void check(String address, Kept connection) {
-		this.kept.computeIfPresent(address,
-				(key, known) -> (known == connection && known.closeIfIdle()) ? null : known);
-	}
-
-	/** Its state changes only while its entry of the map is locked. */
 	private final class Kept {
 
 		private final Mono<RSocket> connection;
 
-		private final Disposable watch;
-
-		private long used = System.nanoTime();
-
-		private volatile boolean failed;
-
-		private volatile boolean closed;
-
 		private volatile @Nullable RSocket open;
 
+		// The source is cancelled when it has had no subscriber for the idle time
 		private Kept(String address) {
 			this.connection = ConnectionCache.this.opener.apply(address)
-				.doOnNext(this::opened)
-				.doOnError((ex) -> this.failed = true)
-				.cache();
-			this.watch = Schedulers.parallel()
-				.schedulePeriodically(() -> check(address, this), IDLE.toMillis(), IDLE.toMillis() / 2,
-						TimeUnit.MILLISECONDS);
+				.doOnNext((opened) -> this.open = opened)
+				.flatMapMany((opened) -> Flux.just(opened).concatWith(Mono.never()).doOnCancel(opened::dispose))
+				.doOnError((ex) -> ConnectionCache.this.kept.remove(address, this))
+				.doOnCancel(() -> ConnectionCache.this.kept.remove(address, this))
+				.replay(1)
+				.refCount(1, IDLE)
+				.next();
 		}
 
-		private void opened(RSocket connection) {
-			this.open = connection;
-			if (this.closed) {
-				connection.dispose();
-			}
-		}
-
-		private boolean use() {
-			this.used = System.nanoTime();
+		private boolean isClosed() {
 			RSocket opened = this.open;
-			boolean usable = !this.failed && (opened == null || !opened.isDisposed());
-			if (!usable) {
-				this.watch.dispose();
-			}
-			return usable;
-		}
-
-		private boolean closeIfIdle() {
-			if (System.nanoTime() - this.used < IDLE.toNanos()) {
-				return false;
-			}
-			this.watch.dispose();
-			this.closed = true;
-			RSocket opened = this.open;
-			if (opened != null) {
-				opened.dispose();
-			}
-			return true;
+			return opened != null && opened.isDisposed();
 		}
 
 	}
