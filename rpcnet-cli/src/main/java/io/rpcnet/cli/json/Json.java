@@ -4,10 +4,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /**
- * A value of JSON. What is missing reads as null, so that answers of other versions need
- * no checks.
+ * A JSON value. A missing field reads as null, so that responses of other versions need
+ * no checks. {@code toString()} returns the value as JSON on one line.
  */
 public sealed interface Json {
 
@@ -107,9 +108,10 @@ public sealed interface Json {
 	 */
 	record Text(String value) implements Json {
 
+		/** Also escapes what a terminal could interpret as a command. */
 		@Override
 		public String toString() {
-			return JsonWriter.write(this);
+			return '"' + Printable.text(this.value.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
 		}
 
 	}
@@ -142,7 +144,9 @@ public sealed interface Json {
 
 		@Override
 		public String toString() {
-			return JsonWriter.write(this);
+			StringJoiner text = new StringJoiner(",", "[", "]");
+			this.values.forEach((item) -> text.add(item.toString()));
+			return text.toString();
 		}
 
 	}
@@ -160,7 +164,9 @@ public sealed interface Json {
 
 		@Override
 		public String toString() {
-			return JsonWriter.write(this);
+			StringJoiner text = new StringJoiner(",", "{", "}");
+			this.values.forEach((name, value) -> text.add(Json.of(name) + ":" + value));
+			return text.toString();
 		}
 
 	}

@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Reads JSON from nodes and users, strictly as in RFC 8259.
@@ -13,6 +14,8 @@ public final class JsonReader {
 
 	/** As deep as Jackson reads, and shallow enough for the stack. */
 	private static final int MAX_DEPTH = 500;
+
+	private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
 
 	private final TextCursor text;
 
@@ -202,35 +205,7 @@ public final class JsonReader {
 	 * Return whether a text is a number of JSON.
 	 */
 	public static boolean isNumber(String text) {
-		int position = text.startsWith("-") ? 1 : 0;
-		int end = digits(text, position);
-		if (end == position || (text.charAt(position) == '0' && end > position + 1)) {
-			return false;
-		}
-		if (text.startsWith(".", end)) {
-			position = end + 1;
-			end = digits(text, position);
-			if (end == position) {
-				return false;
-			}
-		}
-		if (text.startsWith("e", end) || text.startsWith("E", end)) {
-			position = end + 1;
-			position += (text.startsWith("+", position) || text.startsWith("-", position)) ? 1 : 0;
-			end = digits(text, position);
-			if (end == position) {
-				return false;
-			}
-		}
-		return end == text.length();
-	}
-
-	private static int digits(String text, int from) {
-		int end = from;
-		while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
-			end++;
-		}
-		return end;
+		return NUMBER.matcher(text).matches();
 	}
 
 	private JsonException unexpected() {
