@@ -68,10 +68,7 @@ final class BenchCommand {
 	@SuppressWarnings("try")
 	boolean run() {
 		List<String> words = this.session.line().words();
-		if (words.isEmpty()) {
-			throw new UsageException("'bench' needs a method in the form contract.method");
-		}
-		Callee callee = Callee.find(this.session, words.get(0));
+		Callee callee = Callee.find(this.session);
 		this.callees.add(callee);
 		try {
 			check(callee.method());
@@ -131,12 +128,11 @@ final class BenchCommand {
 			Callee next = Callee.find(this.session.target(), draining.method().route(), draining.method().version());
 			this.callees.add(next);
 			this.session.terminal()
-				.say("! %s is draining, so the remaining calls go to %s.".formatted(address,
-						next.node().connection().address()));
+				.warn("%s is draining, so the remaining calls go to %s.", address, next.node().connection().address());
 			return next;
 		}
 		catch (CallFailedException | UsageException ex) {
-			this.session.terminal().say("! " + ex.getMessage());
+			this.session.terminal().warn("%s", String.valueOf(ex.getMessage()));
 			this.replaceable = false;
 			return draining;
 		}
@@ -154,10 +150,10 @@ final class BenchCommand {
 		}
 		CallFailedException failure = this.measurement.firstFailure();
 		if (failure != null) {
-			this.session.terminal().say("! First error: " + failure.getMessage());
+			this.session.terminal().warn("First error: %s", String.valueOf(failure.getMessage()));
 		}
 		if (interrupted) {
-			this.session.terminal().say("! Interrupted after %d of %d calls.".formatted(this.sent, this.calls));
+			this.session.terminal().warn("Interrupted after %d of %d calls.", this.sent, this.calls);
 			Thread.currentThread().interrupt();
 		}
 		return result.at("succeeded").number() == this.calls;
@@ -180,8 +176,8 @@ final class BenchCommand {
 			}
 		}
 		if (this.maxDelay > LATE) {
-			terminal.say("! This machine sent calls up to %d ms late, which adds to the latencies. Try a lower --rate."
-				.formatted(TimeUnit.NANOSECONDS.toMillis(this.maxDelay)));
+			terminal.warn("This machine sent calls up to %d ms late, which adds to the latencies. Try a lower --rate.",
+					TimeUnit.NANOSECONDS.toMillis(this.maxDelay));
 		}
 	}
 

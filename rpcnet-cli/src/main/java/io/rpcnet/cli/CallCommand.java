@@ -30,10 +30,7 @@ final class CallCommand {
 
 	void run() {
 		List<String> words = this.session.line().words();
-		if (words.isEmpty()) {
-			throw new UsageException("'call' needs a method in the form contract.method");
-		}
-		try (Callee callee = Callee.find(this.session, words.get(0))) {
+		try (Callee callee = Callee.find(this.session)) {
 			try {
 				call(callee, words.subList(1, words.size()));
 			}

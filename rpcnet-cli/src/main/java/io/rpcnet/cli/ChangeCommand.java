@@ -2,7 +2,6 @@ package io.rpcnet.cli;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
@@ -70,13 +69,7 @@ final class ChangeCommand {
 						"%s still has in-flight calls.".formatted(change.at("node").text()),
 						"The node continues to drain. Increase --timeout to wait longer.");
 			}
-			try {
-				TimeUnit.MILLISECONDS.sleep(500);
-			}
-			catch (InterruptedException ex) {
-				Thread.currentThread().interrupt();
-				return result;
-			}
+			this.session.terminal().pause(Duration.ofMillis(500));
 			result = change(node, change);
 		}
 		return result;

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
-
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
@@ -38,10 +36,12 @@ final class CheckCommand {
 	 * @return the worst result
 	 */
 	Check.Result run() {
-		try (NodeClient node = connect()) {
-			if (node != null) {
-				ask(node);
-			}
+		List<Address> responding = checkAddresses();
+		if (responding.isEmpty()) {
+			return this.worst;
+		}
+		try (NodeClient node = this.session.target().connect(responding.get(0))) {
+			ask(node);
 		}
 		catch (CallFailedException ex) {
 			if (!ex.isUnimplemented()) {
@@ -50,51 +50,32 @@ final class CheckCommand {
 			List<String> reason = List.of("Not checked: the queried node runs an older RpcNet version");
 			questions(Collections.nCopies(4, List.of()), List.of(), Instant.now(), Instant.now())
 				.forEach((question) -> print(question.withUnchecked(reason)));
-			this.session.terminal().say("! This node runs an older RpcNet version and cannot report on its cluster.");
+			this.session.terminal().warn("This node runs an older RpcNet version and cannot report on its cluster.");
 		}
 		return this.worst;
 	}
 
-	/** Return the first node that can be asked, or null. */
-	private @Nullable NodeClient connect() {
+	/** Return the addresses whose nodes respond. */
+	private List<Address> checkAddresses() {
 		List<String> unreachable = new ArrayList<>();
-		List<String> silent = new ArrayList<>();
-		NodeClient first = null;
+		List<String> unresponsive = new ArrayList<>();
+		List<Address> responding = new ArrayList<>();
 		for (Address address : this.session.target().addresses()) {
-			NodeClient node = connect(address, unreachable);
-			if (node != null && isHealthy(node, silent) && first == null) {
-				first = node;
+			boolean connected = false;
+			try (NodeClient node = this.session.target().connect(address)) {
+				connected = true;
+				node.ask("rpcnet.Health.health", null);
+				responding.add(address);
 			}
-			else if (node != null) {
-				node.close();
+			catch (CallFailedException ex) {
+				(connected ? unresponsive : unreachable).add(ex.text());
 			}
 		}
 		print(new Check("Can the nodes be reached?", unreachable, "A node is down"));
-		if (first != null || !silent.isEmpty()) {
-			print(new Check("Do they answer?", "Do they respond?", silent, "A node is down"));
+		if (!responding.isEmpty() || !unresponsive.isEmpty()) {
+			print(new Check("Do they answer?", "Do they respond?", unresponsive, "A node is down"));
 		}
-		return first;
-	}
-
-	private @Nullable NodeClient connect(Address address, List<String> problems) {
-		try {
-			return this.session.target().connect(address);
-		}
-		catch (CallFailedException ex) {
-			problems.add(ex.text());
-			return null;
-		}
-	}
-
-	private static boolean isHealthy(NodeClient node, List<String> problems) {
-		try {
-			node.ask("rpcnet.Health.health", null);
-			return true;
-		}
-		catch (CallFailedException ex) {
-			problems.add(ex.text());
-			return false;
-		}
+		return responding;
 	}
 
 	private void ask(NodeClient node) {
@@ -108,19 +89,19 @@ final class CheckCommand {
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
 		questions(views, calls, asked, answered).forEach(this::print);
-		ClusterChecks.sharedContracts(clusters).forEach((note) -> this.session.terminal().say("! " + note));
+		ClusterChecks.sharedContracts(clusters).forEach((note) -> this.session.terminal().warn("%s", note));
 		if (clusters.size() == 1 && isOutsideCluster(clusters.get(0))) {
 			this.session.terminal()
-				.say(("! Only %s at %s was checked: it is not a member of a cluster, so it cannot query other nodes. "
-						+ "If the service has more instances, run 'rpcnet check' for each.")
-					.formatted(clusters.get(0).at("node").at("label").text(), node.connection().address()));
+				.warn("Only %s at %s was checked: it is not a member of a cluster, so it cannot query other nodes. "
+						+ "If the service has more instances, run 'rpcnet check' for each.",
+						clusters.get(0).at("node").at("label").text(), node.connection().address());
 		}
 		List<String> refusing = ClusterChecks.refusing(nodes);
 		if (!refusing.isEmpty()) {
 			this.session.terminal()
-				.say(("! Access to %s through this node was denied, so the results do not cover all nodes. You need "
-						+ "the 'rpcnet:read' permission on each node. Use this node's own certificate, or choose a director with --to.")
-					.formatted(String.join(", ", refusing)));
+				.warn("Access to %s through this node was denied, so the results do not cover all nodes. You need "
+						+ "the 'rpcnet:read' permission on each node. Use this node's own certificate, or choose a director with --to.",
+						String.join(", ", refusing));
 		}
 	}
 

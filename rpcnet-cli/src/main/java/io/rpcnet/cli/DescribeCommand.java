@@ -3,6 +3,7 @@ package io.rpcnet.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 import io.rpcnet.cli.connection.Address;
@@ -71,41 +72,37 @@ final class DescribeCommand {
 	}
 
 	private void describe(String name) {
-		CallFailedException reason = null;
-		for (Address address : this.session.target().addresses()) {
-			try (NodeClient node = this.session.target().connect(address)) {
-				if (describe(node, name)) {
-					return;
-				}
-				reason = (reason != null) ? reason : DrainingWorkers.find(node, name, 0);
-			}
-			catch (CallFailedException ex) {
-				reason = (reason != null) ? reason : ex;
-			}
-		}
-		throw (reason != null) ? reason
-				: new CallFailedException("UNIMPLEMENTED", "None of the queried nodes describes '%s'.".formatted(name),
-						"Run 'rpcnet describe' to list the contracts. " + DrainingWorkers.HINT);
-	}
-
-	private boolean describe(NodeClient node, String name) {
-		// A name with a dot may be that of a contract or of a method
-		List<Json> methods = Catalog.of(node, name).methods();
-		int end = name.lastIndexOf('.');
-		if (methods.isEmpty() && end > 0) {
-			methods = Catalog.of(node, name.substring(0, end))
-				.methods()
-				.stream()
-				.filter((method) -> Catalog.name(method).equals(name.substring(end + 1)))
-				.toList();
-		}
+		List<Json> methods = this.session.target()
+			.first((address) -> methods(address, name))
+			.orElseThrow(() -> new CallFailedException("UNIMPLEMENTED",
+					"None of the queried nodes describes '%s'.".formatted(name),
+					"Run 'rpcnet describe' to list the contracts. " + DrainingWorkers.HINT));
 		if (this.session.json()) {
 			methods.forEach((method) -> this.session.terminal().print(method, true));
 		}
 		else {
 			MethodPrinter.lines(methods, clusterOptions()).forEach(this.session.terminal()::print);
 		}
-		return !methods.isEmpty();
+	}
+
+	private Optional<List<Json>> methods(Address address, String name) {
+		try (NodeClient node = this.session.target().connect(address)) {
+			// A name with a dot may be that of a contract or of a method
+			List<Json> methods = Catalog.of(node, name).methods();
+			int end = name.lastIndexOf('.');
+			if (methods.isEmpty() && end > 0) {
+				methods = Catalog.of(node, name.substring(0, end))
+					.methods()
+					.stream()
+					.filter((method) -> Catalog.name(method).equals(name.substring(end + 1)))
+					.toList();
+			}
+			CallFailedException draining = methods.isEmpty() ? DrainingWorkers.find(node, name, 0) : null;
+			if (draining != null) {
+				throw draining;
+			}
+			return methods.isEmpty() ? Optional.empty() : Optional.of(methods);
+		}
 	}
 
 	private List<String> clusterOptions() {

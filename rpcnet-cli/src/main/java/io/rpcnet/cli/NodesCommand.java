@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
@@ -27,17 +26,20 @@ import io.rpcnet.internal.cli.terminal.Times;
  */
 final class NodesCommand {
 
-	private static final int SECONDS = 1;
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-	private static final int SECONDS_OF_TOP = 2;
+	private static final Duration TOP_INTERVAL = Duration.ofSeconds(2);
 
 	private final Session session;
+
+	private final Terminal terminal;
 
 	/** The views {@code calls} of the last look, by the ids of nodes. */
 	private Map<String, Json> earlier = Map.of();
 
 	NodesCommand(Session session) {
 		this.session = session;
+		this.terminal = session.terminal();
 		session.line().require();
 	}
 
@@ -47,7 +49,7 @@ final class NodesCommand {
 	void run() {
 		try (NodeClient node = this.session.target().connect()) {
 			this.earlier = byId(node.views("calls").get(0));
-			pause(SECONDS);
+			this.terminal.pause(INTERVAL);
 			show(node, false);
 		}
 		catch (CallFailedException ex) {
@@ -65,19 +67,9 @@ final class NodesCommand {
 		try (NodeClient node = this.session.target().connect()) {
 			this.earlier = byId(withCallers(node, node.views("calls").get(0)));
 			while (true) {
-				pause(SECONDS_OF_TOP);
+				this.terminal.pause(TOP_INTERVAL);
 				show(node, true);
 			}
-		}
-	}
-
-	private static void pause(int seconds) {
-		try {
-			TimeUnit.SECONDS.sleep(seconds);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new Terminal.ClosedException();
 		}
 	}
 
@@ -95,11 +87,11 @@ final class NodesCommand {
 		List<List<Json>> views = node.views("calls", "node");
 		List<Json> entries = top ? withCallers(node, views.get(0)) : views.get(0);
 		if (this.session.json()) {
-			entries.forEach((entry) -> this.session.terminal().print(describe(entry), true));
+			entries.forEach((entry) -> this.terminal.print(describe(entry), true));
 		}
 		else {
 			if (top) {
-				this.session.terminal().clear();
+				this.terminal.clear();
 			}
 			printNodes(entries);
 			if (top) {
@@ -154,12 +146,12 @@ final class NodesCommand {
 					node.at("applicationVersion").text(), calls.perSecond(received.requests()), received.failed(),
 					received.slowest(), String.join(", ", Catalog.names(node.at("contracts").items())));
 		}
-		this.session.terminal().print(table);
+		this.terminal.print(table);
 	}
 
 	private void printCalls(List<Json> entries) {
-		this.session.terminal().print("");
-		this.session.terminal().print(new CallFlows(entries, this::calls).table());
+		this.terminal.print("");
+		this.terminal.print(new CallFlows(entries, this::calls).table());
 	}
 
 	private Json describe(Json entry) {
@@ -199,26 +191,22 @@ final class NodesCommand {
 		String label = entry.at("node").at("label").text();
 		if (!state.at("drainSince").isNull()) {
 			Duration time = Duration.between(Times.read(state.at("drainSince")), Instant.now());
-			this.session.terminal()
-				.say("! %s has been drained for %s. %s".formatted(label, Times.describe(time),
-						ClusterChecks.howToResume(label)));
+			this.terminal.warn("%s has been drained for %s. %s", label, Times.describe(time),
+					ClusterChecks.howToResume(label));
 		}
 		if (hidesDetails(entry)) {
-			this.session.terminal()
-				.say(("! %s reports no details: it runs an older RpcNet version, "
-						+ "or its 'rpcnet.security.directors' does not list the director.")
-					.formatted(label));
+			this.terminal.warn("%s reports no details: it runs an older RpcNet version, "
+					+ "or its 'rpcnet.security.directors' does not list the director.", label);
 		}
 		else if (deniesAccess(entry)) {
 			String failure = entry.at("failure").text();
-			this.session.terminal()
-				.say("! %s denies access: %s".formatted(label, failure.contains("'rpcnet.security.directors'")
-						? "it does not trust the connected node to forward your identity. Connect to a director that it trusts, "
-								+ "or list the connected node in its 'rpcnet.security.directors'."
-						: failure));
+			this.terminal.warn("%s denies access: %s", label, failure.contains("'rpcnet.security.directors'")
+					? "it does not trust the connected node to forward your identity. Connect to a director that it trusts, "
+							+ "or list the connected node in its 'rpcnet.security.directors'."
+					: failure);
 		}
 		if (isSilent(entry)) {
-			this.session.terminal().say("! %s does not respond: %s".formatted(label, entry.at("failure").text()));
+			this.terminal.warn("%s does not respond: %s", label, entry.at("failure").text());
 		}
 	}
 

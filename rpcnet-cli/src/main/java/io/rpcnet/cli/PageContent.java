@@ -26,7 +26,7 @@ final class PageContent implements AutoCloseable {
 
 	private static final Duration FRESH = Duration.ofMillis(1900);
 
-	private final Session session;
+	private final boolean development;
 
 	private final CurrentTarget target;
 
@@ -39,7 +39,7 @@ final class PageContent implements AutoCloseable {
 	private long asked;
 
 	PageContent(Session session) {
-		this.session = session;
+		this.development = session.target().development();
 		this.target = new CurrentTarget(session.target(),
 				DevelopmentNodes.ofThisUser(Homes.ofThisUser(), session.line().value("-c")));
 	}
@@ -118,7 +118,7 @@ final class PageContent implements AutoCloseable {
 	Json abilities() {
 		return Json.EMPTY.with("control", Json.of(false))
 			.with("self", connect().view("node").at("node").at("id"))
-			.with("contracts", this.session.isDevelopment() ? catalog().at("contracts") : Json.of(List.of()));
+			.with("contracts", this.development ? catalog().at("contracts") : Json.of(List.of()));
 	}
 
 	/**
@@ -127,7 +127,7 @@ final class PageContent implements AutoCloseable {
 	 * @return the outcome of the call
 	 */
 	Json call(Json form) {
-		if (!this.session.isDevelopment()) {
+		if (!this.development) {
 			throw new UsageException("methods can only be called in development mode: use 'rpcnet call'");
 		}
 		return new PageCall(form).run(this.target.get());

@@ -13,6 +13,7 @@ import java.util.Objects;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.schema.InvalidValueException;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.CommandLine;
 import io.rpcnet.internal.cli.terminal.StandardOutput;
@@ -79,8 +80,9 @@ public final class RpcNetCommand {
 		catch (Terminal.ClosedException ex) {
 			return 0;
 		}
-		catch (UsageException ex) {
-			fail(ex.getMessage() + " (see rpcnet --help)", Json.EMPTY.with("message", ex.getMessage()), arguments);
+		catch (UsageException | InvalidValueException ex) {
+			String message = String.valueOf(ex.getMessage());
+			fail(message + " (see rpcnet --help)", Json.EMPTY.with("message", message), arguments);
 			return MISUSED;
 		}
 		catch (CallFailedException ex) {

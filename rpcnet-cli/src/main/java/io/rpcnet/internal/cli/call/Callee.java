@@ -16,6 +16,8 @@ import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.session.Target;
+import io.rpcnet.internal.cli.terminal.CommandLine;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * A method, and a connected node that accepts calls to it.
@@ -27,18 +29,21 @@ import io.rpcnet.internal.cli.session.Target;
 public record Callee(NodeClient node, Method method, CallOptions options) implements AutoCloseable {
 
 	/**
-	 * Find a method, as the options of the command line specify.
-	 * @param route the contract and the method
+	 * Find the method that the first word of the command line names.
 	 */
-	public static Callee find(Session session, String route) {
+	public static Callee find(Session session) {
+		CommandLine line = session.line();
+		if (line.words().isEmpty()) {
+			throw new UsageException("'%s' needs a method in the form contract.method".formatted(line.command()));
+		}
 		Map<String, String> entries = HeaderOption.parse(session);
-		CalleeFinder finder = new CalleeFinder(route, session.contractVersion());
+		CalleeFinder finder = new CalleeFinder(line.words().get(0), line.number("--contract-version", 0));
 		Target target = session.target();
-		String name = session.line().value("--node");
+		String name = line.value("--node");
 		Callee found = (name != null) ? finder.on(NamedNode.connect(target, name), target.trace())
 				: finder.among(target);
 		// The calls of a benchmark must not share an id
-		String requestId = (target.trace().isEnabled() && session.line().command().equals("call"))
+		String requestId = (target.trace().isEnabled() && line.command().equals("call"))
 				? HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()) : null;
 		Callee callee = new Callee(found.node, found.method,
 				new CallOptions(entries, found.options.identity(), requestId));

@@ -52,14 +52,8 @@ public final class ChannelInput {
 	 * @param words the method's arguments, or the items if it has no other parameters
 	 */
 	public Answers call(List<String> words, Connection connection, byte[] metadata) {
-		byte[] first;
-		try {
-			prepare(words);
-			first = next();
-		}
-		catch (InvalidValueException ex) {
-			throw new UsageException(ex.getMessage());
-		}
+		prepare(words);
+		byte[] first = next();
 		Answers answers = Answers.call(connection, Frame.REQUEST_CHANNEL, metadata,
 				(first != null) ? first : Frame.NOTHING);
 		Thread thread = new Thread(() -> send(answers), "rpcnet-input");

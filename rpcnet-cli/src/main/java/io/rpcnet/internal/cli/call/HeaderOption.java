@@ -30,8 +30,7 @@ final class HeaderOption {
 				throw new UsageException("-H sets '%s' twice, but a call has one value for each name".formatted(name));
 			}
 			if (name.equalsIgnoreCase("authorization")) {
-				session.terminal()
-					.say("! Nodes do not authenticate callers by the '%s' metadata. Use --token.".formatted(name));
+				session.terminal().warn("Nodes do not authenticate callers by the '%s' metadata. Use --token.", name);
 			}
 		}
 		return entries;

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.cli.call;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,30 +29,20 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 	 * Look up a node by its label or id, and connect to it.
 	 */
 	static NamedNode connect(Target target, String name) {
-		CallFailedException reason = null;
 		Set<String> labels = new TreeSet<>();
-		// A worker attaches to only some directors, and only some addresses may be
-		// reachable
-		for (Address address : target.addresses()) {
-			try {
-				NamedNode found = find(target, address, name, labels);
-				if (found != null) {
-					return found;
-				}
-			}
-			catch (CallFailedException ex) {
-				target.trace().skipped(address, ex);
-				reason = (reason != null) ? reason : ex;
-			}
+		try {
+			// A worker attaches to only some directors, and only some addresses may be
+			// reachable
+			return target.first((address) -> Optional.ofNullable(find(target, address, name, labels)))
+				.orElseThrow(() -> new UsageException(
+						"there is no node '%s' (an attached worker is visible only on its director); available nodes: %s"
+							.formatted(name, String.join(", ", labels))));
 		}
-		if (reason != null) {
-			throw !reason.status().equals("PERMISSION_DENIED") ? reason : new CallFailedException(reason.status(),
-					String.valueOf(reason.getMessage()),
+		catch (CallFailedException ex) {
+			throw !ex.status().equals("PERMISSION_DENIED") ? ex : new CallFailedException(ex.status(),
+					String.valueOf(ex.getMessage()),
 					"--node needs the 'rpcnet:read' permission. Without it, specify the node's address with --to.");
 		}
-		throw new UsageException(
-				"there is no node '%s' (an attached worker is visible only on its director); available nodes: %s"
-					.formatted(name, String.join(", ", labels)));
 	}
 
 	private static @Nullable NamedNode find(Target target, Address address, String name, Set<String> labels) {
@@ -65,15 +56,12 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 			if (member == null) {
 				return null;
 			}
-			if (id(member).equals(id(self))) {
-				found = new NamedNode(entry, member, null);
-				return found;
+			boolean other = !id(member).equals(id(self));
+			if (other && !NodeIds.isAttached(id(member))) {
+				return new NamedNode(connectDirectly(target, member), member, null);
 			}
-			if (NodeIds.isAttached(id(member))) {
-				found = new NamedNode(entry, member, identity(member, members));
-				return found;
-			}
-			return new NamedNode(connectDirectly(target, member), member, null);
+			found = new NamedNode(entry, member, other ? identity(member, members) : null);
+			return found;
 		}
 		finally {
 			if (found == null) {

@@ -13,7 +13,6 @@ import io.rpcnet.cli.schema.InvalidValueException;
 import io.rpcnet.cli.schema.Schema;
 import io.rpcnet.cli.schema.Validator;
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Converts values to the bytes of payloads, and back.
@@ -31,32 +30,27 @@ public final class Payload {
 	 * Return the payload of a call that is not a channel.
 	 * @param words the arguments
 	 * @param session has the {@code -d} option, the alternative to the words
-	 * @throws UsageException if the service would not receive what was typed
+	 * @throws InvalidValueException if the service would not receive what was typed
 	 */
 	public static byte[] of(Method method, List<String> words, Session session) {
 		List<Method.Parameter> parameters = method.parameters();
 		Schema type = (parameters != null && parameters.size() == 1) ? parameters.get(0).type() : Schema.ANYTHING;
-		try {
-			DataOption data = DataOption.of(session);
-			Validator validator = validator(session);
-			if (method.whyUnknown() != null && (data != null || !words.isEmpty())) {
-				validator.warn(UNTYPED.formatted(method.whyUnknown()));
-			}
-			if (data == null) {
-				return encode(MethodArguments.read(method, words, validator), type);
-			}
-			data.requireAlone(words);
-			return (type.isBinary() && !data.isInline()) ? data.open().bytes()
-					: encode(new DataArguments(method, validator).read(data.text()), type);
+		DataOption data = DataOption.of(session);
+		Validator validator = validator(session);
+		if (method.whyUnknown() != null && (data != null || !words.isEmpty())) {
+			validator.warn(UNTYPED.formatted(method.whyUnknown()));
 		}
-		catch (InvalidValueException ex) {
-			throw new UsageException(ex.getMessage());
+		if (data == null) {
+			return encode(MethodArguments.read(method, words, validator), type);
 		}
+		data.requireAlone(words);
+		return (type.isBinary() && !data.isInline()) ? data.open().bytes()
+				: encode(new DataArguments(method, validator).read(data.text()), type);
 	}
 
 	static Validator validator(Session session) {
 		return new Validator(session.line().has("--allow-unknown"),
-				(warning) -> session.terminal().say("! Warning: " + warning + "."));
+				(warning) -> session.terminal().warn("Warning: %s.", warning));
 	}
 
 	/**

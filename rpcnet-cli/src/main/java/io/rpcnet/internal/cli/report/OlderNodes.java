@@ -36,7 +36,7 @@ public final class OlderNodes {
 		if (!this.session.json()) {
 			this.session.terminal().print(table);
 			this.session.terminal()
-				.say("! This node runs an older RpcNet version, so only the queried nodes are listed.");
+				.warn("This node runs an older RpcNet version, so only the queried nodes are listed.");
 		}
 	}
 

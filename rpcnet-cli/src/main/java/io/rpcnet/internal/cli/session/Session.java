@@ -39,20 +39,6 @@ public final class Session {
 	}
 
 	/**
-	 * Return the version of the contract to call, or 0 for the newest.
-	 */
-	public int contractVersion() {
-		return this.line.has("--contract-version") ? this.line.number("--contract-version", 1) : 0;
-	}
-
-	/**
-	 * Return whether the user means nodes in development mode on this machine.
-	 */
-	public boolean isDevelopment() {
-		return target().development();
-	}
-
-	/**
 	 * Return the cluster that the user means. It is looked for when it is needed, so that
 	 * wrong usage is told first.
 	 */

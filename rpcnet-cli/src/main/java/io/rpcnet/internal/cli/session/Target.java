@@ -2,6 +2,8 @@ package io.rpcnet.internal.cli.session;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,17 +42,32 @@ public record Target(List<Address> addresses, @Nullable Tls tls, @Nullable Strin
 	 * @throws CallFailedException if there is none, with the reason of the first
 	 */
 	public NodeClient connect() {
+		return first((address) -> Optional.of(connect(address)))
+			.orElseThrow(() -> new UsageException("no node was specified"));
+	}
+
+	/**
+	 * Try the addresses in their order, until one has a result.
+	 * @throws CallFailedException the first failure, if no address has a result
+	 */
+	public <T> Optional<T> first(Function<Address, Optional<T>> attempt) {
 		CallFailedException reason = null;
 		for (Address address : this.addresses) {
 			try {
-				return connect(address);
+				Optional<T> result = attempt.apply(address);
+				if (result.isPresent()) {
+					return result;
+				}
 			}
 			catch (CallFailedException ex) {
 				this.trace.skipped(address, ex);
 				reason = (reason != null) ? reason : ex;
 			}
 		}
-		throw (reason != null) ? reason : new UsageException("no node was specified");
+		if (reason != null) {
+			throw reason;
+		}
+		return Optional.empty();
 	}
 
 }

@@ -58,7 +58,7 @@ public final class TargetFinder {
 
 	public Target find() {
 		if (!this.file.keys().isEmpty()) {
-			new ClustersFileValidator(this.file, this.name, this::warn).validate();
+			new ClustersFileValidator(this.file, this.name, (warning) -> this.terminal.warn("%s", warning)).validate();
 		}
 		List<Address> addresses = addresses();
 		ConnectionSettings settings = new ConnectionSettings(this.line, this.file, this.name);
@@ -69,11 +69,11 @@ public final class TargetFinder {
 			throw new UsageException("a token is never sent in plain text: remove --plain or the token");
 		}
 		if (plain && settings.isEnabled("verify-host-names")) {
-			warn("Host names are not verified, because 'plain' disables TLS.");
+			this.terminal.warn("Host names are not verified, because 'plain' disables TLS.");
 		}
 		if (!this.name.isEmpty() && this.file.keys().stream().noneMatch((key) -> key.startsWith(this.name + "."))
 				&& !this.development.running().containsKey(this.name)) {
-			warn("There is no cluster '%s' in %s, so only the options apply.".formatted(this.name, this.file));
+			this.terminal.warn("There is no cluster '%s' in %s, so only the options apply.", this.name, this.file);
 		}
 		return new Target(addresses, plain ? null : settings.tls(this.development), token,
 				this.line.duration("--timeout", TIMEOUT), !this.line.has("--to") && configuredAddresses().isEmpty(),
@@ -85,14 +85,10 @@ public final class TargetFinder {
 			String value = this.line.value(option);
 			// The value may be the secret after all, so it is never printed
 			if (value != null && !value.startsWith("@") && new File(value).isFile()) {
-				warn("The value of %s is the name of a file. To read that file, write '%s @FILE'.".formatted(option,
-						option));
+				this.terminal.warn("The value of %s is the name of a file. To read that file, write '%s @FILE'.",
+						option, option);
 			}
 		}
-	}
-
-	private void warn(String message) {
-		this.terminal.say("! " + message);
 	}
 
 	/**

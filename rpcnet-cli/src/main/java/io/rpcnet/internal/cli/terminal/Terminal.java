@@ -2,6 +2,7 @@ package io.rpcnet.internal.cli.terminal;
 
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.time.Duration;
 
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.Printable;
@@ -84,6 +85,28 @@ public final class Terminal {
 	public void say(String message) {
 		this.err.println(Printable.text(message));
 		this.err.flush();
+	}
+
+	/**
+	 * Print a warning.
+	 * @param format the message, as for {@link String#format}
+	 */
+	public void warn(String format, Object... values) {
+		say("! " + format.formatted(values));
+	}
+
+	/**
+	 * Wait before the next output.
+	 * @throws ClosedException if the thread is interrupted
+	 */
+	public void pause(Duration time) {
+		try {
+			Thread.sleep(time.toMillis());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new ClosedException();
+		}
 	}
 
 	/**

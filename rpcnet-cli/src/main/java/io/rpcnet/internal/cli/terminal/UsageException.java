@@ -7,15 +7,8 @@ public final class UsageException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
-	private final String message;
-
 	public UsageException(String message) {
-		this.message = message;
-	}
-
-	@Override
-	public String getMessage() {
-		return this.message;
+		super(message);
 	}
 
 }
