@@ -1,6 +1,7 @@
 package io.rpcnet.cli;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -18,14 +19,6 @@ import io.rpcnet.internal.cli.terminal.UsageException;
  * Handles the requests of browsers for the page and its parts.
  */
 final class PageHandler implements HttpHandler {
-
-	private static final int OK = 200;
-
-	private static final int BAD_REQUEST = 400;
-
-	private static final int NOT_FOUND = 404;
-
-	private static final int UNAVAILABLE = 503;
 
 	private static final int LARGEST = 1024 * 1024;
 
@@ -60,10 +53,11 @@ final class PageHandler implements HttpHandler {
 				}
 			}
 			catch (CallFailedException ex) {
-				send(exchange, UNAVAILABLE, JSON, Json.EMPTY.with("message", ex.text()).toString());
+				send(exchange, HttpURLConnection.HTTP_UNAVAILABLE, JSON,
+						Json.EMPTY.with("message", ex.text()).toString());
 			}
 			catch (UsageException | JsonReader.JsonException ex) {
-				send(exchange, BAD_REQUEST, JSON,
+				send(exchange, HttpURLConnection.HTTP_BAD_REQUEST, JSON,
 						Json.EMPTY.with("message", String.valueOf(ex.getMessage())).toString());
 			}
 		}
@@ -71,21 +65,22 @@ final class PageHandler implements HttpHandler {
 
 	private void show(HttpExchange exchange, String part) throws IOException {
 		switch (part) {
-			case "" ->
-				send(exchange, OK, ClusterPage.CONTENT_TYPE, new String(ClusterPage.html(), StandardCharsets.UTF_8));
+			case "" -> send(exchange, HttpURLConnection.HTTP_OK, ClusterPage.CONTENT_TYPE,
+					new String(ClusterPage.html(), StandardCharsets.UTF_8));
 			case "cluster" -> answer(exchange, this.content.cluster());
 			case "catalog" -> answer(exchange, this.content.catalog());
 			case "abilities" -> answer(exchange, this.content.abilities());
 			default -> {
 				String runbook = Runbooks.find(part);
-				send(exchange, (runbook != null) ? OK : NOT_FOUND, ClusterPage.CONTENT_TYPE,
-						(runbook != null) ? runbook : "There is no such page.");
+				send(exchange, (runbook != null) ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_NOT_FOUND,
+						ClusterPage.CONTENT_TYPE, (runbook != null) ? runbook : "There is no such page.");
 			}
 		}
 	}
 
 	private static void answer(HttpExchange exchange, @Nullable Json found) throws IOException {
-		send(exchange, (found != null) ? OK : NOT_FOUND, JSON, (found != null) ? found.toString() : "{}");
+		send(exchange, (found != null) ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_NOT_FOUND, JSON,
+				(found != null) ? found.toString() : "{}");
 	}
 
 	private static void send(HttpExchange exchange, int status, String type, String text) throws IOException {

@@ -42,11 +42,7 @@ final class UiCommand {
 			content.connect();
 			InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
 			HttpServer server = HttpServer.create(address, 0);
-			server.setExecutor(Executors.newCachedThreadPool((task) -> {
-				Thread thread = new Thread(task, "rpcnet-page");
-				thread.setDaemon(true);
-				return thread;
-			}));
+			server.setExecutor(Executors.newCachedThreadPool());
 			server.createContext(path, new PageHandler(path, content));
 			server.start();
 			this.session.terminal().print("http://127.0.0.1:%d%s".formatted(server.getAddress().getPort(), path));

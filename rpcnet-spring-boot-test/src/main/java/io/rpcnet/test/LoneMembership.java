@@ -20,6 +20,7 @@ import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.cluster.ClosedMembership;
 import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.cluster.OwnNode;
+import io.rpcnet.internal.contract.Contract;
 
 /**
  * A cluster of this node alone, without gossip.
@@ -112,7 +113,7 @@ final class LoneMembership implements ClusterMembership, ClosedMembership, OwnNo
 
 	private static boolean isWorker(Node self) {
 		return self.state() == NodeState.UP && self.role() != NodeRole.CLIENT && self.role() != NodeRole.DIRECTOR
-				&& self.contracts().stream().anyMatch((own) -> !own.name().startsWith("rpcnet."));
+				&& self.contracts().stream().anyMatch((own) -> !Contract.isBuiltIn(own.name()));
 	}
 
 }

@@ -2,7 +2,9 @@ package io.rpcnet.test;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 import org.springframework.context.annotation.ComponentScan;
@@ -10,8 +12,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.type.AnnotationMetadata;
-import org.springframework.core.type.MethodMetadata;
 import org.springframework.core.type.classreading.CachingMetadataReaderFactory;
+import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcService;
@@ -21,13 +23,7 @@ import io.rpcnet.RpcService;
  */
 final class ServiceClasses {
 
-	private final ClassLoader classes;
-
-	private final CachingMetadataReaderFactory metadata;
-
-	private ServiceClasses(ClassLoader classes) {
-		this.classes = classes;
-		this.metadata = new CachingMetadataReaderFactory(classes);
+	private ServiceClasses() {
 	}
 
 	/**
@@ -35,8 +31,12 @@ final class ServiceClasses {
 	 * @param application the main class, whose packages are those that it scans
 	 */
 	static Stream<Class<?>> of(Class<?> application) {
-		ServiceClasses services = new ServiceClasses(application.getClassLoader());
-		return packages(application).distinct().flatMap(services::in);
+		ClassLoader classes = application.getClassLoader();
+		return packages(application).distinct()
+			.flatMap((name) -> namesIn(name, classes).stream())
+			// A method may not declare what it returns
+			.filter((type) -> !type.equals(Object.class.getName()) && ClassUtils.isPresent(type, classes))
+			.map((type) -> ClassUtils.resolveClassName(type, classes));
 	}
 
 	private static Stream<String> packages(Class<?> application) {
@@ -47,28 +47,20 @@ final class ServiceClasses {
 		return Stream.concat(Stream.of(application.getPackageName()), scanned);
 	}
 
-	private Stream<Class<?>> in(String name) {
-		String pattern = "classpath*:%s/**/*.class".formatted(ClassUtils.convertClassNameToResourcePath(name));
+	private static List<String> namesIn(String packageName, ClassLoader classes) {
+		String pattern = "classpath*:%s/**/*.class".formatted(ClassUtils.convertClassNameToResourcePath(packageName));
+		MetadataReaderFactory metadata = new CachingMetadataReaderFactory(classes);
+		List<String> names = new ArrayList<>();
 		try {
-			return Arrays.stream(new PathMatchingResourcePatternResolver(this.classes).getResources(pattern))
-				.flatMap(this::names)
-				// A method may not tell what it returns
-				.filter((type) -> !type.equals(Object.class.getName()) && ClassUtils.isPresent(type, this.classes))
-				.map((type) -> ClassUtils.resolveClassName(type, this.classes));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private Stream<String> names(Resource file) {
-		try {
-			AnnotationMetadata type = this.metadata.getMetadataReader(file).getAnnotationMetadata();
-			Stream<String> made = type.getAnnotatedMethods(RpcService.class.getName())
-				.stream()
-				.map(MethodMetadata::getReturnTypeName);
-			return type.isAnnotated(RpcService.class.getName()) ? Stream.concat(Stream.of(type.getClassName()), made)
-					: made;
+			for (Resource file : new PathMatchingResourcePatternResolver(classes).getResources(pattern)) {
+				AnnotationMetadata type = metadata.getMetadataReader(file).getAnnotationMetadata();
+				if (type.isAnnotated(RpcService.class.getName())) {
+					names.add(type.getClassName());
+				}
+				type.getAnnotatedMethods(RpcService.class.getName())
+					.forEach((method) -> names.add(method.getReturnTypeName()));
+			}
+			return names;
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -1,6 +1,5 @@
 package io.rpcnet.test;
 
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 
@@ -20,11 +19,6 @@ final class UnreadBundles implements BeanDefinitionRegistryPostProcessor {
 				&& OWNER.equals(beans.getBeanDefinition(METERS).getFactoryBeanName())) {
 			beans.removeBeanDefinition(METERS);
 		}
-	}
-
-	@Override
-	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		// All is done
 	}
 
 }

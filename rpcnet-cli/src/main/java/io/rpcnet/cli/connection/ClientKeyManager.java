@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
 
@@ -65,12 +64,6 @@ final class ClientKeyManager extends X509ExtendedKeyManager {
 					new Request((issuers != null) ? List.of(issuers) : List.of(), suitable));
 		}
 		return suitable ? ALIAS : null;
-	}
-
-	@Override
-	public @Nullable String chooseEngineClientAlias(String[] keyTypes, Principal @Nullable [] issuers,
-			@Nullable SSLEngine engine) {
-		return chooseClientAlias(keyTypes, issuers, null);
 	}
 
 	@Override

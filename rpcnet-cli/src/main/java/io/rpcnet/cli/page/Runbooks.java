@@ -1,9 +1,7 @@
 package io.rpcnet.cli.page;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,22 +27,16 @@ public final class Runbooks {
 	private final Map<String, String> links = new HashMap<>();
 
 	private Runbooks(String source) {
-		List<Integer> starts = new ArrayList<>();
-		String runbook = "";
-		Matcher heading = HEADING.matcher(source);
-		while (heading.find()) {
-			String id = heading.group(1);
-			if (heading.group(2).equals("==")) {
-				runbook = id;
-				starts.add(heading.start());
+		for (String section : source.split("(?m)(?=^\\[#[\\w-]+]\n== )")) {
+			Matcher heading = HEADING.matcher(section);
+			if (heading.lookingAt()) {
+				String id = heading.group(1);
+				this.runbooks.put(id, new Runbook(heading.group(3), section));
+				this.links.put(id, id);
+				while (heading.find()) {
+					this.links.put(heading.group(1), id + "#" + heading.group(1));
+				}
 			}
-			this.links.put(id, id.equals(runbook) ? id : runbook + "#" + id);
-		}
-		starts.add(source.length());
-		for (int i = 1; i < starts.size(); i++) {
-			heading.find(starts.get(i - 1));
-			this.runbooks.put(heading.group(1),
-					new Runbook(heading.group(3), source.substring(heading.start(), starts.get(i))));
 		}
 	}
 

@@ -10,10 +10,8 @@ public final class InvalidValueException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
-	private final String message;
-
 	public InvalidValueException(String message) {
-		this.message = message;
+		super(message);
 	}
 
 	/**
@@ -28,17 +26,12 @@ public final class InvalidValueException extends RuntimeException {
 	 * Add how to send malformed JSON as a string.
 	 */
 	public InvalidValueException withQuotingHint(String text) {
-		return new InvalidValueException("%s; to send it as text, write it as a JSON string: %s".formatted(this.message,
+		return new InvalidValueException("%s; to send it as text, write it as a JSON string: %s".formatted(getMessage(),
 				Messages.shorten(Json.of(text).toString())));
 	}
 
 	public static InvalidValueException givenTwice(String path) {
 		return new InvalidValueException(path + " is given more than once");
-	}
-
-	@Override
-	public String getMessage() {
-		return this.message;
 	}
 
 }

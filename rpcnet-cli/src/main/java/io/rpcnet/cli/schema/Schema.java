@@ -229,11 +229,7 @@ public final class Schema {
 	}
 
 	List<Schema> withEach(Json parts) {
-		List<Schema> schemas = new ArrayList<>();
-		for (Json part : parts.items()) {
-			schemas.add(with(part));
-		}
-		return schemas;
+		return parts.items().stream().map(this::with).toList();
 	}
 
 	public Schema item() {

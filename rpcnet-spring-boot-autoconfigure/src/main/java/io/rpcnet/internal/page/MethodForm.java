@@ -2,7 +2,6 @@ package io.rpcnet.internal.page;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -13,11 +12,11 @@ import reactor.core.publisher.Signal;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.CallResult;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
+import io.rpcnet.internal.cli.call.Payload;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.AllNodes;
@@ -105,7 +104,7 @@ record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPoli
 		for (Signal<byte[]> signal : signals.subList(0, Math.min(signals.size(), CallResult.MAX_ITEMS))) {
 			byte[] item = signal.get();
 			if (item != null) {
-				result.add(bytes ? base64(item) : read(item));
+				result.add(Payload.decode(item, bytes));
 			}
 		}
 		Signal<byte[]> last = signals.get(signals.size() - 1);
@@ -116,20 +115,6 @@ record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPoli
 		else if (last.isOnNext()) {
 			result.truncate();
 		}
-	}
-
-	private static Json read(byte[] item) {
-		try {
-			return JsonReader.read(new String(item, StandardCharsets.UTF_8));
-		}
-		catch (JsonReader.JsonException ex) {
-			// Bytes from a method without a description
-			return base64(item);
-		}
-	}
-
-	private static Json base64(byte[] item) {
-		return Json.of(Base64.getEncoder().encodeToString(item));
 	}
 
 	private static final class ExcludedNodeException extends RpcException {

@@ -2,6 +2,7 @@ package io.rpcnet.internal.cli.call;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +50,7 @@ final class MethodArguments {
 	 * @return the payload, or null if the method takes none
 	 */
 	static @Nullable Json read(Method method, List<String> words, Validator validator) {
-		for (String word : words) {
-			Words.requireDecoded(word);
-		}
+		words.forEach(Words::requireDecoded);
 		List<Parameter> parameters = method.parameters();
 		if (parameters == null) {
 			parameters = new ArrayList<>();
@@ -76,10 +75,7 @@ final class MethodArguments {
 	}
 
 	private @Nullable Json read(List<String> words) {
-		boolean anyNamed = false;
-		for (String word : words) {
-			anyNamed |= isNamed(word);
-		}
+		boolean anyNamed = words.stream().anyMatch(this::isNamed);
 		for (String word : words) {
 			if (isNamed(word)) {
 				addNamed(word);
@@ -111,12 +107,11 @@ final class MethodArguments {
 
 	private @Nullable Parameter parameter(String word) {
 		String name = name(word);
-		for (Parameter parameter : this.parameters) {
-			if (!name.isEmpty() && parameter.name().equals(name)) {
-				return parameter;
-			}
-		}
-		return null;
+		return first((parameter) -> !name.isEmpty() && parameter.name().equals(name));
+	}
+
+	private @Nullable Parameter first(Predicate<Parameter> condition) {
+		return this.parameters.stream().filter(condition).findFirst().orElse(null);
 	}
 
 	/**
@@ -161,13 +156,8 @@ final class MethodArguments {
 	}
 
 	private @Nullable Parameter nextParameter() {
-		for (Parameter parameter : this.parameters) {
-			if (this.assignments.get(parameter.index()).isEmpty()) {
-				return parameter;
-			}
-		}
 		boolean takesOneList = this.parameters.size() == 1 && this.parameters.get(0).type().kind() == Kind.LIST;
-		return takesOneList ? this.parameters.get(0) : null;
+		return first((parameter) -> takesOneList || this.assignments.get(parameter.index()).isEmpty());
 	}
 
 	/**
@@ -202,13 +192,8 @@ final class MethodArguments {
 	}
 
 	private @Nullable Parameter similarParameter(String name) {
-		for (Parameter parameter : this.parameters) {
-			if (!parameter.name().isEmpty()
-					&& (Spelling.resembles(name, parameter.name()) || Spelling.abbreviates(name, parameter.name()))) {
-				return parameter;
-			}
-		}
-		return null;
+		return first((parameter) -> !parameter.name().isEmpty()
+				&& (Spelling.resembles(name, parameter.name()) || Spelling.abbreviates(name, parameter.name())));
 	}
 
 	static boolean isIdentifier(String name) {

@@ -86,7 +86,15 @@ public final class Payload {
 	 * Decode a response. Bytes become a Base64 string.
 	 */
 	public static Json decode(byte[] response, @Nullable Schema type) {
-		if (type == null || !type.isBinary()) {
+		return decode(response, type != null && type.isBinary());
+	}
+
+	/**
+	 * Decode a response.
+	 * @param binary whether its method is known to return bytes instead of JSON
+	 */
+	public static Json decode(byte[] response, boolean binary) {
+		if (!binary) {
 			try {
 				return JsonReader.read(new String(response, StandardCharsets.UTF_8));
 			}

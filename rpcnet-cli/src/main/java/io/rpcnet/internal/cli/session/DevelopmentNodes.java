@@ -81,8 +81,8 @@ public record DevelopmentNodes(Path directory) {
 		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.directory.resolve("nodes"), "*.node")) {
 			for (Path file : files) {
 				List<String> lines = readIfRunning(file);
-				Address address = (lines != null && lines.size() > 2) ? Address.parse(lines.get(2)) : null;
-				if (lines != null && address != null) {
+				Address address = (lines.size() > 2) ? Address.parse(lines.get(2)) : null;
+				if (address != null) {
 					running.computeIfAbsent(lines.get(0), (namespace) -> new ArrayList<>()).add(address);
 				}
 			}
@@ -93,25 +93,23 @@ public record DevelopmentNodes(Path directory) {
 		return running;
 	}
 
-	private static @Nullable List<String> readIfRunning(Path file) {
-		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-			return (channel.tryLock(LOCKED, 1, false) == null) ? Files.readAllLines(file) : null;
-		}
-		catch (OverlappingFileLockException ex) {
-			return readRunning(file);
+	private static List<String> readIfRunning(Path file) {
+		try {
+			return isLocked(file) ? Files.readAllLines(file) : List.of();
 		}
 		catch (IOException ex) {
-			// It has just ended
-			return null;
+			// The node has just exited
+			return List.of();
 		}
 	}
 
-	private static @Nullable List<String> readRunning(Path file) {
-		try {
-			return Files.readAllLines(file);
+	private static boolean isLocked(Path file) throws IOException {
+		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+			return channel.tryLock(LOCKED, 1, false) == null;
 		}
-		catch (IOException ex) {
-			return null;
+		catch (OverlappingFileLockException ex) {
+			// The node runs in this JVM
+			return true;
 		}
 	}
 

@@ -28,12 +28,10 @@ public record Homes(List<Path> directories) {
 	 * Return the first directory that contains a file, or else the preferred directory.
 	 */
 	Path containing(String file) {
-		for (Path directory : this.directories) {
-			if (Files.exists(directory.resolve(file))) {
-				return directory;
-			}
-		}
-		return this.directories.get(0);
+		return this.directories.stream()
+			.filter((directory) -> Files.exists(directory.resolve(file)))
+			.findFirst()
+			.orElse(this.directories.get(0));
 	}
 
 }

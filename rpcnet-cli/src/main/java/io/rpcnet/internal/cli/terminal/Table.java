@@ -12,7 +12,10 @@ public final class Table {
 
 	private final List<List<String>> rows = new ArrayList<>();
 
+	private final int[] widths;
+
 	public Table(String... titles) {
+		this.widths = new int[titles.length];
 		add(titles);
 	}
 
@@ -23,7 +26,9 @@ public final class Table {
 	public void add(String... cells) {
 		List<String> row = new ArrayList<>();
 		for (String cell : cells) {
-			row.add(cell.isEmpty() ? "-" : Printable.text(cell));
+			String text = cell.isEmpty() ? "-" : Printable.text(cell);
+			this.widths[row.size()] = Math.max(this.widths[row.size()], width(text));
+			row.add(text);
 		}
 		this.rows.add(row);
 	}
@@ -34,19 +39,11 @@ public final class Table {
 			StringBuilder line = new StringBuilder();
 			for (int column = 0; column < row.size(); column++) {
 				String cell = row.get(column);
-				line.append(cell).append(" ".repeat(width(column) - width(cell) + 2));
+				line.append(cell).append(" ".repeat(this.widths[column] - width(cell) + 2));
 			}
 			lines.add(line.toString().stripTrailing());
 		}
 		return lines;
-	}
-
-	private int width(int column) {
-		int width = 0;
-		for (List<String> row : this.rows) {
-			width = Math.max(width, width(row.get(column)));
-		}
-		return width;
 	}
 
 	private static int width(String cell) {
