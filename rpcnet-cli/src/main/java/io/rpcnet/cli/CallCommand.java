@@ -19,14 +19,10 @@ import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Calls a method and prints each response on a line.
+ *
+ * @param session the command line, the terminal and the cluster
  */
-final class CallCommand {
-
-	private final Session session;
-
-	CallCommand(Session session) {
-		this.session = session;
-	}
+record CallCommand(Session session) {
 
 	void run() {
 		List<String> words = this.session.line().words();

@@ -12,17 +12,13 @@ import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Drains a node, takes it back, or changes its share of the calls.
+ *
+ * @param session the command line, the terminal and the cluster
  */
-final class ChangeCommand {
+record ChangeCommand(Session session) {
 
 	/** How long {@code --wait} takes at most, unless the user says otherwise. */
 	private static final Duration WAIT = Duration.ofSeconds(30);
-
-	private final Session session;
-
-	ChangeCommand(Session session) {
-		this.session = session;
-	}
 
 	void run() {
 		CommandLine line = this.session.line();

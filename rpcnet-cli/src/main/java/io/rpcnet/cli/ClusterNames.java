@@ -81,7 +81,7 @@ final class ClusterNames {
 					Catalog.names(Catalog.of(node, contract).methods())
 						.forEach((method) -> names.add(contract + "." + method));
 				}
-				else if (!prefix.isEmpty() || !contract.startsWith("rpcnet.")) {
+				else if (!prefix.isEmpty() || !Catalog.isBuiltIn(contract)) {
 					names.add(contract + suffix);
 				}
 			}

@@ -18,18 +18,14 @@ import io.rpcnet.internal.cli.terminal.Table;
 
 /**
  * Shows which contracts there are, or what the methods of one take and return.
+ *
+ * @param session the command line, the terminal and the cluster
  */
-final class DescribeCommand {
+record DescribeCommand(Session session) {
 
 	/** The options that select a cluster. Examples omit tokens and passwords. */
 	private static final List<String> CLUSTER_OPTIONS = List.of("-c", "--to", "--key-alias", "--plain", "--ca",
 			"--certificate", "--key", "--verify-host-names");
-
-	private final Session session;
-
-	DescribeCommand(Session session) {
-		this.session = session;
-	}
 
 	void run() {
 		if (this.session.line().words().isEmpty()) {

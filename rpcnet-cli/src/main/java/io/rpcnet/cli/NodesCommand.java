@@ -142,7 +142,7 @@ final class NodesCommand {
 			NodeCalls calls = calls(entry);
 			CallStatistics received = calls.received();
 			table.add(node.at("label").text(), isAttached(entry) ? "attached" : node.at("role").text(),
-					isSilent(entry) ? entry.at("status").text() : node.at("state").text(),
+					ClusterChecks.isUnresponsive(entry) ? entry.at("status").text() : node.at("state").text(),
 					node.at("applicationVersion").text(), calls.perSecond(received.requests()), received.failed(),
 					received.slowest(), String.join(", ", Catalog.names(node.at("contracts").items())));
 		}
@@ -168,16 +168,6 @@ final class NodesCommand {
 				: node.with("failed", received.failed()).with("p99", received.slowest());
 	}
 
-	/** Nodes of earlier versions answer, but have no views. */
-	private static boolean isSilent(Json entry) {
-		return !entry.at("status").isNull() && !entry.at("status").text().equals("UNIMPLEMENTED")
-				&& !deniesAccess(entry);
-	}
-
-	private static boolean deniesAccess(Json entry) {
-		return CallFailedException.isRefusal(entry.at("status").text());
-	}
-
 	private static boolean isAttached(Json entry) {
 		return NodeIds.isAttached(id(entry));
 	}
@@ -198,15 +188,15 @@ final class NodesCommand {
 			this.terminal.warn("%s reports no details: it runs an older RpcNet version, "
 					+ "or its 'rpcnet.security.directors' does not list the director.", label);
 		}
-		else if (deniesAccess(entry)) {
+		else if (ClusterChecks.deniesAccess(entry)) {
 			String failure = entry.at("failure").text();
 			this.terminal.warn("%s denies access: %s", label, failure.contains("'rpcnet.security.directors'")
 					? "it does not trust the connected node to forward your identity. Connect to a director that it trusts, "
 							+ "or list the connected node in its 'rpcnet.security.directors'."
 					: failure);
 		}
-		if (isSilent(entry)) {
-			this.terminal.warn("%s does not respond: %s", label, entry.at("failure").text());
+		if (ClusterChecks.isUnresponsive(entry)) {
+			this.terminal.warn("%s", ClusterChecks.describeUnresponsive(entry));
 		}
 	}
 

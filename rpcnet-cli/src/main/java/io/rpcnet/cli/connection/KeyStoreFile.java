@@ -20,23 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads certificates and keys from a PKCS #12 or JKS store.
+ *
+ * @param file the store
+ * @param passwordOption the option that sets the password, for messages
  */
-final class KeyStoreFile {
+record KeyStoreFile(KeyFile file, String passwordOption) {
 
 	private static final int JKS_MAGIC = 0xFEEDFEED;
-
-	private final KeyFile file;
-
-	private final String passwordOption;
-
-	/**
-	 * Create a reader.
-	 * @param passwordOption the option that sets the password, for messages
-	 */
-	KeyStoreFile(KeyFile file, String passwordOption) {
-		this.file = file;
-		this.passwordOption = passwordOption;
-	}
 
 	/**
 	 * Return the certificates that a node with this trust store would trust.

@@ -9,10 +9,11 @@ let responded = 0;
 let catalogState = { servers: null, retryAt: Infinity, loading: false };
 
 function render() {
-	const problems = findProblems();
+	const calls = flows(WINDOW);
+	const problems = findProblems(calls);
 	const marks = new Map(problems.filter((problem) => problem.node).reverse().map((problem) => [problem.node, problem]));
 	const boxes = boxesOf([...known.values()], marks);
-	const between = flowsBetween(boxes, flows(WINDOW));
+	const between = flowsBetween(boxes, calls);
 	renderTotal();
 	renderProblems(problems);
 	renderNodes(boxes, marks);

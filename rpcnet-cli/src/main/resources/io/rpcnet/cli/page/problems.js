@@ -2,7 +2,7 @@
 
 const MAX_PROBLEMS = 12;
 
-function findProblems() {
+function findProblems(calls) {
 	const problems = [];
 	const tell = (runbook, text, node, mark, severe) => {
 		if (!problems.some((problem) => problem.text === text)) {
@@ -11,7 +11,7 @@ function findProblems() {
 	};
 	const live = liveNodes();
 	silence(live, tell);
-	failures(live, tell);
+	failures(live, calls, tell);
 	slowness(live, tell);
 	drains(live, tell);
 	certificates(live, tell);
@@ -47,8 +47,7 @@ function silence(live, tell) {
 
 const toNode = (calls, label) => combine(calls.filter((flow) => flow.byCaller && flow.to === label));
 
-function failures(live, tell) {
-	const calls = flows(WINDOW);
+function failures(live, calls, tell) {
 	for (const entry of live) {
 		const sent = toNode(calls, entry.node.label);
 		const own = received(entry);

@@ -92,7 +92,7 @@ public record Callee(NodeClient node, Method method, CallOptions options) implem
 	 * Return whether the node is draining, and therefore rejects calls to the method.
 	 */
 	public boolean isDraining() {
-		return this.node.connection().isDraining() && !this.method.route().startsWith("rpcnet.");
+		return this.node.connection().isDraining() && !Catalog.isBuiltIn(this.method.route());
 	}
 
 	/**

@@ -52,6 +52,13 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 		return contract.at("name").text();
 	}
 
+	/**
+	 * Return whether a contract or a route belongs to RpcNet itself.
+	 */
+	public static boolean isBuiltIn(String name) {
+		return name.startsWith("rpcnet.");
+	}
+
 	public static List<String> names(List<Json> entries) {
 		return entries.stream().map(Catalog::name).toList();
 	}

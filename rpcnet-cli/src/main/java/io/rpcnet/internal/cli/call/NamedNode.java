@@ -142,8 +142,7 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 	 * Return whether the node is a director that does not serve a contract itself.
 	 */
 	boolean forwards(String contract) {
-		return this.member.at("role").text().equals("director") && !contract.startsWith("rpcnet.")
-				&& !exports(contract);
+		return this.member.at("role").text().equals("director") && !Catalog.isBuiltIn(contract) && !exports(contract);
 	}
 
 	boolean exports(String contract) {

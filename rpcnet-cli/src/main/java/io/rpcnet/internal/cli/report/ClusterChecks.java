@@ -35,22 +35,30 @@ public final class ClusterChecks {
 	}
 
 	public static Check answers(List<Json> nodes) {
-		List<String> problems = new ArrayList<>();
-		for (Json entry : nodes) {
-			String status = entry.at("status").text();
-			if (!status.isEmpty() && !status.equals("UNIMPLEMENTED") && !CallFailedException.isRefusal(status)) {
-				problems.add("%s does not respond: %s".formatted(label(entry), entry.at("failure").text()));
-			}
-		}
+		List<String> problems = nodes.stream()
+			.filter(ClusterChecks::isUnresponsive)
+			.map(ClusterChecks::describeUnresponsive)
+			.toList();
 		return new Check("Do all nodes answer?", "Do all nodes respond?", problems, "A node is down");
+	}
+
+	/** Older nodes respond, but have no views. */
+	public static boolean isUnresponsive(Json entry) {
+		String status = entry.at("status").text();
+		return !status.isEmpty() && !status.equals("UNIMPLEMENTED") && !deniesAccess(entry);
+	}
+
+	public static String describeUnresponsive(Json entry) {
+		return "%s does not respond: %s".formatted(label(entry), entry.at("failure").text());
+	}
+
+	public static boolean deniesAccess(Json entry) {
+		return CallFailedException.isRefusal(entry.at("status").text());
 	}
 
 	/** Return the labels of the nodes that answer, but show nothing to this caller. */
 	public static List<String> refusing(List<Json> nodes) {
-		return nodes.stream()
-			.filter((entry) -> CallFailedException.isRefusal(entry.at("status").text()))
-			.map(ClusterChecks::label)
-			.toList();
+		return nodes.stream().filter(ClusterChecks::deniesAccess).map(ClusterChecks::label).toList();
 	}
 
 	public static Check failed(List<Json> clusters) {

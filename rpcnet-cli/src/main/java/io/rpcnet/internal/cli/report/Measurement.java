@@ -32,7 +32,19 @@ public final class Measurement {
 	 */
 	public synchronized Receiver begin(long due) {
 		this.open++;
-		return new Call(due);
+		return new Receiver() {
+
+			@Override
+			public void next(byte[] data) {
+				// The end follows
+			}
+
+			@Override
+			public void end(@Nullable CallFailedException failure) {
+				Measurement.this.end(due, failure);
+			}
+
+		};
 	}
 
 	private synchronized void end(long due, @Nullable CallFailedException failure) {
@@ -88,29 +100,6 @@ public final class Measurement {
 
 	private static Json millis(long micros) {
 		return new Json.Literal(String.format(Locale.ROOT, "%.2f", micros / 1000.0));
-	}
-
-	/**
-	 * A call that is measured.
-	 */
-	private final class Call implements Receiver {
-
-		private final long due;
-
-		private Call(long due) {
-			this.due = due;
-		}
-
-		@Override
-		public void next(byte[] data) {
-			// The end follows
-		}
-
-		@Override
-		public void end(@Nullable CallFailedException failure) {
-			Measurement.this.end(this.due, failure);
-		}
-
 	}
 
 }

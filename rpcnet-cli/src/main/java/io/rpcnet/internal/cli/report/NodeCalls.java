@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.Catalog;
 import io.rpcnet.internal.cli.terminal.Times;
 
 /**
@@ -30,7 +31,7 @@ public record NodeCalls(Json before, Json now) {
 		return CallStatistics.of(view.at("received")
 			.items()
 			.stream()
-			.filter((entry) -> !entry.at("contract").text().startsWith("rpcnet."))
+			.filter((entry) -> !Catalog.isBuiltIn(entry.at("contract").text()))
 			.toList());
 	}
 

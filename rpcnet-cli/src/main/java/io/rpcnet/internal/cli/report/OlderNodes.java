@@ -13,14 +13,10 @@ import io.rpcnet.internal.cli.terminal.Table;
 /**
  * Lists nodes of versions that cannot answer for their cluster: each is asked by itself,
  * and has no figures.
+ *
+ * @param session the command line, the terminal and the cluster
  */
-public final class OlderNodes {
-
-	private final Session session;
-
-	public OlderNodes(Session session) {
-		this.session = session;
-	}
+public record OlderNodes(Session session) {
 
 	public void show() {
 		Table table = new Table("ADDRESS", "STATE", "VERSION", "SERVICES");
@@ -46,7 +42,7 @@ public final class OlderNodes {
 			Json services = Json.of(Catalog.all(node)
 				.contracts()
 				.stream()
-				.filter((contract) -> !Catalog.name(contract).startsWith("rpcnet."))
+				.filter((contract) -> !Catalog.isBuiltIn(Catalog.name(contract)))
 				.map((contract) -> contract.at("name"))
 				.toList());
 			return described.with("state", "UP")

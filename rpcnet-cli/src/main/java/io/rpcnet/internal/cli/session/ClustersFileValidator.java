@@ -12,8 +12,12 @@ import io.rpcnet.internal.cli.terminal.UsageException;
  * Finds keys of the clusters file that have no effect. They get a warning, because a
  * newer CLI may share the file. A key that was meant to enable host name verification for
  * the chosen cluster is an error.
+ *
+ * @param file the clusters file
+ * @param chosen the name of the chosen cluster, or an empty string
+ * @param warnings receives the warnings
  */
-final class ClustersFileValidator {
+record ClustersFileValidator(ClustersFile file, String chosen, Consumer<String> warnings) {
 
 	private static final String VERIFY = "verify-host-names";
 
@@ -25,22 +29,6 @@ final class ClustersFileValidator {
 	private static final int MAX_TYPOS = 3;
 
 	private static final int MAX_SHOWN = 8;
-
-	private final ClustersFile file;
-
-	private final String chosen;
-
-	private final Consumer<String> warnings;
-
-	/**
-	 * Create a validator.
-	 * @param chosen the name of the chosen cluster, or an empty string
-	 */
-	ClustersFileValidator(ClustersFile file, String chosen, Consumer<String> warnings) {
-		this.file = file;
-		this.chosen = chosen;
-		this.warnings = warnings;
-	}
 
 	void validate() {
 		Set<String> clusters = this.file.clusters();

@@ -2,6 +2,7 @@ package io.rpcnet.internal.cli.terminal;
 
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 import io.rpcnet.cli.json.Json;
@@ -34,11 +35,7 @@ public final class Terminal {
 	 * @throws ClosedException if nobody reads it any more, as after {@code | head}
 	 */
 	public void print(String line) {
-		this.out.println(Printable.text(line));
-		// Also flushes, so that each item of a stream is seen at once
-		if (this.out.checkError()) {
-			throw new ClosedException();
-		}
+		write((Printable.text(line) + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
 	}
 
 	/**
@@ -55,6 +52,7 @@ public final class Terminal {
 	 */
 	public void write(byte[] bytes) {
 		this.out.write(bytes, 0, bytes.length);
+		// Also flushes, so that each item of a stream is seen at once
 		if (this.out.checkError()) {
 			throw new ClosedException();
 		}
