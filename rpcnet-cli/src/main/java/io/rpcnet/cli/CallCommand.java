@@ -40,7 +40,9 @@ record CallCommand(Session session) {
 	 * Replace the advice to run {@code rpcnet describe} where that would also fail.
 	 */
 	private static CallFailedException explain(CallFailedException failure, Method method) {
-		if (method.whyUnknown() == null || !failure.error().at("advice").text().contains("rpcnet describe")) {
+		boolean mismatch = failure.isUnimplemented() || failure.status().equals("INVALID_ARGUMENT");
+		// Business errors have no advice
+		if (method.whyUnknown() == null || !mismatch || failure.error().at("advice").isNull()) {
 			return failure;
 		}
 		return failure.withAdvice("The CLI cannot describe the method, or call it as a stream or channel, because %s."

@@ -16,6 +16,7 @@ import io.rpcnet.internal.cli.report.NodeCalls;
 import io.rpcnet.internal.cli.report.OlderNodes;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeIds;
+import io.rpcnet.internal.cli.session.NodeMessages;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Table;
 import io.rpcnet.internal.cli.terminal.Terminal;
@@ -190,7 +191,7 @@ final class NodesCommand {
 		}
 		else if (ClusterChecks.deniesAccess(entry)) {
 			String failure = entry.at("failure").text();
-			this.terminal.warn("%s denies access: %s", label, failure.contains("'rpcnet.security.directors'")
+			this.terminal.warn("%s denies access: %s", label, failure.contains(NodeMessages.UNTRUSTED_DIRECTOR)
 					? "it does not trust the connected node to forward your identity. Connect to a director that it trusts, "
 							+ "or list the connected node in its 'rpcnet.security.directors'."
 					: failure);

@@ -21,6 +21,9 @@ final class ConnectionProblem {
 	private static final String CLIENT_CERTIFICATE = "Check that --certificate and --key specify a valid certificate "
 			+ "from a CA that the node trusts. The node's log states the cause.";
 
+	/** The JDK has no separate exception for a peer that does not use TLS. */
+	private static final String NOT_TLS = "Unsupported or unrecognized";
+
 	private ConnectionProblem() {
 	}
 
@@ -69,14 +72,15 @@ final class ConnectionProblem {
 					"See the runbook 'Clocks differ'.");
 		}
 		if (find(reason, CertificateException.class) instanceof CertificateException problem) {
-			return String.valueOf(problem.getMessage()).startsWith("No ")
+			// The JDK reports an invalid chain with a subclass, or with a cause
+			return (problem.getClass() == CertificateException.class && problem.getCause() == null)
 					? unavailable("The certificate of %s does not match the host name.".formatted(address),
 							"Use a host name from the certificate, or specify the cluster's CA with --ca.")
 					: unavailable("The certificate of %s is from a CA that is not trusted.".formatted(address),
 							"Specify the certificate authority (CA) of the cluster with --ca.");
 		}
 		String message = String.valueOf(reason.getMessage());
-		if (message.contains("Unsupported or unrecognized")) {
+		if (message.contains(NOT_TLS)) {
 			return unavailable("%s does not use TLS.".formatted(address),
 					"Check that this is the RPC port (%d by default), and use --plain for nodes without TLS."
 						.formatted(Address.USUAL_PORT));

@@ -4,6 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -131,9 +133,20 @@ public final class RequestMetadata {
 	 * the replacement of the connection.
 	 */
 	static boolean isDrainNotice(byte[] metadata) {
-		// Notices contain no other text, so their entries need not be parsed
-		String text = new String(metadata, StandardCharsets.ISO_8859_1);
-		return text.contains(DRAINING) && !text.contains(REPLACEMENT);
+		List<String> types = new ArrayList<>();
+		ByteBuffer entries = ByteBuffer.wrap(metadata);
+		int start = 0;
+		while (start < metadata.length) {
+			// A negative byte is the id of a well-known type, which has no name
+			int nameLength = Math.max(0, metadata[start] + 1);
+			int content = start + 1 + nameLength + 3;
+			if (content > metadata.length) {
+				return false;
+			}
+			types.add(new String(metadata, start + 1, nameLength, StandardCharsets.US_ASCII));
+			start = content + (entries.getInt(content - Integer.BYTES) & 0xFFFFFF);
+		}
+		return types.contains(DRAINING) && !types.contains(REPLACEMENT);
 	}
 
 	private void add(String type, byte[] content) {

@@ -23,8 +23,11 @@ function findProblems(calls) {
 
 const DENIED = ['PERMISSION_DENIED', 'UNAUTHENTICATED'];
 
+// ClusterPage inserts the text from NodeMessages
+const UNTRUSTED_DIRECTOR = "{{untrusted-director}}";
+
 function silence(live, tell) {
-	const denying = group(live.filter((entry) => DENIED.includes(entry.status)), (entry) => String(entry.failure).includes("'rpcnet.security.directors'"));
+	const denying = group(live.filter((entry) => DENIED.includes(entry.status)), (entry) => String(entry.failure).includes(UNTRUSTED_DIRECTOR));
 	for (const [untrusted, same] of denying) {
 		tell(null, listNames(same.map((entry) => entry.node.label)) + ' denied access. ' + (untrusted
 			? "Connect to a trusted director, or list the connected node in 'rpcnet.security.directors' on these nodes."

@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
+import io.rpcnet.internal.cli.session.NodeMessages;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -210,6 +212,14 @@ class ServicesPageIT {
 			.contains("calls to old are denied access", "web has not joined", "closed denied access",
 					"partial: none are reported by closed, old")
 			.doesNotContain("old fails", "localhostold");
+	}
+
+	@Test
+	void whenNodeDoesNotTrustTheConnectedNodeThenAdviceIsToUseADirector() throws Exception {
+		assertThat(browser.run("""
+				learn([{ node: { label: 'other' }, status: 'UNAUTHENTICATED', failure: arguments[0] }]);
+				return findProblems([]).map((problem) => problem.text).join();""", NodeMessages.UNTRUSTED_DIRECTOR)
+			.asString()).contains("other denied access. Connect to a trusted director");
 	}
 
 	@Test
