@@ -4,7 +4,7 @@ import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Month;
 import java.time.Year;
-import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.Locale;
@@ -44,7 +44,9 @@ final class TimePattern {
 		}
 		try {
 			ParsePosition position = new ParsePosition(0);
-			TemporalAccessor fields = DateTimeFormatter.ofPattern(pattern, Locale.ROOT).parseUnresolved(text, position);
+			// The service also reads 31.2.2026 with the pattern dd.MM.yyyy
+			DateTimeFormatterBuilder format = new DateTimeFormatterBuilder().parseLenient().appendPattern(pattern);
+			TemporalAccessor fields = format.toFormatter(Locale.ROOT).parseUnresolved(text, position);
 			return (position.getIndex() == text.length()) ? fields : null;
 		}
 		catch (IllegalArgumentException | DateTimeException | ArithmeticException ex) {
