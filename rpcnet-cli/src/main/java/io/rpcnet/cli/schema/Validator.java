@@ -16,6 +16,9 @@ import io.rpcnet.cli.schema.Schema.Kind;
  * <p>
  * If a schema is not {@linkplain Schema#isExact() exact}, a value that it does not list
  * may still be correct, and only causes a warning.
+ * <p>
+ * The web UI has the same rules in {@code validation.js}. Both are tested with
+ * {@code validation-cases.json}.
  */
 public final class Validator {
 

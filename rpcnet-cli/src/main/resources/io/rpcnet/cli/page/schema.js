@@ -88,6 +88,11 @@ class Schema {
 		return [...parts].join();
 	}
 
+	// Older nodes send none of these keywords, and describe only what they write, without aliases, for example
+	get isExact() {
+		return /"title":"|"x-optional":true|"format":"(int|(float|double|decimal)")/.test(JSON.stringify(this.root));
+	}
+
 	get isBytes() {
 		return Boolean(this.keywords.contentEncoding);
 	}
@@ -124,6 +129,10 @@ class Schema {
 
 	subtypeOf(value) {
 		const tag = value.get(this.discriminator);
+		if (tag === undefined || tag === null) {
+			// The default subtype
+			return [...this.subtypes.values()].find((subtype) => !subtype.required.includes(this.discriminator));
+		}
 		const alias = entriesOf(this.keywords.discriminator?.mapping).find(([name]) => name === tag);
 		return this.subtypes.get(tag) ?? (alias && this.part({ $ref: alias[1] }));
 	}

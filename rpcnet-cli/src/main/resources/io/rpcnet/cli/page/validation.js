@@ -1,110 +1,157 @@
-// Rejects input that the service would silently drop or change. The service itself enforces validation constraints.
+// Rejects input that the service would silently drop or change. The service itself enforces required values and
+// validation constraints. The CLI's Validator has the same rules, and both are tested with validation-cases.json.
+
+// What Jackson reads as a number, also from a string
+const DECIMAL = /^(?=[+-]?\.?\d)([+-]?\d*)(?:\.(\d*))?(?:e([+-]?\d{1,9}))?$/i;
+const NOT_FINITE = /^(NaN|-?Infinity|-?INF)$/;
+const MAX_DIGITS = 1000;
+
+const isDecimal = (text) => text.length <= MAX_DIGITS && DECIMAL.test(text.trim());
 
 function reject(path, problem) {
 	throw new InputError(`${path} ${problem}.`);
 }
 
+// Reports a value that its schema does not list. Older nodes may accept it nevertheless
+function mismatch(type, path, problem, warn) {
+	type.isExact ? reject(path, problem) : warn(`${path} ${problem}. It is sent anyway, because the node's description may be incomplete.`);
+}
+
 // 'warn' receives a message for each value that the service may read differently
 function validate(value, declared, path, warn, depth = 0) {
 	const type = declared.forValue(value);
-	const { keywords } = type;
 	const nested = (part, partType, partPath) => validate(part, partType, partPath, warn, depth + 1);
-	const expect = (fits, kind) => fits || reject(path, 'must be ' + kind);
 	if (value === null) {
-		// Older nodes send neither keyword, and do not mark every value that may be null
-		const described = type.type || keywords.enum || keywords.oneOf;
-		const exact = (keywords.title && described) || INTEGER_BITS.has(keywords.format) || ['float', 'double', 'decimal'].includes(keywords.format);
-		expect(type.nullable || !exact, typeName(type) + ', not null');
+		// The service reads null as zero or false for a primitive
+		const primitive = ['integer', 'number', 'boolean'].includes(type.type);
+		primitive && !type.nullable && type.isExact && reject(path, `must be ${typeName(type)}, not null`);
+		return;
 	}
-	else if (depth > MAX_NESTING) {
-		reject(path, 'is nested too deeply');
+	depth <= MAX_NESTING || reject(path, 'is nested too deeply');
+	const expected = expectation(value, type);
+	if (expected) {
+		mismatch(type, path, `must be ${expected}, not ${writeJson(value)}`, warn);
 	}
-	else if (type.subtypes.size > 0) {
-		expect(value instanceof Map, 'an object');
-		const subtype = type.subtypeOf(value) ?? reject(`${path}.${type.discriminator}`, 'must be one of ' + [...type.subtypes.keys()].join(', '));
-		nested(value, subtype, path);
+	else if (type.constants.length === 0) {
+		validateContent(value, type, path, warn, nested);
 	}
-	else if (type.constants.length > 0) {
-		expect(type.findConstant(textOf(value)) !== undefined, `one of ${type.constants.join(', ')}, not ${writeJson(value)}`);
+}
+
+// Returns what the type expects instead of the value, or false if the value fits
+function expectation(value, type) {
+	const text = textOf(value);
+	if ('const' in type.keywords) {
+		return text !== String(type.keywords.const) && String(type.keywords.const);
+	}
+	if (type.constants.length > 0) {
+		return type.findConstant(text) === undefined && 'one of ' + type.constants.join(', ');
+	}
+	switch (type.subtypes.size > 0 ? 'object' : type.type) {
+		case 'object': return !(value instanceof Map) && 'an object';
+		case 'array': return !Array.isArray(value) && 'a list';
+		case 'integer': return !isDecimal(text) && 'an integer';
+		case 'number': return !isDecimal(text) && !NOT_FINITE.test(text) && 'a number';
+		case 'boolean': return !/^(true|false|1|0)$/i.test(text) && 'true or false';
+		case 'string': return !fitsString(value, type) && typeName(type);
+		default: return false;
+	}
+}
+
+function validateContent(value, type, path, warn, nested) {
+	const { format } = type.keywords;
+	const text = textOf(value).trim();
+	if (type.subtypes.size > 0) {
+		const subtype = type.subtypeOf(value);
+		subtype ? validateFields([...value].filter(([name]) => name !== type.discriminator), subtype, path, warn, nested)
+			: mismatch(type, `${path}.${type.discriminator}`, 'must be one of ' + [...type.subtypes.keys()].join(', '), warn);
 	}
 	else if (type.type === 'object') {
-		expect(value instanceof Map, 'an object');
-		validateFields(value, type, path, nested);
+		validateFields(value, type, path, warn, nested);
 	}
 	else if (type.type === 'array') {
-		expect(Array.isArray(value), 'a list');
-		value.forEach((item, index) => nested(item, type.item, `${path}[${index}]`));
+		validateItems(value, type, path, nested);
 	}
-	else if (type.type === 'integer' || type.type === 'number') {
-		validateNumber(textOf(value), type, path);
+	else if (type.type === 'integer') {
+		validateInteger(text, format, path);
+	}
+	else if (type.type === 'number') {
+		const rounded = ['float', 'double'].includes(format) && isDecimal(text) && isRounded(text, format);
+		rounded && reject(path, `is a ${format}, which cannot hold ${text} without losing precision`);
 	}
 	else if (type.type === 'string') {
-		expect(!(value instanceof Map) && !Array.isArray(value), 'a string');
-		validateString(textOf(value), keywords, path, warn);
-	}
-	else if (type.type === 'boolean') {
-		expect(typeof value === 'boolean', 'true or false');
+		validateString(text, type.keywords, path, warn);
 	}
 	else if (value instanceof Map || Array.isArray(value)) {
 		value.forEach((part, key) => nested(part, type.part({}), value instanceof Map ? `${path}.${key}` : `${path}[${key}]`));
 	}
-	else if (value instanceof Exact && /[.e]/i.test(value.text) && isRounded(value.text, 'double')) {
+	else if (type.type !== 'boolean' && value instanceof Exact && /[.e]/i.test(text) && isRounded(text, 'double')) {
 		// A custom deserializer has the same schema as Object, and may keep all digits
-		warn(`${path} has no declared type, so the service may round ${value.text} to a double.`);
+		warn(`${path} has no declared type, so the service may round ${text} to a double.`);
 	}
 }
 
-function validateFields(fields, type, path, nested) {
+function validateItems(items, type, path, nested) {
+	const positions = listOf(type.keywords.prefixItems);
+	if (positions.length > 0 && items.length > positions.length && entriesOf(type.keywords.items).length === 0) {
+		reject(path, `has ${items.length} items, but the service reads only ${positions.length}`);
+	}
+	items.forEach((item, index) => nested(item, index < positions.length ? type.part(positions[index]) : type.item, `${path}[${index}]`));
+}
+
+function validateFields(fields, type, path, warn, nested) {
 	const properties = type.properties;
-	const present = new Set();
-	const keys = new Set();
+	const undescribed = !type.keywords.properties || (properties.size === 0 && !type.isExact);
+	const others = type.mapValue ?? (undescribed && type.part({}));
+	const seen = new Set();
 	for (const [name, value] of fields) {
 		const declared = type.findProperty(name);
-		if (declared !== undefined) {
-			present.has(declared) && reject(path, `has the field '${declared}' under two names`);
-			properties.get(declared).keywords.readOnly && reject(`${path}.${name}`, 'is computed, and the service would ignore it');
-			present.add(declared);
-			nested(value, properties.get(declared), `${path}.${name}`);
+		const field = properties.get(declared) ?? others;
+		if (!field) {
+			mismatch(type, path, `has no field '${name}'. Its fields are: ${[...properties.keys()].join(', ')}`, warn);
 		}
-		else if (type.mapValue) {
-			const key = validateKey(name, type.part(type.keywords.propertyNames), `The key '${name}' of ${path}`, nested);
-			keys.has(key) && reject(path, `has the key '${key}' in two spellings`);
-			keys.add(key);
-			nested(value, type.mapValue, `${path}.${name}`);
-		}
-		else if (type.keywords.properties) {
-			reject(path, `has no field '${name}'. Its fields are: ${[...properties.keys()].join(', ')}`);
+		// Computed fields are permitted, so that a response can be sent back
+		else if (!field.keywords.readOnly) {
+			const identity = declared ?? validateKey(name, type.part(type.keywords.propertyNames), `The key '${name}' of ${path}`, nested);
+			seen.has(identity) && reject(path, `has '${identity}' in two spellings`);
+			seen.add(identity);
+			nested(value, field, `${path}.${name}`);
 		}
 	}
-	type.required.filter((name) => !present.has(name)).forEach((name) => reject(`${path}.${name}`, 'is required'));
 }
 
 // Returns the spelling that all equal keys share
 function validateKey(key, type, path, nested) {
 	const { format } = type.keywords;
+	const constant = type.findConstant(key);
+	if (constant !== undefined) {
+		return constant;
+	}
 	if (INTEGER_BITS.has(format)) {
-		nested(key, type.part({ type: 'integer', format }), path);
-		return String(BigInt(key));
+		isDecimal(key) || reject(path, 'must be an integer');
+		return String(validateInteger(key.trim(), format, path));
 	}
 	nested(key, type, path);
-	return type.findConstant(key) ?? (format === 'uuid' ? key.toLowerCase() : key);
+	return format === 'uuid' ? key.toLowerCase() : key;
 }
 
-function validateNumber(text, { type, keywords: { format } }, path) {
-	if (type === 'integer') {
-		/^-?\d+$/.test(text) || reject(path, `must be an integer, not '${text}'`);
-		const bits = INTEGER_BITS.get(format);
-		if (bits && BigInt.asIntN(bits, BigInt(text)) !== BigInt(text)) {
-			const limit = 2n ** BigInt(bits - 1);
-			reject(path, `must be between ${-limit} and ${limit - 1n}`);
-		}
+// Returns the value as a BigInt
+function validateInteger(text, format, path) {
+	const [, whole, fraction = '', exponent = 0] = DECIMAL.exec(text);
+	const digits = BigInt(whole + fraction);
+	const shift = Number(exponent) - fraction.length;
+	const scale = 10n ** BigInt(Math.min(Math.abs(shift), MAX_DIGITS));
+	shift >= 0 || digits % scale === 0n || reject(path, `must be an integer, not '${text}'`);
+	const integer = shift < 0 ? digits / scale : digits * scale;
+	const bits = INTEGER_BITS.get(format);
+	if (bits && BigInt.asIntN(bits, integer) !== integer) {
+		const limit = 2n ** BigInt(bits - 1);
+		reject(path, `must be between ${-limit} and ${limit - 1n}`);
 	}
-	else if (!NUMBER.test(text)) {
-		(format !== 'decimal' && /^(NaN|-?Infinity)$/.test(text)) || reject(path, `must be a number, not '${text}'`);
+	// Jackson reads 1.0 and 1e3 as a double first
+	if (/[.e]/i.test(text) && !(Number.isFinite(Number(text)) && BigInt(Number(text)) === integer)) {
+		reject(path, `may lose digits as ${text}. Write it without a decimal point or exponent`);
 	}
-	else if ((format === 'float' || format === 'double') && isRounded(text, format)) {
-		reject(path, `is a ${format}, which cannot hold ${text} without losing precision`);
-	}
+	return integer;
 }
 
 function isRounded(text, format) {
@@ -113,4 +160,4 @@ function isRounded(text, format) {
 	return !Number.isFinite(stored) || significantDigits(stored.toPrecision(Math.min(100, typed.length || 1))) !== typed;
 }
 
-const significantDigits = (number) => number.replace(/e.*|[-.]/gi, '').replace(/^0+|0+$/g, '');
+const significantDigits = (number) => number.replace(/e.*|[-+.]/gi, '').replace(/^0+|0+$/g, '');

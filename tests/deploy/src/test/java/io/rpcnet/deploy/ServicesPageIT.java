@@ -1,5 +1,6 @@
 package io.rpcnet.deploy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ServicesPageIT {
 
 	private static final String RPCNET = "../../rpcnet-cli/target/rpcnet";
+
+	private static final Path VALIDATION_CASES = Path.of("../../rpcnet-cli/src/test/resources/validation-cases.json");
 
 	private static final String LONG = "1541815603606036481";
 
@@ -155,30 +158,22 @@ class ServicesPageIT {
 		assertThat(texts(".argument p")).singleElement().asString().contains(problem);
 	}
 
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '`',
-			textBlock = """
-					{}                                               | [0.12345678901234567890] | may round
-					{"type":"string","format":"date-time"}           | 5                        | seconds since 1970
-					{"type":"string","x-precision":"milliseconds"}   | "2026-02-30"             | existing date
-					{"type":"string","x-time-pattern":"dd.MM.yyyy"}  | "29.02.2026"             | existing date
-					{"type":"integer","enum":[10,20]}                | 15                       | one of 10, 20
-					{"type":"integer","enum":[10,20]}                | 20                       | valid
-					{"title":"Month"}                                | null                     | valid
-					{"type":"array","x-single-value":true}           | 1                        | valid
-					{"enum":["XL"],"x-case-insensitive":true}        | "xl"                     | valid
-					{"type":"object","properties":{"id":{}},"x-case-insensitive":true} | {"ID":1} | valid
-					{"type":"object","additionalProperties":{},"propertyNames":{"format":"int32"}} | {"1":1,"01":2} | two spellings
-					""")
-	void valuesAreCheckedAsByTheCommand(String schema, String value, String outcome) throws Exception {
-		assertThat(browser
-			.run("""
-					let outcome = 'valid';
-					try { validate(readJson(arguments[1]), new Schema(JSON.parse(arguments[0])), 'x', (warning) => outcome = warning); }
-					catch (failure) { outcome = failure.message; }
-					return outcome;""",
-					schema, value)
-			.asString()).contains(outcome);
+	@Test
+	void valuesAreValidatedAsByTheCommand() throws Exception {
+		JsonNode results = browser.run(
+				"""
+						const outcome = (value, schema) => {
+							let found = 'valid';
+							try { validate(value, new Schema(JSON.parse(schema)), 'x', () => found = 'warning'); }
+							catch (failure) { found = failure instanceof InputError ? 'rejected' : String(failure); }
+							return found;
+						};
+						return readJson(arguments[0]).flatMap((group) => ['valid', 'warning', 'rejected'].flatMap((expected) =>
+							(group.get(expected) ?? []).map((value) => ({ name: `${group.get('type')}: ${writeJson(value)}`, expected,
+								actual: outcome(value, writeJson(group.get('schema'))) }))));""",
+				Files.readString(VALIDATION_CASES));
+		assertThat(results).isNotEmpty()
+			.allSatisfy((result) -> assertThat(result.get("actual")).isEqualTo(result.get("expected")));
 	}
 
 	@Test
