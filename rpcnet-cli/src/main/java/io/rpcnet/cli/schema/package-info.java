@@ -4,6 +4,9 @@
  * first.
  * <p>
  * Schemas come from the network, so they may be cyclic, huge or wrong.
+ * <p>
+ * The public types of this package serve the CLI and the web UI. They are not meant for
+ * applications.
  */
 @NullMarked
 package io.rpcnet.cli.schema;
