@@ -59,16 +59,16 @@ record CallCommand(Session session) {
 				: null;
 		byte[] metadata = callee.metadata(timeout);
 		Connection connection = callee.node().connection();
-		Answers answers;
+		Answers responses;
 		if (method.isChannel()) {
-			answers = new ChannelInput(method, this.session).call(words, connection, metadata);
+			responses = new ChannelInput(method, this.session).call(words, connection, metadata);
 		}
 		else {
-			// One-way methods, too: this way, the node reports a failure
+			// Also for one-way methods, so that the node reports a failure
 			int type = method.isStream() ? Frame.REQUEST_STREAM : Frame.REQUEST_RESPONSE;
-			answers = Answers.call(connection, type, metadata, Payload.of(method, words, this.session));
+			responses = Answers.call(connection, type, metadata, Payload.of(method, words, this.session));
 		}
-		print(answers, method, timeout);
+		print(responses, method, timeout);
 	}
 
 	private void requireBytes(Method method) {
@@ -81,12 +81,12 @@ record CallCommand(Session session) {
 		}
 	}
 
-	private void print(Answers answers, Method method, @Nullable Duration timeout) {
-		byte[] response = answers.take(timeout);
+	private void print(Answers responses, Method method, @Nullable Duration timeout) {
+		byte[] response = responses.take(timeout);
 		while (response != null) {
 			print(response, method.response());
 			// As for typed clients, the timeout applies only to a stream's first item
-			response = answers.take(method.isStream() ? null : timeout);
+			response = responses.take(method.isStream() ? null : timeout);
 		}
 	}
 

@@ -11,13 +11,13 @@ import io.rpcnet.internal.cli.terminal.CommandLine;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
- * Drains a node, takes it back, or changes its share of the calls.
+ * Drains a node, resumes it, or changes its load-balancing weight.
  *
  * @param session the command line, the terminal and the cluster
  */
 record ChangeCommand(Session session) {
 
-	/** How long {@code --wait} takes at most, unless the user says otherwise. */
+	/** How long {@code --wait} takes at most, without {@code --timeout}. */
 	private static final Duration WAIT = Duration.ofSeconds(30);
 
 	void run() {
@@ -45,7 +45,7 @@ record ChangeCommand(Session session) {
 
 	private static Json change(NodeClient node, Json change) {
 		try {
-			return node.ask("rpcnet.Node.change", change);
+			return node.request("rpcnet.Node.change", change);
 		}
 		catch (CallFailedException ex) {
 			throw ex.status().equals("NOT_FOUND")
@@ -55,7 +55,7 @@ record ChangeCommand(Session session) {
 		}
 	}
 
-	/** Draining a node that drains changes nothing, and tells how far it is. */
+	/** A second drain changes nothing, and returns the current state. */
 	private Json await(NodeClient node, Json change, Json first) {
 		long deadline = System.nanoTime() + this.session.line().duration("--timeout", WAIT).toNanos();
 		Json result = first;

@@ -41,15 +41,15 @@ final class CheckCommand {
 			return this.worst;
 		}
 		try (NodeClient node = this.session.target().connect(responding.get(0))) {
-			ask(node);
+			checkCluster(node);
 		}
 		catch (CallFailedException ex) {
 			if (!ex.isUnimplemented()) {
 				throw ex;
 			}
 			List<String> reason = List.of("Not checked: the queried node runs an older RpcNet version");
-			questions(Collections.nCopies(4, List.of()), List.of(), Instant.now(), Instant.now())
-				.forEach((question) -> print(question.withUnchecked(reason)));
+			checks(Collections.nCopies(4, List.of()), List.of(), Instant.now(), Instant.now())
+				.forEach((check) -> print(check.withUnchecked(reason)));
 			this.session.terminal().warn("This node runs an older RpcNet version and cannot report on its cluster.");
 		}
 		return this.worst;
@@ -64,7 +64,7 @@ final class CheckCommand {
 			boolean connected = false;
 			try (NodeClient node = this.session.target().connect(address)) {
 				connected = true;
-				node.ask("rpcnet.Health.health", null);
+				node.request("rpcnet.Health.health", null);
 				responding.add(address);
 			}
 			catch (CallFailedException ex) {
@@ -78,17 +78,17 @@ final class CheckCommand {
 		return responding;
 	}
 
-	private void ask(NodeClient node) {
-		Instant asked = Instant.now();
+	private void checkCluster(NodeClient node) {
+		Instant requested = Instant.now();
 		List<Json> calls = selected(node.views("calls").get(0));
-		Instant answered = Instant.now();
+		Instant responded = Instant.now();
 		List<List<Json>> views = node.views("node", "cluster", "workers", "certificates")
 			.stream()
 			.map(this::selected)
 			.toList();
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
-		questions(views, calls, asked, answered).forEach(this::print);
+		checks(views, calls, requested, responded).forEach(this::print);
 		ClusterChecks.sharedContracts(clusters).forEach((note) -> this.session.terminal().warn("%s", note));
 		if (clusters.size() == 1 && isOutsideCluster(clusters.get(0))) {
 			this.session.terminal()
@@ -96,12 +96,12 @@ final class CheckCommand {
 						+ "If the service has more instances, run 'rpcnet check' for each.",
 						clusters.get(0).at("node").at("label").text(), node.connection().address());
 		}
-		List<String> refusing = ClusterChecks.refusing(nodes);
-		if (!refusing.isEmpty()) {
+		List<String> denying = ClusterChecks.denying(nodes);
+		if (!denying.isEmpty()) {
 			this.session.terminal()
 				.warn("Access to %s through this node was denied, so the results do not cover all nodes. You need "
 						+ "the 'rpcnet:read' permission on each node. Use this node's own certificate, or choose a director with --to.",
-						String.join(", ", refusing));
+						String.join(", ", denying));
 		}
 	}
 
@@ -119,44 +119,44 @@ final class CheckCommand {
 			.toList();
 	}
 
-	private static List<Check> questions(List<List<Json>> views, List<Json> calls, Instant asked, Instant answered) {
+	private static List<Check> checks(List<List<Json>> views, List<Json> calls, Instant requested, Instant responded) {
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
 		List<String> members = MissingViews.of(clusters, (node) -> !NodeIds.isAttached(node.at("id").text()));
 		// Gossip carries the versions, and a node that denies access has responded
-		return List.of(ClusterChecks.answers(nodes), ClusterChecks.failed(clusters).withUnchecked(members),
+		return List.of(ClusterChecks.responses(nodes), ClusterChecks.failed(clusters).withUnchecked(members),
 				ClusterChecks.members(clusters).withUnchecked(members),
 				ClusterChecks.unreachable(clusters).withUnchecked(MissingViews.of(clusters)),
 				ClusterChecks.versions(nodes),
-				ClusterChecks.certificates(views.get(3), answered).withUnchecked(MissingViews.of(views.get(3))),
-				ClusterChecks.drains(nodes, answered)
+				ClusterChecks.certificates(views.get(3), responded).withUnchecked(MissingViews.of(views.get(3))),
+				ClusterChecks.drains(nodes, responded)
 					.withUnchecked(MissingViews.of(nodes, (node) -> !node.at("role").text().equals("client"))),
 				ClusterChecks.regions(views.get(2))
 					.withUnchecked(MissingViews.of(views.get(2), (node) -> node.at("role").text().equals("director"))),
-				ClusterChecks.clocks(calls, asked, answered).withUnchecked(MissingViews.of(calls)));
+				ClusterChecks.clocks(calls, requested, responded).withUnchecked(MissingViews.of(calls)));
 	}
 
-	private void print(Check question) {
-		this.worst = Collections.max(List.of(this.worst, question.result()));
+	private void print(Check check) {
+		this.worst = Collections.max(List.of(this.worst, check.result()));
 		try {
-			write(question);
+			write(check);
 		}
 		catch (Terminal.ClosedException ex) {
 			// The exit status must still cover all checks
 		}
 	}
 
-	private void write(Check question) {
+	private void write(Check check) {
 		Terminal terminal = this.session.terminal();
 		if (this.session.json()) {
-			terminal.print(question.json(), true);
+			terminal.print(check.json(), true);
 			return;
 		}
-		terminal.print(question.result().prefix() + question.text());
-		question.problems().forEach((problem) -> terminal.print("     " + problem));
-		question.unchecked().forEach((reason) -> terminal.print("     " + reason));
-		if (question.result() == Check.Result.NO) {
-			terminal.print("     See the runbook '%s'".formatted(question.runbook()));
+		terminal.print(check.result().prefix() + check.text());
+		check.problems().forEach((problem) -> terminal.print("     " + problem));
+		check.unchecked().forEach((reason) -> terminal.print("     " + reason));
+		if (check.result() == Check.Result.NO) {
+			terminal.print("     See the runbook '%s'".formatted(check.runbook()));
 		}
 	}
 

@@ -23,7 +23,7 @@ import io.rpcnet.internal.cli.terminal.Terminal;
 import io.rpcnet.internal.cli.terminal.Times;
 
 /**
- * Shows the nodes of a cluster with their calls, once or again and again.
+ * Shows the nodes of a cluster with their calls, once or periodically.
  */
 final class NodesCommand {
 
@@ -35,7 +35,7 @@ final class NodesCommand {
 
 	private final Terminal terminal;
 
-	/** The views {@code calls} of the last look, by the ids of nodes. */
+	/** The previous {@code calls} view of each node, by node id. */
 	private Map<String, Json> earlier = Map.of();
 
 	NodesCommand(Session session) {
@@ -62,7 +62,7 @@ final class NodesCommand {
 	}
 
 	/**
-	 * Show the nodes, and who calls whom, until nobody looks any more.
+	 * Show the nodes, and who calls whom, until the output is closed.
 	 */
 	void watch() {
 		try (NodeClient node = this.session.target().connect()) {
@@ -132,7 +132,7 @@ final class NodesCommand {
 	}
 
 	private NodeCalls calls(Json entry) {
-		// The figures of a node that has just come begin now
+		// The metrics of a node that has just joined start now
 		return new NodeCalls(this.earlier.getOrDefault(id(entry), entry.at("view")), entry.at("view"));
 	}
 

@@ -35,11 +35,11 @@ record PageCall(Json form) {
 	private void call(Callee callee, CallResult result) {
 		Duration timeout = callee.node().timeout();
 		boolean stream = this.form.at("stream").isTrue();
-		Answers answers = Answers.call(callee.node().connection(),
+		Answers responses = Answers.call(callee.node().connection(),
 				stream ? Frame.REQUEST_STREAM : Frame.REQUEST_RESPONSE, callee.metadata(timeout),
 				this.form.at("arguments").text().getBytes(StandardCharsets.UTF_8));
 		long deadline = System.nanoTime() + timeout.toNanos();
-		byte[] item = answers.take(timeout);
+		byte[] item = responses.take(timeout);
 		for (int count = 0; item != null; count++) {
 			if (count == CallResult.MAX_ITEMS) {
 				result.truncate();
@@ -47,7 +47,7 @@ record PageCall(Json form) {
 			}
 			result.add(Payload.decode(item, callee.method().response()));
 			try {
-				item = stream ? answers.take(Duration.ofNanos(Math.max(0, deadline - System.nanoTime()))) : null;
+				item = stream ? responses.take(Duration.ofNanos(Math.max(0, deadline - System.nanoTime()))) : null;
 			}
 			catch (CallFailedException ex) {
 				if (!ex.status().equals("DEADLINE_EXCEEDED")) {

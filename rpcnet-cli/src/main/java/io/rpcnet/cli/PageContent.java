@@ -19,7 +19,7 @@ import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
- * What the page shows and calls, over one connection to a node. The cluster is asked
+ * What the page shows and calls, over one connection to a node. The cluster is queried
  * every two seconds at most, however many pages are open. Thread-safe.
  */
 final class PageContent implements AutoCloseable {
@@ -36,7 +36,7 @@ final class PageContent implements AutoCloseable {
 
 	private Json latest = Json.NULL;
 
-	private long asked;
+	private long refreshed;
 
 	PageContent(Session session) {
 		this.development = session.target().development();
@@ -60,7 +60,7 @@ final class PageContent implements AutoCloseable {
 	 * Return the summaries of all nodes.
 	 */
 	synchronized Json cluster() {
-		if (this.latest.isNull() || System.nanoTime() - this.asked > FRESH.toNanos()) {
+		if (this.latest.isNull() || System.nanoTime() - this.refreshed > FRESH.toNanos()) {
 			try {
 				this.latest = Json.of(connect().views("summary").get(0));
 			}
@@ -69,7 +69,7 @@ final class PageContent implements AutoCloseable {
 				close();
 				throw ex;
 			}
-			this.asked = System.nanoTime();
+			this.refreshed = System.nanoTime();
 		}
 		return this.latest;
 	}
@@ -82,7 +82,8 @@ final class PageContent implements AutoCloseable {
 	}
 
 	/**
-	 * Ask the connected node first, because the user may not be able to reach the others.
+	 * Query the connected node first, because the user may not be able to reach the
+	 * others.
 	 */
 	private Json describe(Json server, String contract) {
 		try {

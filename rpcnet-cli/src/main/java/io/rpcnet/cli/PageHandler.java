@@ -45,7 +45,7 @@ final class PageHandler implements HttpHandler {
 			try {
 				if (sends) {
 					byte[] sent = exchange.getRequestBody().readNBytes(LARGEST);
-					answer(exchange, part.equals("call")
+					respond(exchange, part.equals("call")
 							? this.content.call(JsonReader.read(new String(sent, StandardCharsets.UTF_8))) : null);
 				}
 				else {
@@ -67,9 +67,9 @@ final class PageHandler implements HttpHandler {
 		switch (part) {
 			case "" -> send(exchange, HttpURLConnection.HTTP_OK, ClusterPage.CONTENT_TYPE,
 					new String(ClusterPage.html(), StandardCharsets.UTF_8));
-			case "cluster" -> answer(exchange, this.content.cluster());
-			case "catalog" -> answer(exchange, this.content.catalog());
-			case "abilities" -> answer(exchange, this.content.abilities());
+			case "cluster" -> respond(exchange, this.content.cluster());
+			case "catalog" -> respond(exchange, this.content.catalog());
+			case "abilities" -> respond(exchange, this.content.abilities());
 			default -> {
 				String runbook = Runbooks.find(part);
 				send(exchange, (runbook != null) ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_NOT_FOUND,
@@ -78,7 +78,7 @@ final class PageHandler implements HttpHandler {
 		}
 	}
 
-	private static void answer(HttpExchange exchange, @Nullable Json found) throws IOException {
+	private static void respond(HttpExchange exchange, @Nullable Json found) throws IOException {
 		send(exchange, (found != null) ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_NOT_FOUND, JSON,
 				(found != null) ? found.toString() : "{}");
 	}

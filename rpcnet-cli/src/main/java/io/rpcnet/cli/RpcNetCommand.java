@@ -30,7 +30,7 @@ public final class RpcNetCommand {
 
 	private static final int FAILED = 1;
 
-	private static final int MISUSED = 2;
+	private static final int USAGE_ERROR = 2;
 
 	private final Terminal terminal;
 
@@ -83,7 +83,7 @@ public final class RpcNetCommand {
 		catch (UsageException | InvalidValueException ex) {
 			String message = String.valueOf(ex.getMessage());
 			fail(message + " (see rpcnet --help)", Json.EMPTY.with("message", message), arguments);
-			return MISUSED;
+			return USAGE_ERROR;
 		}
 		catch (CallFailedException ex) {
 			fail(ex.text(), ex.error(), arguments);
@@ -92,7 +92,7 @@ public final class RpcNetCommand {
 	}
 
 	private void fail(String text, Json error, List<String> arguments) {
-		this.terminal.say(arguments.contains("--json") ? error.toString() : "rpcnet: " + text);
+		this.terminal.report(arguments.contains("--json") ? error.toString() : "rpcnet: " + text);
 	}
 
 	private static int run(Session session) {

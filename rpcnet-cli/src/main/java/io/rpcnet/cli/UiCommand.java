@@ -14,7 +14,7 @@ import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
- * Serves the page of the cluster to browsers on this machine, until it is ended.
+ * Serves the page of the cluster to browsers on this machine, until the process exits.
  */
 final class UiCommand {
 
@@ -36,7 +36,7 @@ final class UiCommand {
 		if (port > LAST_PORT) {
 			throw new UsageException("--port needs a number up to %d".formatted(LAST_PORT));
 		}
-		// Other users of this machine can connect, too, so the address has a secret
+		// Other users of this machine can also connect, so the URL contains a secret
 		String path = "/" + new BigInteger(SECRET_BITS, new SecureRandom()).toString(HEXADECIMAL);
 		try (PageContent content = new PageContent(this.session)) {
 			content.connect();
@@ -46,7 +46,7 @@ final class UiCommand {
 			server.createContext(path, new PageHandler(path, content));
 			server.start();
 			this.session.terminal().print("http://127.0.0.1:%d%s".formatted(server.getAddress().getPort(), path));
-			this.session.terminal().say("Open this URL in a browser. Press Ctrl-C to exit.");
+			this.session.terminal().report("Open this URL in a browser. Press Ctrl-C to exit.");
 			new CountDownLatch(1).await();
 		}
 		catch (IOException ex) {

@@ -3,7 +3,7 @@
  * {@link io.rpcnet.cli.RpcNetCommand} first.
  * <p>
  * It uses nothing but the JDK, because each run starts a JVM, and because every
- * application has it on its class path.
+ * application has it on its classpath.
  */
 @NullMarked
 package io.rpcnet.cli;

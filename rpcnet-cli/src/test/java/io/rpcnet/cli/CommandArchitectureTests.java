@@ -25,7 +25,7 @@ class CommandArchitectureTests {
 			.should()
 			.onlyDependOnClassesThat()
 			.resideInAnyPackage("java..", "javax..", "com.sun.net.httpserver..", "org.jspecify..", "io.rpcnet..cli..")
-			.because("each run starts a JVM, and every application has the command on its class path")
+			.because("each run starts a JVM, and every application has the command on its classpath")
 			.check(classes);
 	}
 

@@ -35,15 +35,15 @@ final class ContractCheck {
 	/**
 	 * Run the check.
 	 * @param exported the contracts that the application exports
-	 * @param environment says whether to write the file
-	 * @return what breaks callers, or an empty text
+	 * @param environment determines whether to write the file
+	 * @return what breaks callers, or an empty string
 	 */
 	static String run(ExportedContracts exported, Environment environment) {
-		String setting = environment.getProperty("rpc.contracts");
-		if (setting != null) {
-			Assert.state("write".equals(setting),
+		String mode = environment.getProperty("rpc.contracts");
+		if (mode != null) {
+			Assert.state("write".equals(mode),
 					() -> "RPC_CONTRACTS is '%s'. Set it to 'write' to update %s, or unset it to run the check."
-						.formatted(setting, ContractFile.NAME));
+						.formatted(mode, ContractFile.NAME));
 			write(exported);
 			return "";
 		}

@@ -12,7 +12,7 @@ import org.springframework.test.context.TestExecutionListener;
 
 /**
  * Checks the contracts of the application in each test class that starts it. The first
- * one of them fails, so that a build says once what has changed.
+ * one of them fails, so that a build reports once what has changed.
  */
 final class ContractListener implements TestExecutionListener {
 

@@ -71,7 +71,7 @@ record ExportedContracts(ConfigurableListableBeanFactory beans, Class<?> applica
 
 	/**
 	 * Return those of the given contracts whose service the application has, but the test
-	 * has not started, because of a mock, a profile or a setting.
+	 * has not started, because of a mock, a profile or a property.
 	 */
 	Map<String, JsonNode> unstarted(Map<String, JsonNode> known) {
 		Set<String> started = started().flatMap((service) -> service.contracts().stream())
@@ -94,7 +94,7 @@ record ExportedContracts(ConfigurableListableBeanFactory beans, Class<?> applica
 		return contract.name() + " v" + contract.version();
 	}
 
-	// A test may have services of its own, for clients of the application to call
+	// A test may have separate services, for clients of the application to call
 	private boolean isOfTests(Class<?> service) {
 		return isBeside(this.test, service) && !isBeside(this.test, this.application);
 	}

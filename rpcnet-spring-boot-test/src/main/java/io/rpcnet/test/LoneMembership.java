@@ -60,7 +60,7 @@ final class LoneMembership implements ClusterMembership, ClosedMembership, OwnNo
 
 	@Override
 	public void addListener(Consumer<ClusterEvent> listener) {
-		// Nobody comes or goes
+		// No node joins or leaves
 	}
 
 	@Override

@@ -22,23 +22,23 @@ import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
  * Adds {@link RpcTestAutoConfiguration} to the context of a test, and overrides the
- * settings that would need a network, files or a token issuer.
+ * properties that would need a network, files or a token issuer.
  */
 record RpcTestContextCustomizer() implements ContextCustomizer {
 
-	private static final Map<String, Object> SETTINGS = Map.of("rpcnet.cluster.enabled", true, "rpcnet.dev.enabled",
+	private static final Map<String, Object> OVERRIDES = Map.of("rpcnet.cluster.enabled", true, "rpcnet.dev.enabled",
 			false, "rpcnet.client.discovery", "gossip", "rpcnet.client.ssl.enabled", true, "rpcnet.client.directors",
 			"", "rpcnet.director.forward", "", "rpcnet.director.overflow", "");
 
-	/** Settings below these are removed: an empty one counts as not set. */
+	/** Properties with these prefixes are removed: an empty value counts as not set. */
 	private static final List<String> REMOVED = List.of("rpcnet.client.token.", "rpcnet.cluster.snapshot.");
 
 	@Override
 	public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
 		ConfigurableEnvironment environment = context.getEnvironment();
-		Map<String, Object> settings = new HashMap<>(SETTINGS);
-		names(environment).filter(RpcTestContextCustomizer::isRemoved).forEach((name) -> settings.put(name, ""));
-		environment.getPropertySources().addFirst(new MapPropertySource("rpcTest", settings));
+		Map<String, Object> overrides = new HashMap<>(OVERRIDES);
+		names(environment).filter(RpcTestContextCustomizer::isRemoved).forEach((name) -> overrides.put(name, ""));
+		environment.getPropertySources().addFirst(new MapPropertySource("rpcTest", overrides));
 		new AnnotatedBeanDefinitionReader((BeanDefinitionRegistry) context).register(Imports.class);
 	}
 

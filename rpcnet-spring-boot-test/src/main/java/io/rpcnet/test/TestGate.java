@@ -51,10 +51,12 @@ final class TestGate implements CallGate, CallGate.Connection {
 	@Override
 	public Caller admit(CallMetadata request, AccessRule rule) {
 		Caller caller = this.caller;
-		RpcException refusal = rule.rejection(caller, request.route());
-		if (refusal != null) {
-			throw (caller == Caller.NOBODY) ? new RpcException(refusal.status(),
-					refusal.getMessage() + " In this test, specify a caller with @WithRpcCaller.") : refusal;
+		RpcException rejection = rule.rejection(caller, request.route());
+		if (rejection != null) {
+			throw (caller == Caller.NOBODY)
+					? new RpcException(rejection.status(),
+							rejection.getMessage() + " In this test, specify a caller with @WithRpcCaller.")
+					: rejection;
 		}
 		return caller;
 	}

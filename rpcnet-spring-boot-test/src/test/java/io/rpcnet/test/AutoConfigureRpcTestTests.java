@@ -69,7 +69,7 @@ class AutoConfigureRpcTestTests {
 
 	@Test
 	@WithRpcCaller(permissions = "orders:read")
-	void whenCallerHasOtherPermissionsThenHeIsRefused() {
+	void whenCallerHasOtherPermissionsThenCallIsRejected() {
 		assertStatus(RpcStatus.PERMISSION_DENIED);
 	}
 

@@ -1,7 +1,7 @@
 package io.rpcnet.cli.connection;
 
 /**
- * The way out after an error of a node.
+ * The fix to suggest for an error that a node reports.
  */
 final class Advice {
 
@@ -9,7 +9,7 @@ final class Advice {
 	}
 
 	/**
-	 * Return a sentence, or an empty text if the message says it all.
+	 * Return a sentence, or an empty string if the message is sufficient.
 	 * @param status the name of the status
 	 */
 	static String after(String status) {

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node answers to one call, for a thread that waits for it. A node sends only as
- * many items as there is room for.
+ * The responses to one call, for a thread that waits for them. Backpressure limits how
+ * many items are buffered.
  */
 public final class Answers implements Receiver {
 
@@ -24,7 +24,7 @@ public final class Answers implements Receiver {
 
 	private final Connection connection;
 
-	private final BlockingQueue<Answer> queue = new LinkedBlockingQueue<>();
+	private final BlockingQueue<Signal> queue = new LinkedBlockingQueue<>();
 
 	private final AtomicInteger credit = new AtomicInteger(CREDIT);
 
@@ -43,11 +43,11 @@ public final class Answers implements Receiver {
 	 * @param type the type of the first frame
 	 */
 	public static Answers call(Connection connection, int type, byte[] metadata, byte[] data) {
-		Answers answers = new Answers(connection);
+		Answers responses = new Answers(connection);
 		boolean many = type == Frame.REQUEST_STREAM || type == Frame.REQUEST_CHANNEL;
-		answers.stream = connection.call(type, many ? CREDIT : 0, metadata, data,
-				connection.trace().observe(metadata, answers));
-		return answers;
+		responses.stream = connection.call(type, many ? CREDIT : 0, metadata, data,
+				connection.trace().observe(metadata, responses));
+		return responses;
 	}
 
 	/**
@@ -57,29 +57,29 @@ public final class Answers implements Receiver {
 	 * @throws CallFailedException if the call fails, or nothing arrives in time
 	 */
 	public byte @Nullable [] take(@Nullable Duration timeout) {
-		Answer answer = poll(timeout);
-		if (answer == null) {
+		Signal signal = poll(timeout);
+		if (signal == null) {
 			this.connection.cancel(this.stream);
-			throw this.connection.isAnswered() ? late(timeout)
-					: ConnectionProblem.unanswered(this.connection.address());
+			throw this.connection.isAnswered() ? timedOut(timeout)
+					: ConnectionProblem.noResponse(this.connection.address());
 		}
-		if (answer.failure() != null) {
-			throw answer.failure();
+		if (signal.failure() != null) {
+			throw signal.failure();
 		}
 		if (++this.taken % REFILL == 0) {
 			this.credit.addAndGet(REFILL);
 			this.connection.send(List.of(Frame.requestN(this.stream, REFILL)));
 		}
-		return answer.data();
+		return signal.data();
 	}
 
-	private @Nullable Answer poll(@Nullable Duration timeout) {
+	private @Nullable Signal poll(@Nullable Duration timeout) {
 		try {
 			if (timeout == null) {
 				return this.queue.take();
 			}
-			// A node answers the first KEEPALIVE frame soon, whatever the call takes
-			Answer first = this.queue.poll(timeout.toMillis() / 2, TimeUnit.MILLISECONDS);
+			// A node responds to the first KEEPALIVE soon, even if the call is slow
+			Signal first = this.queue.poll(timeout.toMillis() / 2, TimeUnit.MILLISECONDS);
 			return (first != null || !this.connection.isAnswered()) ? first
 					: this.queue.poll(timeout.toMillis() / 2, TimeUnit.MILLISECONDS);
 		}
@@ -93,7 +93,7 @@ public final class Answers implements Receiver {
 		return new CallFailedException("CANCELLED", "The call was interrupted.", "");
 	}
 
-	private static CallFailedException late(@Nullable Duration timeout) {
+	private static CallFailedException timedOut(@Nullable Duration timeout) {
 		long millis = (timeout != null) ? timeout.toMillis() : 0;
 		return new CallFailedException("DEADLINE_EXCEEDED",
 				"No response within %s.".formatted((millis % 1000 == 0) ? millis / 1000 + " s" : millis + " ms"),
@@ -125,7 +125,7 @@ public final class Answers implements Receiver {
 	 */
 	public void abort(RuntimeException reason) {
 		this.connection.cancel(this.stream);
-		this.queue.add(new Answer(null, reason));
+		this.queue.add(new Signal(null, reason));
 	}
 
 	@Override
@@ -133,7 +133,7 @@ public final class Answers implements Receiver {
 		if (this.credit.decrementAndGet() < 0) {
 			throw new IOException("The node sent more items than requested");
 		}
-		this.queue.add(new Answer(data, null));
+		this.queue.add(new Signal(data, null));
 	}
 
 	@Override
@@ -146,7 +146,7 @@ public final class Answers implements Receiver {
 
 	@Override
 	public void end(@Nullable CallFailedException failure) {
-		this.queue.add(new Answer(null, failure));
+		this.queue.add(new Signal(null, failure));
 	}
 
 	/**
@@ -155,7 +155,7 @@ public final class Answers implements Receiver {
 	 * @param data the item, or null
 	 * @param failure why the call failed, or null
 	 */
-	private record Answer(byte @Nullable [] data, @Nullable RuntimeException failure) {
+	private record Signal(byte @Nullable [] data, @Nullable RuntimeException failure) {
 
 	}
 

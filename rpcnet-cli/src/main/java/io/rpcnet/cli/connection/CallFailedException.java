@@ -3,7 +3,7 @@ package io.rpcnet.cli.connection;
 import io.rpcnet.cli.json.Json;
 
 /**
- * A call failed, or could not be made. Says what happened, and the way out.
+ * A call failed, or could not be made. Contains the cause and the fix.
  */
 public final class CallFailedException extends RuntimeException {
 
@@ -22,9 +22,9 @@ public final class CallFailedException extends RuntimeException {
 
 	/**
 	 * Create an exception for a failure that no node reported.
-	 * @param status the name of the library's status that fits, or an empty text
+	 * @param status the name of the library's status that fits, or an empty string
 	 * @param message what happened, as a sentence
-	 * @param advice the way out, as a sentence, or an empty text
+	 * @param advice the fix, as a sentence, or an empty string
 	 */
 	public CallFailedException(String status, String message, String advice) {
 		this(message, withAdvice(Json.EMPTY.with("status", status).with("message", message), advice), false);
@@ -64,7 +64,7 @@ public final class CallFailedException extends RuntimeException {
 	}
 
 	/**
-	 * Return the name of the status, or an empty text.
+	 * Return the name of the status, or an empty string.
 	 */
 	public String status() {
 		return this.error.at("status").text();
@@ -83,7 +83,7 @@ public final class CallFailedException extends RuntimeException {
 	}
 
 	/**
-	 * Return whether a node has refused a caller for who it is.
+	 * Return whether a node has rejected a caller because of its identity.
 	 * @param status the name of the status
 	 */
 	public static boolean isRefusal(String status) {
@@ -91,7 +91,7 @@ public final class CallFailedException extends RuntimeException {
 	}
 
 	/**
-	 * Return the message and the way out, for people.
+	 * Return the message and the fix, for the terminal.
 	 */
 	public String text() {
 		String requestId = this.error.at("requestId").text();

@@ -44,7 +44,7 @@ final class ClientKeyManager extends X509ExtendedKeyManager {
 					"%s requested a client certificate, but none was specified.".formatted(address),
 					"Specify one with --certificate and --key.");
 		}
-		if (!request.answered()) {
+		if (!request.sent()) {
 			return new CallFailedException("UNAUTHENTICATED", "%s does not accept client certificates with %s keys."
 				.formatted(address, this.certificate.keyType()), "Use a certificate with an EC or RSA key.");
 		}
@@ -95,9 +95,9 @@ final class ClientKeyManager extends X509ExtendedKeyManager {
 	 * A server's request for a client certificate.
 	 *
 	 * @param issuers the CAs that the server accepts, or none if it does not name them
-	 * @param answered whether a certificate was sent
+	 * @param sent whether a certificate was sent
 	 */
-	private record Request(List<Principal> issuers, boolean answered) {
+	private record Request(List<Principal> issuers, boolean sent) {
 
 	}
 

@@ -151,7 +151,7 @@ public final class Connection implements AutoCloseable {
 	}
 
 	/**
-	 * Stop a call whose answer is not needed any more.
+	 * Stop a call whose response is no longer needed.
 	 */
 	public void cancel(int stream) {
 		if (this.calls.remove(stream) != null) {
@@ -195,7 +195,7 @@ public final class Connection implements AutoCloseable {
 		}
 		Call call = this.calls.get(frame.stream());
 		if (call == null) {
-			// Sent before the node knew that the call was cancelled
+			// Sent before the node received the cancellation
 			return;
 		}
 		switch (frame.type()) {
@@ -207,7 +207,7 @@ public final class Connection implements AutoCloseable {
 			case Frame.ERROR -> end(frame.stream(), CallFailedException.of(frame.error()));
 			case Frame.REQUEST_N -> call.receiver.requested(frame.number());
 			default -> {
-				// CANCEL: the answer still ends the call
+				// CANCEL: the response still ends the call
 			}
 		}
 	}
@@ -230,7 +230,7 @@ public final class Connection implements AutoCloseable {
 			while (this.end == null) {
 				TimeUnit.MILLISECONDS.sleep(KEEPALIVE);
 				if (isAnswered() && System.nanoTime() - this.lastFrame > TimeUnit.MILLISECONDS.toNanos(LIFETIME)) {
-					fail(ConnectionProblem.silent(this.address));
+					fail(ConnectionProblem.unresponsive(this.address));
 				}
 				send(List.of(Frame.keepalive()));
 			}

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says why there is no connection to a node, and what to do about it.
+ * Explains why there is no connection to a node, and suggests a fix.
  */
 final class ConnectionProblem {
 
@@ -28,7 +28,7 @@ final class ConnectionProblem {
 	}
 
 	/**
-	 * Explain why a node did not answer.
+	 * Explain why a node did not respond.
 	 * @param tls the TLS settings of the connection, or null for plain text
 	 */
 	static CallFailedException explain(Address address, IOException reason, @Nullable Tls tls) {
@@ -98,9 +98,9 @@ final class ConnectionProblem {
 	}
 
 	/**
-	 * Explain why a node that took the connection says nothing.
+	 * Explain why a node that accepted the connection sends nothing.
 	 */
-	static CallFailedException unanswered(Address address) {
+	static CallFailedException noResponse(Address address) {
 		return (address.port() == Address.GOSSIP_PORT)
 				? unavailable("%s does not respond.".formatted(address),
 						"%d is the gossip port. Try the RPC port, %d by default.".formatted(Address.GOSSIP_PORT,
@@ -118,7 +118,7 @@ final class ConnectionProblem {
 				"The call may have been executed.");
 	}
 
-	static CallFailedException silent(Address address) {
+	static CallFailedException unresponsive(Address address) {
 		return new CallFailedException("ABORTED", "%s has stopped responding.".formatted(address),
 				"See the runbook 'A node is down'.");
 	}

@@ -46,7 +46,7 @@ public record Frame(int stream, int type, int flags, byte[] body) {
 	/** Of a KEEPALIVE frame: the other side has to send it back. */
 	public static final int RESPOND = 0x80;
 
-	/** Of a payload: it goes on in the next frame. */
+	/** Of a payload: it continues in the next frame. */
 	public static final int FOLLOWS = 0x80;
 
 	public static final int COMPLETE = 0x40;
@@ -63,7 +63,7 @@ public record Frame(int stream, int type, int flags, byte[] body) {
 	/**
 	 * Create the first frame of a connection.
 	 * @param keepalive the interval of KEEPALIVE frames, in milliseconds
-	 * @param lifetime how long each side may be silent, in milliseconds
+	 * @param lifetime how long each side may be unresponsive, in milliseconds
 	 * @param metadata composite metadata
 	 */
 	public static Frame setup(int keepalive, int lifetime, byte[] metadata) {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets what a node answers to one call. The thread that reads the connection calls it, so
+ * Receives the responses to one call. The thread that reads the connection calls it, so
  * it must not block.
  */
 public interface Receiver {

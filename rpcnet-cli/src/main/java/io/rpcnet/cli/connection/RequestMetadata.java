@@ -55,19 +55,19 @@ public final class RequestMetadata {
 	 * Return the metadata of a request without options.
 	 * @param version the version of the contract, or 0 for the newest
 	 * @param timeout how long the caller waits, or null for no limit
-	 * @param repeatable whether a director may send the request to several nodes
+	 * @param idempotent whether a director may send the request to several nodes
 	 */
-	public static byte[] ofRequest(String route, int version, @Nullable Duration timeout, boolean repeatable) {
-		return ofRequest(route, version, timeout, repeatable, CallOptions.NONE);
+	public static byte[] ofRequest(String route, int version, @Nullable Duration timeout, boolean idempotent) {
+		return ofRequest(route, version, timeout, idempotent, CallOptions.NONE);
 	}
 
 	/**
 	 * Return the metadata of a request.
 	 * @param version the version of the contract, or 0 for the newest
 	 * @param timeout how long the caller waits, or null for no limit
-	 * @param repeatable whether a director may send the request to several nodes
+	 * @param idempotent whether a director may send the request to several nodes
 	 */
-	public static byte[] ofRequest(String route, int version, @Nullable Duration timeout, boolean repeatable,
+	public static byte[] ofRequest(String route, int version, @Nullable Duration timeout, boolean idempotent,
 			CallOptions options) {
 		RequestMetadata metadata = new RequestMetadata();
 		ByteArrayOutputStream tags = new ByteArrayOutputStream();
@@ -75,7 +75,7 @@ public final class RequestMetadata {
 		if (version > 0) {
 			write(tags, "v=" + version, "version");
 		}
-		if (repeatable) {
+		if (idempotent) {
 			write(tags, "r", "tag");
 		}
 		// The arguments have the form that the catalog describes

@@ -35,17 +35,16 @@ public final class Tls {
 
 	/**
 	 * Create the TLS context.
-	 * @param authority the trusted certificates, or null for those that Java trusts
+	 * @param ca the trusted certificates, or null for those that Java trusts
 	 * @param certificate the client's certificate, or null
 	 * @param verifyHostNames whether the certificate of a node must match its host name
 	 */
-	public Tls(@Nullable KeyFile authority, @Nullable ClientCertificate certificate, boolean verifyHostNames) {
-		this.verifyHostNames = verifyHostNames || authority == null;
+	public Tls(@Nullable KeyFile ca, @Nullable ClientCertificate certificate, boolean verifyHostNames) {
+		this.verifyHostNames = verifyHostNames || ca == null;
 		this.keyManager = new ClientKeyManager(certificate);
 		try {
 			this.context = SSLContext.getInstance("TLS");
-			this.context.init(new KeyManager[] { this.keyManager }, (authority != null) ? trust(authority) : null,
-					null);
+			this.context.init(new KeyManager[] { this.keyManager }, (ca != null) ? trust(ca) : null, null);
 		}
 		catch (GeneralSecurityException ex) {
 			throw new CallFailedException("", "This JVM does not support TLS: %s.".formatted(ex.getMessage()),
@@ -53,9 +52,9 @@ public final class Tls {
 		}
 	}
 
-	private static TrustManager[] trust(KeyFile authority) throws GeneralSecurityException {
-		Pem pem = new Pem(authority);
-		Set<TrustAnchor> anchors = (pem.isEmpty() ? new KeyStoreFile(authority, "--ca-password").trusted()
+	private static TrustManager[] trust(KeyFile ca) throws GeneralSecurityException {
+		Pem pem = new Pem(ca);
+		Set<TrustAnchor> anchors = (pem.isEmpty() ? new KeyStoreFile(ca, "--ca-password").trusted()
 				: pem.certificates())
 			.stream()
 			.map((certificate) -> new TrustAnchor(certificate, null))

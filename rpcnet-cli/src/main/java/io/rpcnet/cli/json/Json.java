@@ -74,7 +74,7 @@ public sealed interface Json {
 
 	/**
 	 * Return the text of a string, or a number or boolean as it is written. Other values
-	 * have an empty text.
+	 * have an empty string.
 	 */
 	default String text() {
 		return (this instanceof Text string) ? string.value()

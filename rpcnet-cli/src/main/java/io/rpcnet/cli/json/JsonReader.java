@@ -202,7 +202,7 @@ public final class JsonReader {
 	}
 
 	/**
-	 * Return whether a text is a number of JSON.
+	 * Return whether a string is a JSON number.
 	 */
 	public static boolean isNumber(String text) {
 		return NUMBER.matcher(text).matches();
@@ -216,7 +216,7 @@ public final class JsonReader {
 	}
 
 	/**
-	 * A text that is not JSON. The message says why, as the second half of a sentence.
+	 * Input that is not JSON. The message states why, as the second half of a sentence.
 	 */
 	public static final class JsonException extends RuntimeException {
 

@@ -29,7 +29,7 @@ public final class Printable {
 	}
 
 	/**
-	 * Return a text, with the codes of JSON for what is not printable.
+	 * Return a string with JSON escapes for all characters that are not printable.
 	 */
 	public static String text(String text) {
 		if (isPrintable(text)) {

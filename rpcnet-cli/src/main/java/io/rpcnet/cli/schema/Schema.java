@@ -106,8 +106,8 @@ public final class Schema {
 	}
 
 	/**
-	 * Return whether the schema is known to list all that the service accepts. Nodes of
-	 * earlier versions describe only what they write, without aliases, for example.
+	 * Return whether the schema is known to list all that the service accepts. Older
+	 * nodes describe only what they write, without aliases, for example.
 	 */
 	public boolean isExact() {
 		return this.document.exact();

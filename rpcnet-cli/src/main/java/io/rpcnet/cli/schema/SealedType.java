@@ -22,7 +22,7 @@ public record SealedType(Schema type) {
 		if (!declared.isEmpty()) {
 			return declared;
 		}
-		// Nodes of earlier versions only give the field a constant value in each subtype
+		// Older nodes only give the field a constant value in each subtype
 		Schema first = type.with(type.keyword("oneOf").items().get(0));
 		for (Map.Entry<String, Json> property : first.properties().entrySet()) {
 			if (!property.getValue().at("const").isNull()) {

@@ -99,7 +99,7 @@ function showMethod(next, reloaded) {
 		show(byId('signature'), signature(chosen.method));
 		show(byId('types'), definitions(chosen.method));
 		byId('types-section').hidden = !byId('types').textContent;
-		byId('answer-section').hidden = true;
+		byId('response-section').hidden = true;
 	}
 	prepareCall();
 }
@@ -145,15 +145,15 @@ async function callMethod(event) {
 	event.preventDefault();
 	const request = prepareCall();
 	const call = ++lastCall;
-	byId('answer-section').hidden = false;
-	byId('answer').replaceChildren(request ? '…' : element('span', { class: 'bad' }, 'Nothing was sent, because an argument is invalid.'));
+	byId('response-section').hidden = false;
+	byId('response').replaceChildren(request ? '…' : element('span', { class: 'bad' }, 'Nothing was sent, because an argument is invalid.'));
 	if (!request) {
 		byId('arguments').querySelector('[aria-invalid=true]').focus();
 		return;
 	}
 	const result = await send('call', request);
 	if (call === lastCall) {
-		byId('answer').replaceChildren(...describeResult(result, request.stream));
+		byId('response').replaceChildren(...describeResult(result, request.stream));
 	}
 }
 

@@ -48,10 +48,10 @@ class JsonTests {
 
 	@Test
 	void whatIsMissingReadsAsNull() {
-		Json answer = JsonReader.read("{\"a\":{\"b\":7}}");
-		assertThat(answer.at("a").at("b").number()).isEqualTo(7);
-		assertThat(answer.at("x").at("y").isNull()).isTrue();
-		assertThat(answer.at("x").items()).isEmpty();
+		Json response = JsonReader.read("{\"a\":{\"b\":7}}");
+		assertThat(response.at("a").at("b").number()).isEqualTo(7);
+		assertThat(response.at("x").at("y").isNull()).isTrue();
+		assertThat(response.at("x").items()).isEmpty();
 	}
 
 }

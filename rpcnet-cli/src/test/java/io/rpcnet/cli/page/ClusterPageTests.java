@@ -41,7 +41,7 @@ class ClusterPageTests {
 
 	@Test
 	void everyRunbookThatItLinksToExists() {
-		assertThat(Pattern.compile("tell\\('([a-z-]+)'").matcher(this.html).results().map((found) -> found.group(1)))
+		assertThat(Pattern.compile("report\\('([a-z-]+)'").matcher(this.html).results().map((found) -> found.group(1)))
 			.hasSizeGreaterThan(8)
 			.allSatisfy((name) -> assertThat(Runbooks.find(name)).as(name).isNotNull());
 	}

@@ -267,8 +267,8 @@ class ServicesPageIT {
 
 	private static String call(String outcome) throws Exception {
 		browser.click("#form button");
-		await(() -> assertThat(texts("#answer").get(0)).startsWith(outcome));
-		return texts("#answer").get(0);
+		await(() -> assertThat(texts("#response").get(0)).startsWith(outcome));
+		return texts("#response").get(0);
 	}
 
 	private static List<String> texts(String selector) throws Exception {

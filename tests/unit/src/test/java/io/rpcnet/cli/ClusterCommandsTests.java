@@ -29,12 +29,12 @@ class ClusterCommandsTests {
 
 	private final Instant now = Instant.now();
 
-	/** How often the figures were asked for. */
-	private final AtomicInteger asked = new AtomicInteger();
+	/** How often the metrics were requested. */
+	private final AtomicInteger queried = new AtomicInteger();
 
-	private final StubCluster cluster = new StubCluster(this::answer);
+	private final StubCluster cluster = new StubCluster(this::response);
 
-	private @Nullable String answer(String route, String argument) {
+	private @Nullable String response(String route, String argument) {
 		return switch (route) {
 			case "rpcnet.Health.health" -> "{\"healthy\":true,\"version\":\"1.4.2\"}";
 			case "rpcnet.Node.change" -> "{\"changed\":true,\"drain\":\"DRAINED\"}";
@@ -57,7 +57,7 @@ class ClusterCommandsTests {
 		boolean second = worker == 2;
 		return switch (name) {
 			case "\"calls\"" -> second ? "{\"time\": \"%s\"}".formatted(this.now.minusSeconds(300))
-					: calls(this.asked.getAndIncrement());
+					: calls(this.queried.getAndIncrement());
 			case "\"node\"" -> second ? "{\"drain\": \"DRAINED\", \"drainSince\": \"%s\"}"
 				.formatted(this.now.minus(Duration.ofMinutes(14))) : "{\"drain\": \"ACTIVE\"}";
 			case "\"cluster\"" -> "{\"members\": [{}, {}], \"failed\": [{\"label\": \"worker-3\", \"time\": \"%s\"}]}"
@@ -70,7 +70,7 @@ class ClusterCommandsTests {
 		};
 	}
 
-	/** Return the figures of worker-1 after some seconds. */
+	/** Return the metrics of worker-1 after some seconds. */
 	private String calls(int seconds) {
 		return """
 				{"time": "%s", "received": [{"contract": "rpcnet.Health", "requests": %d},
@@ -118,7 +118,7 @@ class ClusterCommandsTests {
 	}
 
 	@Test
-	void topShowsWhoCallsWhomUntilNobodyReads() {
+	void topShowsWhoCallsWhomUntilThePipeIsClosed() {
 		ByteArrayOutputStream shown = new ByteArrayOutputStream() {
 
 			@Override
@@ -155,9 +155,9 @@ class ClusterCommandsTests {
 				[{"node": {"label": "worker-1"}, "view": {"certificates": [{"bundle": "node", "subject": "",
 				"alternativeNames": ["DNS:rpcnet-node"], "notBefore": "%1$s", "notAfter": "%1$s"}]}}]"""
 			.formatted(this.now.minusSeconds(60));
-		try (StubCluster asked = new StubCluster(
+		try (StubCluster queried = new StubCluster(
 				(route, argument) -> route.equals("rpcnet.Node.views") ? nodes : "{}")) {
-			assertThat(asked.run("check").out()).contains("worker-1: 'DNS:rpcnet-node' of bundle 'node' expires on ");
+			assertThat(queried.run("check").out()).contains("worker-1: 'DNS:rpcnet-node' of bundle 'node' expires on ");
 		}
 	}
 
@@ -184,7 +184,7 @@ class ClusterCommandsTests {
 	}
 
 	@Test
-	void listsEarlierNodesWithoutFigures() {
+	void listsOlderNodesWithoutMetrics() {
 		try (StubCluster earlier = new StubCluster((route, argument) -> switch (route) {
 			case "rpcnet.Catalog.services" ->
 				"{\"contracts\": [{\"name\": \"shop.Stock\"}, {\"name\": \"rpcnet.Health\"}]}";
@@ -200,19 +200,19 @@ class ClusterCommandsTests {
 
 	@Test
 	void nodesThatShowNothingToTheCallerAreNotCalledDown() {
-		try (StubCluster asked = new StubCluster((route, argument) -> switch (route) {
+		try (StubCluster queried = new StubCluster((route, argument) -> switch (route) {
 			case "rpcnet.Health.health" -> "{}";
 			case "rpcnet.Node.views" -> """
 					[{"node": {"label": "worker-1"}, "view": {}},
 					{"node": {"label": "director-1"}, "status": "UNAUTHENTICATED", "failure": "Who is it?"}]""";
 			default -> null;
 		})) {
-			CommandRun run = asked.run("check");
+			CommandRun run = queried.run("check");
 			assertThat(run.status()).isEqualTo(3);
 			assertThat(run.out()).contains("yes  Do all nodes respond?",
 					"unknown  Are all clocks synchronized?\n     Not checked (access denied): director-1\n");
 			assertThat(run.err()).contains("Access to director-1 through this node was denied");
-			assertThat(asked.run("check", "--json").out()).endsWith(
+			assertThat(queried.run("check", "--json").out()).endsWith(
 					"""
 							{"question":"Do all clocks agree?","yes":false,"unknown":true,"unchecked":["Not checked (access denied): director-1"]}
 							""");
@@ -238,15 +238,15 @@ class ClusterCommandsTests {
 
 	@Test
 	void memberWithoutListenerIsNotChecked() {
-		try (StubCluster asked = new StubCluster((route, argument) -> switch (route) {
+		try (StubCluster queried = new StubCluster((route, argument) -> switch (route) {
 			case "rpcnet.Health.health" -> "{}";
 			case "rpcnet.Node.views" -> """
 					[{"node": {"label": "worker-1"}, "view": {}}, {"node": {"label": "web", "role": "client"}},
 					{"node": {"label": "batch", "role": "peer"}}]""";
 			default -> null;
 		})) {
-			assertThat(asked.run("check").status()).isZero();
-			assertThat(asked.run("check", "--skip-clients").status()).isZero();
+			assertThat(queried.run("check").status()).isZero();
+			assertThat(queried.run("check", "--skip-clients").status()).isZero();
 		}
 	}
 

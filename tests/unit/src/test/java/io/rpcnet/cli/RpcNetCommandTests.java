@@ -94,7 +94,7 @@ class RpcNetCommandTests {
 	}
 
 	@Test
-	void callsAMethodWithOneAnswer() {
+	void callsAMethodWithOneResponse() {
 		assertPrints(run("call", "shop.Stock.count", "tea"), "3");
 	}
 
@@ -147,8 +147,8 @@ class RpcNetCommandTests {
 	void payloadsMayNeedSeveralFrames() throws IOException {
 		byte[] content = "0123456789".repeat(30_000).getBytes();
 		Path file = Files.write(directory.resolve("content"), content);
-		String answer = run("call", "shop.Stock.repeat", "@" + file, "2").out().strip();
-		assertThat(Base64.getDecoder().decode(answer)).hasSize(2 * content.length).startsWith(content);
+		String response = run("call", "shop.Stock.repeat", "@" + file, "2").out().strip();
+		assertThat(Base64.getDecoder().decode(response)).hasSize(2 * content.length).startsWith(content);
 	}
 
 	@Test
@@ -289,10 +289,10 @@ class RpcNetCommandTests {
 	}
 
 	@Test
-	void saysThatAPortIsSilent() throws IOException {
-		try (ServerSocket silent = new ServerSocket(0, 1, node.getBean(RpcServer.class).address().getAddress())) {
+	void reportsAnUnresponsivePort() throws IOException {
+		try (ServerSocket unresponsive = new ServerSocket(0, 1, node.getBean(RpcServer.class).address().getAddress())) {
 			CommandRun failed = CommandRun.of("describe", "--plain", "--timeout", "400ms", "--to",
-					"127.0.0.1:" + silent.getLocalPort());
+					"127.0.0.1:" + unresponsive.getLocalPort());
 			assertThat(failed.err()).contains("does not respond", "gossip");
 			assertThat(failed.status()).isEqualTo(1);
 		}

@@ -18,11 +18,11 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.internal.wire.CallMetadata;
 
 /**
- * A node that answers for a cluster as a test says.
+ * A node that returns the responses that a test defines.
  */
 final class StubCluster implements RSocket, AutoCloseable {
 
-	private final BiFunction<String, String, @Nullable String> answers;
+	private final BiFunction<String, String, @Nullable String> responses;
 
 	private final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -30,11 +30,11 @@ final class StubCluster implements RSocket, AutoCloseable {
 
 	/**
 	 * Start a node.
-	 * @param answers returns the answer to a route and its argument, or null if the node
-	 * does not have the route
+	 * @param responses returns the response to a route and its argument, or null if the
+	 * node does not have the route
 	 */
-	StubCluster(BiFunction<String, String, @Nullable String> answers) {
-		this.answers = answers;
+	StubCluster(BiFunction<String, String, @Nullable String> responses) {
+		this.responses = responses;
 		this.server = RSocketServer.create((setup, socket) -> Mono.just(this))
 			.bindNow(TcpServerTransport.create("127.0.0.1", 0));
 	}
@@ -43,7 +43,7 @@ final class StubCluster implements RSocket, AutoCloseable {
 		return CommandRun.of(arguments(arguments).toArray(String[]::new));
 	}
 
-	/** Return a command line that asks this node. */
+	/** Return a command line that queries this node. */
 	List<String> arguments(String... arguments) {
 		List<String> all = new ArrayList<>(List.of(arguments));
 		all.addAll(List.of("--plain", "--to", "127.0.0.1:" + this.server.address().getPort()));
@@ -61,8 +61,8 @@ final class StubCluster implements RSocket, AutoCloseable {
 		String argument = payload.getDataUtf8();
 		payload.release();
 		this.requests.add(route + " " + argument);
-		String answer = this.answers.apply(route, argument);
-		return (answer != null) ? Mono.just(DefaultPayload.create(answer))
+		String response = this.responses.apply(route, argument);
+		return (response != null) ? Mono.just(DefaultPayload.create(response))
 				: Mono.error(new CustomRSocketException(0x305,
 						"{\"status\":\"UNIMPLEMENTED\",\"message\":\"Route '%s' does not exist\"}".formatted(route)));
 	}

@@ -18,20 +18,20 @@ import io.rpcnet.internal.cli.session.NodeClient;
 public record Catalog(List<Json> contracts, List<String> forwarded) {
 
 	/**
-	 * Ask a node for all contracts.
+	 * Request all contracts from a node.
 	 */
 	public static Catalog all(NodeClient node) {
-		Json response = node.ask("rpcnet.Catalog.services", null);
+		Json response = node.request("rpcnet.Catalog.services", null);
 		return new Catalog(response.at("contracts").items(),
 				response.at("forwarded").items().stream().map(Json::text).toList());
 	}
 
 	/**
-	 * Ask a node for all versions of one contract.
+	 * Request all versions of one contract from a node.
 	 */
 	public static Catalog of(NodeClient node, String contract) {
 		try {
-			return new Catalog(node.ask("rpcnet.Catalog.contract", Json.of(contract)).at("contracts").items(),
+			return new Catalog(node.request("rpcnet.Catalog.contract", Json.of(contract)).at("contracts").items(),
 					List.of());
 		}
 		catch (CallFailedException ex) {
@@ -41,7 +41,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 			if (!ex.isUnimplemented()) {
 				throw ex;
 			}
-			// A node of an earlier version
+			// An older node
 			Catalog all = all(node);
 			return new Catalog(all.contracts.stream().filter((entry) -> name(entry).equals(contract)).toList(),
 					all.forwarded);

@@ -54,12 +54,12 @@ public final class ChannelInput {
 	public Answers call(List<String> words, Connection connection, byte[] metadata) {
 		prepare(words);
 		byte[] first = next();
-		Answers answers = Answers.call(connection, Frame.REQUEST_CHANNEL, metadata,
+		Answers responses = Answers.call(connection, Frame.REQUEST_CHANNEL, metadata,
 				(first != null) ? first : Frame.NOTHING);
-		Thread thread = new Thread(() -> send(answers), "rpcnet-input");
+		Thread thread = new Thread(() -> send(responses), "rpcnet-input");
 		thread.setDaemon(true);
 		thread.start();
-		return answers;
+		return responses;
 	}
 
 	private void prepare(List<String> words) {
@@ -111,19 +111,19 @@ public final class ChannelInput {
 		return payload;
 	}
 
-	private void send(Answers answers) {
+	private void send(Answers responses) {
 		try {
 			for (byte[] item = next(); item != null; item = next()) {
-				answers.send(item);
+				responses.send(item);
 			}
-			answers.complete();
+			responses.complete();
 		}
 		catch (InvalidValueException ex) {
-			answers.abort(new UsageException("%s; the call was cancelled after %d item%s".formatted(ex.getMessage(),
+			responses.abort(new UsageException("%s; the call was cancelled after %d item%s".formatted(ex.getMessage(),
 					this.count, (this.count == 1) ? "" : "s")));
 		}
 		catch (RuntimeException ex) {
-			answers.abort(ex);
+			responses.abort(ex);
 		}
 	}
 

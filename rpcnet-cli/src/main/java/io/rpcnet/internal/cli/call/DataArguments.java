@@ -107,7 +107,7 @@ record DataArguments(Method method, Validator validator) {
 	}
 
 	/**
-	 * A shorter array is valid: callers of an older contract send one, too.
+	 * A shorter array is valid: callers of an older contract also send one.
 	 */
 	private @Nullable Json byPosition(Json array, List<Parameter> parameters) {
 		List<Json> values = array.items();

@@ -20,7 +20,7 @@ import io.rpcnet.cli.json.Json;
 public record CallStatistics(long requests, long failures, Map<Long, Long> within, long measured, boolean estimated) {
 
 	/**
-	 * Add up entries of the view {@code calls}.
+	 * Add up entries of the {@code calls} view.
 	 */
 	static CallStatistics of(List<Json> entries) {
 		long requests = 0;
@@ -41,7 +41,7 @@ public record CallStatistics(long requests, long failures, Map<Long, Long> withi
 	}
 
 	/**
-	 * Return the figures of the time since earlier ones.
+	 * Return the statistics of the interval since an earlier sample.
 	 */
 	CallStatistics since(CallStatistics earlier) {
 		Map<Long, Long> newer = new HashMap<>();

@@ -18,8 +18,8 @@ import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.terminal.Times;
 
 /**
- * Judges a cluster by the views of its nodes. Problems that several nodes see are told
- * once.
+ * Checks a cluster with the views of its nodes. A problem that several nodes detect is
+ * reported once.
  */
 public final class ClusterChecks {
 
@@ -27,14 +27,14 @@ public final class ClusterChecks {
 	private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
 	/**
-	 * As nodes do, warn so long before the end of a certificate, or in its last quarter.
+	 * As nodes do, warn this long before a certificate expires, or in its last quarter.
 	 */
 	private static final Duration WARNING = Duration.ofDays(30);
 
 	private ClusterChecks() {
 	}
 
-	public static Check answers(List<Json> nodes) {
+	public static Check responses(List<Json> nodes) {
 		List<String> problems = nodes.stream()
 			.filter(ClusterChecks::isUnresponsive)
 			.map(ClusterChecks::describeUnresponsive)
@@ -56,8 +56,8 @@ public final class ClusterChecks {
 		return CallFailedException.isRefusal(entry.at("status").text());
 	}
 
-	/** Return the labels of the nodes that answer, but show nothing to this caller. */
-	public static List<String> refusing(List<Json> nodes) {
+	/** Return the labels of the nodes that respond, but deny access to this caller. */
+	public static List<String> denying(List<Json> nodes) {
 		return nodes.stream().filter(ClusterChecks::deniesAccess).map(ClusterChecks::label).toList();
 	}
 
@@ -219,18 +219,18 @@ public final class ClusterChecks {
 
 	/**
 	 * Compare the clocks of nodes with this one.
-	 * @param asked when they were asked
-	 * @param answered when all had answered
+	 * @param requested when the views were requested
+	 * @param responded when all nodes had responded
 	 */
-	public static Check clocks(List<Json> calls, Instant asked, Instant answered) {
+	public static Check clocks(List<Json> calls, Instant requested, Instant responded) {
 		List<String> problems = new ArrayList<>();
 		for (Json node : calls) {
-			Json told = node.at("view").at("time");
-			Instant time = told.isNull() ? asked : Times.read(told);
-			if (time.isBefore(asked.minus(TOLERANCE)) || time.isAfter(answered.plus(TOLERANCE))) {
-				boolean behind = time.isBefore(asked);
+			Json reported = node.at("view").at("time");
+			Instant time = reported.isNull() ? requested : Times.read(reported);
+			if (time.isBefore(requested.minus(TOLERANCE)) || time.isAfter(responded.plus(TOLERANCE))) {
+				boolean behind = time.isBefore(requested);
 				problems.add("%s is %s %s this machine".formatted(label(node),
-						Times.describe(behind ? Duration.between(time, asked) : Duration.between(answered, time)),
+						Times.describe(behind ? Duration.between(time, requested) : Duration.between(responded, time)),
 						behind ? "behind" : "ahead of"));
 			}
 		}

@@ -24,14 +24,14 @@ public final class Measurement {
 
 	private @Nullable CallFailedException firstFailure;
 
-	private long open;
+	private long inFlight;
 
 	/**
 	 * Begin a call.
 	 * @param due the nano time at which it should be sent
 	 */
 	public synchronized Receiver begin(long due) {
-		this.open++;
+		this.inFlight++;
 		return new Receiver() {
 
 			@Override
@@ -55,7 +55,7 @@ public final class Measurement {
 			this.failures.merge(failure.status(), 1L, Long::sum);
 			this.firstFailure = (this.firstFailure != null) ? this.firstFailure : failure;
 		}
-		this.open--;
+		this.inFlight--;
 		notifyAll();
 	}
 
@@ -71,15 +71,15 @@ public final class Measurement {
 	public synchronized Json await(Duration timeout) {
 		long deadline = System.nanoTime() + timeout.toNanos();
 		try {
-			while (this.open > 0 && System.nanoTime() < deadline) {
+			while (this.inFlight > 0 && System.nanoTime() < deadline) {
 				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-		if (this.open > 0) {
-			this.failures.merge("no answer", this.open, Long::sum);
+		if (this.inFlight > 0) {
+			this.failures.merge("no answer", this.inFlight, Long::sum);
 		}
 		return result();
 	}

@@ -12,16 +12,16 @@ import io.rpcnet.internal.cli.call.Catalog;
 import io.rpcnet.internal.cli.terminal.Times;
 
 /**
- * The calls of a node between two looks at it. Nodes only count, from their start on.
+ * The calls of a node between two samples. Nodes report only totals since their startup.
  *
- * @param before its view {@code calls} at the first look
- * @param now its view {@code calls} at the second look
+ * @param before its first {@code calls} view
+ * @param now its second {@code calls} view
  */
 public record NodeCalls(Json before, Json now) {
 
 	/**
-	 * Return the calls of the application's services. Looking would change the figures of
-	 * built-in ones.
+	 * Return the calls of the application's services. Sampling would change the metrics
+	 * of built-in services.
 	 */
 	public CallStatistics received() {
 		return received(this.now).since(received(this.before));

@@ -11,8 +11,8 @@ import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Table;
 
 /**
- * Lists nodes of versions that cannot answer for their cluster: each is asked by itself,
- * and has no figures.
+ * Lists older nodes, which cannot report on their cluster. Each is queried separately,
+ * and has no metrics.
  *
  * @param session the command line, the terminal and the cluster
  */
@@ -46,7 +46,7 @@ public record OlderNodes(Session session) {
 				.map((contract) -> contract.at("name"))
 				.toList());
 			return described.with("state", "UP")
-				.with("applicationVersion", node.ask("rpcnet.Health.health", null).at("version"))
+				.with("applicationVersion", node.request("rpcnet.Health.health", null).at("version"))
 				.with("services", services);
 		}
 		catch (CallFailedException ex) {

@@ -30,16 +30,16 @@ record ConnectionSettings(CommandLine line, ClustersFile file, String cluster) {
 	 * @param development supplies the certificates if none are specified
 	 */
 	Tls tls(DevelopmentNodes development) {
-		Path authority = authority();
+		Path ca = ca();
 		Path certificate = path("certificate");
 		Path key = path("key");
-		if (authority == null && certificate == null && this.file.value(this.cluster, "to").isEmpty()
+		if (ca == null && certificate == null && this.file.value(this.cluster, "to").isEmpty()
 				&& development.hasCertificates()) {
-			authority = development.authority();
+			ca = development.ca();
 			certificate = development.certificate();
 			key = development.key();
 		}
-		return new Tls((authority != null) ? new KeyFile(authority, secret("ca-password")) : null,
+		return new Tls((ca != null) ? new KeyFile(ca, secret("ca-password")) : null,
 				(certificate != null) ? clientCertificate(certificate, key) : null, isEnabled("verify-host-names"));
 	}
 
@@ -53,7 +53,7 @@ record ConnectionSettings(CommandLine line, ClustersFile file, String cluster) {
 	 * Return the file of the trusted CA certificates, or null. In the clusters file,
 	 * {@code authority} is an alias of {@code ca}.
 	 */
-	private @Nullable Path authority() {
+	private @Nullable Path ca() {
 		Path ca = path("ca");
 		Path alias = this.file.path(this.cluster, "authority");
 		if (this.line.has("--ca") || alias == null) {

@@ -58,10 +58,10 @@ public record DevelopmentNodes(Path directory) {
 	}
 
 	boolean hasCertificates() {
-		return Files.isReadable(authority()) && Files.isReadable(key());
+		return Files.isReadable(ca()) && Files.isReadable(key());
 	}
 
-	Path authority() {
+	Path ca() {
 		return this.directory.resolve("ca.pem");
 	}
 

@@ -16,21 +16,21 @@ import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
 
 /**
- * A node that is connected.
+ * Calls the built-in services of a connected node.
  *
  * @param connection the connection
- * @param timeout how long to wait for an answer
+ * @param timeout how long to wait for a response
  */
 public record NodeClient(Connection connection, Duration timeout) implements AutoCloseable {
 
 	/**
-	 * Call a method that has one answer.
+	 * Call a method that has one response.
 	 * @param route the contract and the method
 	 * @param argument the only argument, or null if there is none
-	 * @return the answer, or null of JSON if there is none
+	 * @return the response, or JSON null if there is none
 	 * @throws CallFailedException if the call fails
 	 */
-	public Json ask(String route, @Nullable Json argument) {
+	public Json request(String route, @Nullable Json argument) {
 		return read(begin(route, argument));
 	}
 
@@ -38,11 +38,11 @@ public record NodeClient(Connection connection, Duration timeout) implements Aut
 	 * Return a view of this node.
 	 */
 	public Json view(String name) {
-		return ask("rpcnet.Node.view", Json.of(name));
+		return request("rpcnet.Node.view", Json.of(name));
 	}
 
 	/**
-	 * Ask for views of all nodes of the cluster, at the same time.
+	 * Request views of all nodes of the cluster, at the same time.
 	 * @param names the names of the views
 	 * @return for each view, an entry for each node
 	 */
@@ -51,7 +51,7 @@ public record NodeClient(Connection connection, Duration timeout) implements Aut
 		for (String name : names) {
 			begun.add(begin("rpcnet.Node.views", Json.of(name)));
 		}
-		return begun.stream().map((answers) -> read(answers).items()).toList();
+		return begun.stream().map((responses) -> read(responses).items()).toList();
 	}
 
 	private Answers begin(String route, @Nullable Json argument) {
@@ -60,10 +60,10 @@ public record NodeClient(Connection connection, Duration timeout) implements Aut
 				RequestMetadata.ofRequest(route, 0, this.timeout, false), data);
 	}
 
-	private Json read(Answers answers) {
-		byte[] answer = answers.take(this.timeout);
+	private Json read(Answers responses) {
+		byte[] response = responses.take(this.timeout);
 		try {
-			return (answer != null) ? JsonReader.read(new String(answer, StandardCharsets.UTF_8)) : Json.NULL;
+			return (response != null) ? JsonReader.read(new String(response, StandardCharsets.UTF_8)) : Json.NULL;
 		}
 		catch (JsonReader.JsonException ex) {
 			throw new CallFailedException("INTERNAL", "The response is not JSON: %s.".formatted(ex.getMessage()),

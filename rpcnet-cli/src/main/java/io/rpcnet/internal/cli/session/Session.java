@@ -39,8 +39,8 @@ public final class Session {
 	}
 
 	/**
-	 * Return the cluster that the user means. It is looked for when it is needed, so that
-	 * wrong usage is told first.
+	 * Return the cluster that the user means. It is determined lazily, so that usage
+	 * errors are reported first.
 	 */
 	public Target target() {
 		Target found = this.target;

@@ -17,10 +17,10 @@ import io.rpcnet.internal.cli.terminal.UsageException;
 /**
  * The cluster that the user means, and how to connect to it.
  *
- * @param addresses nodes that can be asked, the preferred one first
+ * @param addresses nodes that can be queried, the preferred one first
  * @param tls secures connections, or null for plain text
  * @param token the caller's token, or null
- * @param timeout how long to wait for a connection or an answer
+ * @param timeout how long to wait for a connection or a response
  * @param development whether these are nodes in development mode on this machine
  * @param trace reports connections and calls
  */

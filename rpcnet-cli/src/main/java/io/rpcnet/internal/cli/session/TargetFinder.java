@@ -77,7 +77,7 @@ public final class TargetFinder {
 		}
 		return new Target(addresses, plain ? null : settings.tls(this.development), token,
 				this.line.duration("--timeout", TIMEOUT), !this.line.has("--to") && configuredAddresses().isEmpty(),
-				this.line.has("--verbose") ? new Trace(this.terminal::say) : Trace.OFF);
+				this.line.has("--verbose") ? new Trace(this.terminal::report) : Trace.OFF);
 	}
 
 	private void warnAboutFileNames() {

@@ -32,7 +32,7 @@ public final class Terminal {
 
 	/**
 	 * Print a line of the result.
-	 * @throws ClosedException if nobody reads it any more, as after {@code | head}
+	 * @throws ClosedException if the reader has closed the pipe, as after {@code | head}
 	 */
 	public void print(String line) {
 		write((Printable.text(line) + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
@@ -63,7 +63,7 @@ public final class Terminal {
 	}
 
 	/**
-	 * Print a text of this command as it is.
+	 * Print one of the CLI's own texts without escaping.
 	 */
 	public void show(String text) {
 		this.out.print(text);
@@ -78,9 +78,9 @@ public final class Terminal {
 	}
 
 	/**
-	 * Print something that is no result.
+	 * Print a message to standard error.
 	 */
-	public void say(String message) {
+	public void report(String message) {
 		this.err.println(Printable.text(message));
 		this.err.flush();
 	}
@@ -90,7 +90,7 @@ public final class Terminal {
 	 * @param format the message, as for {@link String#format}
 	 */
 	public void warn(String format, Object... values) {
-		say("! " + format.formatted(values));
+		report("! " + format.formatted(values));
 	}
 
 	/**
@@ -108,7 +108,7 @@ public final class Terminal {
 	}
 
 	/**
-	 * Nobody reads the results any more.
+	 * The output is no longer read.
 	 */
 	public static final class ClosedException extends RuntimeException {
 

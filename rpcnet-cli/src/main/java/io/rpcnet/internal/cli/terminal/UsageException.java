@@ -1,7 +1,7 @@
 package io.rpcnet.internal.cli.terminal;
 
 /**
- * The user has typed something wrong. The message says what is right.
+ * The command line is invalid. The message states the correct usage.
  */
 public final class UsageException extends RuntimeException {
 
