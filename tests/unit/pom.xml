@@ -22,6 +22,12 @@
 			<artifactId>rpcnet-spring-boot-starter</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- For ArchitectureTests. -->
+		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-spring-boot-test</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<dependency>
 			<groupId>io.rpcnet</groupId>
 			<artifactId>rpcnet-test-fixtures</artifactId>

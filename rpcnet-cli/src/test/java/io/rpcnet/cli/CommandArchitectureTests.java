@@ -4,11 +4,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
-import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests for the shape of the command.
+ * Tests the dependencies of the CLI. {@code ArchitectureTests} checks its layers.
  */
 class CommandArchitectureTests {
 
@@ -26,33 +25,6 @@ class CommandArchitectureTests {
 			.onlyDependOnClassesThat()
 			.resideInAnyPackage("java..", "javax..", "com.sun.net.httpserver..", "org.jspecify..", "io.rpcnet..cli..")
 			.because("each run starts a JVM, and every application has the command on its classpath")
-			.check(classes);
-	}
-
-	@Test
-	void subpackagesDoNotDependOnCommands() {
-		ArchRuleDefinition.noClasses()
-			.that()
-			.resideInAPackage("io.rpcnet.cli.*..")
-			.should()
-			.dependOnClassesThat()
-			.resideInAPackage("io.rpcnet.cli")
-			.check(classes);
-	}
-
-	@Test
-	void packagesHaveNoCycles() {
-		SlicesRuleDefinition.slices().matching("io.rpcnet.cli.(*)..").should().beFreeOfCycles().check(classes);
-	}
-
-	@Test
-	void jsonKnowsNothingElse() {
-		ArchRuleDefinition.classes()
-			.that()
-			.resideInAPackage("io.rpcnet.cli.json")
-			.should()
-			.onlyDependOnClassesThat()
-			.resideInAnyPackage("java..", "org.jspecify..", "io.rpcnet.cli.json")
 			.check(classes);
 	}
 

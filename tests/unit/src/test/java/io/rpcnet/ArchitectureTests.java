@@ -1,11 +1,13 @@
 package io.rpcnet;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -24,7 +26,6 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -50,6 +51,17 @@ class ArchitectureTests {
 			Set.of("codec.jackson", "call", "tls", "jwt"),
 			Set.of("log", "settings", "wire", "contract", "cbor", "thread"));
 
+	/**
+	 * The packages of the CLI below {@code io.rpcnet}, in the same order. They are below
+	 * all other layers, because the CLI depends only on the JDK.
+	 */
+	private static final List<Set<String>> CLI_LAYERS = List.of(Set.of("cli"), Set.of("internal.cli.report"),
+			Set.of("internal.cli.call", "cli.page"), Set.of("internal.cli.session"),
+			Set.of("internal.cli.terminal", "cli.input"), Set.of("cli.connection", "cli.schema"), Set.of("cli.json"));
+
+	/** A package should have about 35 classes at most. */
+	private static final int MAX_PACKAGE_SIZE = 38;
+
 	private static final String INTERNAL = "io.rpcnet.internal.";
 
 	private static final String API = "rpcnet-api";
@@ -58,43 +70,72 @@ class ArchitectureTests {
 
 	private static final String AUTOCONFIGURE = "rpcnet-spring-boot-autoconfigure";
 
+	private static final String CLI = "rpcnet-cli";
+
+	private static final String TEST = "rpcnet-spring-boot-test";
+
 	// A directory of classes in the reactor, or a main jar
-	private static final Pattern MODULE = Pattern
-		.compile("/(%s|%s|%s)(/target/classes/|-[^/]+(?<!-tests)\\.jar!)".formatted(API, CORE, AUTOCONFIGURE));
+	private static final Pattern MODULE = Pattern.compile("/(%s)(/target/classes/|-[^/]+(?<!-tests)\\.jar!)"
+		.formatted(String.join("|", API, CORE, AUTOCONFIGURE, CLI, TEST)));
 
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption((location) -> MODULE.matcher(location.asURI().toString()).find())
 		.importPackages("io.rpcnet");
 
 	@ParameterizedTest
-	@MethodSource
-	void packageUsesOnlyLowerLayers(String name, Set<String> lower) {
+	@MethodSource("layeredPackages")
+	void packageUsesOnlyLowerLayers(String name) {
+		Map<String, Integer> layers = layers();
+		String[] forbidden = layers.keySet()
+			.stream()
+			.filter((other) -> !other.equals(name) && layers.get(other) <= layers.get(name))
+			.toArray(String[]::new);
 		ArchRuleDefinition.noClasses()
 			.that()
-			.resideInAPackage(INTERNAL + name)
+			.resideInAPackage(name)
 			.should()
-			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(INTERNAL + ".")
-				.and(DescribedPredicate.not(JavaClass.Predicates
-					.resideInAnyPackage(lower.stream().map(INTERNAL::concat).toArray(String[]::new)))))
+			.dependOnClassesThat()
+			.resideInAnyPackage(forbidden)
 			.because("a change to a package must not require knowledge of the packages above it")
 			.check(classes);
 	}
 
-	static Stream<Arguments> packageUsesOnlyLowerLayers() {
-		return IntStream.range(0, LAYERS.size())
-			.boxed()
-			.flatMap((layer) -> LAYERS.get(layer)
-				.stream()
-				.map((name) -> Arguments.of(name,
-						Stream.concat(Stream.of(name), LAYERS.stream().skip(layer + 1L).flatMap(Set::stream))
-							.collect(Collectors.toSet()))));
+	static Stream<String> layeredPackages() {
+		return classes.that(JavaClass.Predicates.resideInAPackage(INTERNAL + ".").or(areIn(CLI)).or(areIn(TEST)))
+			.stream()
+			.map(JavaClass::getPackageName)
+			.distinct();
+	}
+
+	/** Return the layer of each package. The highest layer, 0, is the test module. */
+	private static Map<String, Integer> layers() {
+		Map<String, Integer> layers = new HashMap<>(Map.of("io.rpcnet.test", 0));
+		addLayers(layers, INTERNAL, LAYERS);
+		addLayers(layers, "io.rpcnet.", CLI_LAYERS);
+		return layers;
+	}
+
+	private static void addLayers(Map<String, Integer> layers, String prefix, List<Set<String>> lower) {
+		for (Set<String> names : lower) {
+			int layer = Collections.max(layers.values()) + 1;
+			names.forEach((name) -> layers.put(prefix + name, layer));
+		}
 	}
 
 	@Test
-	void everyInternalPackageHasItsLayer() {
-		assertThat(
-				classes.stream().map(JavaClass::getPackageName).filter((name) -> name.startsWith(INTERNAL)).distinct())
-			.containsExactlyInAnyOrderElementsOf(LAYERS.stream().flatMap(Set::stream).map(INTERNAL::concat).toList());
+	void everyPackageOutsideOfTheApiAndTheWiringHasItsLayer() {
+		assertThat(layeredPackages()).containsExactlyInAnyOrderElementsOf(layers().keySet());
+	}
+
+	@Test
+	void packagesAreSmallEnoughToBrowse() {
+		// The obvious splits of these two packages would create cycles
+		Map<String, Long> sizes = classes
+			.that(JavaClass.Predicates.resideOutsideOfPackages(INTERNAL + "balancer", INTERNAL + "security"))
+			.stream()
+			.filter((type) -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
+			.collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
+		assertThat(sizes).allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(MAX_PACKAGE_SIZE));
 	}
 
 	@Test
@@ -111,7 +152,7 @@ class ArchitectureTests {
 
 	@Test
 	void packagesOfEachModuleAreFreeOfCycles() {
-		for (String module : List.of(API, CORE, AUTOCONFIGURE)) {
+		for (String module : classes.stream().map(ArchitectureTests::module).collect(Collectors.toSet())) {
 			SlicesRuleDefinition.slices()
 				.matching("io.(**)")
 				.should()
