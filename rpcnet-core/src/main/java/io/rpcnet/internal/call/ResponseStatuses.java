@@ -15,6 +15,7 @@ import org.springframework.web.server.ResponseStatusException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.log.Causes;
 
 /**
  * Maps the exceptions with which Spring's controllers respond with a 4xx status. The
@@ -27,8 +28,6 @@ public final class ResponseStatuses {
 			ResponseStatuses.class.getClassLoader());
 
 	private static final String TYPE = "rpcnet/http_";
-
-	private static final int MAX_CAUSES = 16;
 
 	private ResponseStatuses() {
 	}
@@ -53,7 +52,7 @@ public final class ResponseStatuses {
 		// Spring MVC and WebFlux also look at the causes
 		private @Nullable RpcException map(Throwable failure) {
 			Throwable cause = failure;
-			for (int i = 0; i < MAX_CAUSES && cause != null; i++, cause = cause.getCause()) {
+			for (int i = 0; i < Causes.MAX_DEPTH && cause != null; i++, cause = cause.getCause()) {
 				if (cause instanceof ErrorResponseException response) {
 					return map(response.getStatusCode(), (response instanceof ResponseStatusException status)
 							? status.getReason() : response.getBody().getDetail(), failure);

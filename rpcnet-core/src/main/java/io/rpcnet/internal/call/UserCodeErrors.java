@@ -9,6 +9,7 @@ import reactor.core.Exceptions;
 import reactor.core.Scannable;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.log.Printable;
 
 /**
@@ -20,8 +21,6 @@ import io.rpcnet.internal.log.Printable;
 public final class UserCodeErrors {
 
 	private static final Logger logger = LoggerFactory.getLogger(UserCodeErrors.class);
-
-	private static final int MAX_CAUSES = 20;
 
 	private UserCodeErrors() {
 	}
@@ -155,7 +154,7 @@ public final class UserCodeErrors {
 	public static Throwable described(Throwable thrown) {
 		try {
 			Throwable next = thrown;
-			for (int i = 0; i < MAX_CAUSES && next != null && next.toString() != null; i++) {
+			for (int i = 0; i < Causes.MAX_DEPTH && next != null && next.toString() != null; i++) {
 				next = next.getCause();
 			}
 			return thrown;

@@ -16,6 +16,7 @@ import org.springframework.core.retry.RetryException;
 import reactor.core.Exceptions;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.log.Causes;
 
 /**
  * Finds a failure inside the exceptions that futures, retries and proxies wrap around it.
@@ -34,8 +35,11 @@ public final class WrappedFailures {
 			"org.springframework.retry.ExhaustedRetryException",
 			"org.springframework.cloud.client.circuitbreaker.NoFallbackAvailableException");
 
-	/** Causes can form a cycle. */
-	private static final int MAX_DEPTH = 16;
+	/**
+	 * Reactor's {@code block()} adds this to combined failures, as a plain
+	 * {@link Exception}.
+	 */
+	private static final String BLOCK_MARKER = "#block terminated with an error";
 
 	private WrappedFailures() {
 	}
@@ -47,7 +51,7 @@ public final class WrappedFailures {
 	 */
 	public static Throwable unwrap(Throwable failure) {
 		Throwable current = Exceptions.unwrap(failure);
-		for (int depth = 0; depth < MAX_DEPTH; depth++) {
+		for (int depth = 0; depth < Causes.MAX_DEPTH; depth++) {
 			Throwable cause = isWrapper(current) ? current.getCause() : commonFailure(current);
 			if (cause == null) {
 				break;
@@ -64,9 +68,8 @@ public final class WrappedFailures {
 		if (combined == null || !Exceptions.isMultiple(combined)) {
 			return null;
 		}
-		// block() adds a marker to the combined failures
 		List<Throwable> all = new ArrayList<>(Exceptions.unwrapMultipleExcludingTracebacks(combined));
-		all.removeIf((each) -> "#block terminated with an error".equals(each.getMessage()));
+		all.removeIf((each) -> BLOCK_MARKER.equals(each.getMessage()));
 		return (!all.isEmpty() && all.get(0) instanceof RpcException first
 				&& all.stream()
 					.allMatch((each) -> each instanceof RpcException other && other.status() == first.status())) ? first

@@ -28,6 +28,13 @@ record JacksonFailures(String mimeType, String type) {
 
 	private static final int LONGEST_PATH = 10;
 
+	// Jackson has no exception types for these three cases
+	private static final String NO_CONSTRUCTOR = "Cannot construct instance";
+
+	private static final String TOO_DEEP = "nesting depth";
+
+	static final String NO_KEY_DESERIALIZER = "Key deserializer";
+
 	RpcException empty() {
 		return new RpcException(RpcStatus.INVALID_ARGUMENT,
 				"The payload is empty, but a %s in %s was expected.".formatted(this.type, this.mimeType));
@@ -60,7 +67,7 @@ record JacksonFailures(String mimeType, String type) {
 	// If there is a constructor for another kind of payload, Jackson blames the payload
 	private static boolean isUnmakeable(RuntimeException cause) {
 		return cause instanceof InvalidDefinitionException || (cause instanceof MismatchedInputException mismatch
-				&& mismatch.getOriginalMessage().startsWith("Cannot construct instance"));
+				&& mismatch.getOriginalMessage().startsWith(NO_CONSTRUCTOR));
 	}
 
 	// Jackson's own message quotes the payload
@@ -80,10 +87,8 @@ record JacksonFailures(String mimeType, String type) {
 				? ": expected a value of type %s".formatted(ClassUtils.getShortName(mismatch.getTargetType())) : "";
 	}
 
-	// Jackson has one exception type for all of its limits
 	private static boolean isTooDeep(RuntimeException cause) {
-		return cause instanceof StreamConstraintsException limit
-				&& limit.getOriginalMessage().contains("nesting depth");
+		return cause instanceof StreamConstraintsException limit && limit.getOriginalMessage().contains(TOO_DEEP);
 	}
 
 	private RpcException tooDeep(RpcStatus status, RuntimeException cause) {

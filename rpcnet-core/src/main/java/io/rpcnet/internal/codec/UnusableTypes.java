@@ -97,7 +97,7 @@ final class UnusableTypes {
 
 	private static @Nullable String reason(RuntimeException failure) {
 		if (failure instanceof InvalidDefinitionException known && known.getType() != null
-				&& known.getOriginalMessage().contains("Key deserializer")) {
+				&& known.getOriginalMessage().contains(JacksonFailures.NO_KEY_DESERIALIZER)) {
 			return "%s cannot be the key of a map. Use a string, a number or an enum as the key, or a list of records instead of the map"
 				.formatted(JacksonFormat.display(known.getType()));
 		}

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Printable {
 
-	private static final int MAX_CAUSES = 20;
-
 	// Static, as logging is configured for the whole process
 	private static volatile boolean plain = true;
 
@@ -82,14 +80,8 @@ public final class Printable {
 	 * same stack traces
 	 */
 	public static Throwable thrown(Throwable thrown) {
-		Throwable next = thrown;
-		for (int i = 0; plain && i < MAX_CAUSES && next != null; i++) {
-			if (!isPrintable(next.toString())) {
-				return new Shown(thrown, MAX_CAUSES);
-			}
-			next = next.getCause();
-		}
-		return thrown;
+		return (plain && !Causes.of(thrown).map(Throwable::toString).allMatch(Printable::isPrintable))
+				? new Shown(thrown, Causes.MAX_DEPTH) : thrown;
 	}
 
 	private static final class Shown extends Exception {

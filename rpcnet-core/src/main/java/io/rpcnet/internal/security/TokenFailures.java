@@ -3,7 +3,6 @@ package io.rpcnet.internal.security;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.KeySourceException;
@@ -16,6 +15,7 @@ import org.springframework.util.StringUtils;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.settings.JwtProperties;
@@ -71,16 +71,12 @@ final class TokenFailures {
 	// Spring Security reports this as a failure of the server, and any caller can cause
 	// it
 	private static boolean doesNotFitItsKey(Throwable failure) {
-		return causes(failure).anyMatch(JOSEException.class::isInstance)
-				&& causes(failure).noneMatch(KeySourceException.class::isInstance);
-	}
-
-	private static Stream<Throwable> causes(Throwable failure) {
-		return Stream.iterate(failure, (cause) -> cause != null, Throwable::getCause);
+		return Causes.include(failure, JOSEException.class) && !Causes.include(failure, KeySourceException.class);
 	}
 
 	private static String reason(Throwable failure) {
-		return causes(failure).map((cause) -> OTHER_ISSUER.matcher(String.valueOf(cause.getMessage())))
+		return Causes.of(failure)
+			.map((cause) -> OTHER_ISSUER.matcher(String.valueOf(cause.getMessage())))
 			.filter(Matcher::matches)
 			.findFirst()
 			.map((names) -> ("'%s.issuer-uri' is '%s', but the metadata at that URL declares the issuer "

@@ -16,6 +16,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.security.RejectedCallListener;
@@ -29,8 +30,6 @@ import io.rpcnet.internal.wire.WireErrors;
 final class ServerFailures {
 
 	private static final Logger logger = LoggerFactory.getLogger(ServerCall.class);
-
-	private static final int MAX_CAUSES = 20;
 
 	private ServerFailures() {
 	}
@@ -143,7 +142,8 @@ final class ServerFailures {
 	static void logLate(ServerCall call, Throwable failure) {
 		try (CallLogScope scope = call.openLogScope()) {
 			Throwable thrown = UserCodeErrors.described(Exceptions.unwrap(failure));
-			logger.atLevel((call.isAbandoned() && !isCancellation(thrown)) ? Level.WARN : Level.DEBUG)
+			boolean unexpected = call.isAbandoned() && Causes.of(thrown).noneMatch(ServerFailures::isCancellation);
+			logger.atLevel(unexpected ? Level.WARN : Level.DEBUG)
 				.setCause(Printable.thrown(thrown))
 				.log("The handler of '{}' failed after its call had ended, request id {}", Printable.text(call.route()),
 						call.requestId());
@@ -154,17 +154,10 @@ final class ServerFailures {
 	}
 
 	// Not ClosedByInterruptException: the channel stays closed for later calls
-	private static boolean isCancellation(Throwable failure) {
-		Throwable cause = failure;
-		for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
-			if (cause instanceof InterruptedException || cause instanceof CancellationException
-					|| cause.getClass() == InterruptedIOException.class
-					|| (cause instanceof RpcException known && known.status() == RpcStatus.CANCELLED)) {
-				return true;
-			}
-			cause = cause.getCause();
-		}
-		return false;
+	private static boolean isCancellation(Throwable cause) {
+		return cause instanceof InterruptedException || cause instanceof CancellationException
+				|| cause.getClass() == InterruptedIOException.class
+				|| (cause instanceof RpcException known && known.status() == RpcStatus.CANCELLED);
 	}
 
 	/**

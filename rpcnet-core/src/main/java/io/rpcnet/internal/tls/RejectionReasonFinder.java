@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.log.Causes;
+
 /**
  * Finds the reason why a peer is refused, if its certificate was valid once.
  * <p>
@@ -44,7 +46,7 @@ final class RejectionReasonFinder {
 		if (isRevoked(rejection)) {
 			return REVOKED;
 		}
-		return TlsFailures.hasCause(rejection, CertificateExpiredException.class) ? EXPIRED : NO_MORE;
+		return Causes.include(rejection, CertificateExpiredException.class) ? EXPIRED : NO_MORE;
 	}
 
 	/**
@@ -70,7 +72,7 @@ final class RejectionReasonFinder {
 
 	private static boolean isRevoked(CertificateException rejection) {
 		return rejection instanceof RevokedCertificateException
-				|| TlsFailures.hasCause(rejection, CertificateRevokedException.class);
+				|| Causes.include(rejection, CertificateRevokedException.class);
 	}
 
 	private static boolean areSignedBy(Collection<X509Certificate> authorities, X509Certificate[] chain, Date date) {

@@ -5,6 +5,7 @@ import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.util.List;
 import java.util.Locale;
 
 import javax.net.ssl.SSLException;
@@ -12,13 +13,37 @@ import javax.net.ssl.SSLException;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.PatternMatchUtils;
 import org.springframework.util.StringUtils;
+
+import io.rpcnet.internal.log.Causes;
 
 /**
  * Explains why a TLS handshake failed, if the cause is a certificate. The JDK and
  * BoringSSL report the same causes in different words.
  */
 public final class TlsFailures {
+
+	/** The messages of the JDK, which has no exception type for a wrong host name. */
+	private static final String[] WRONG_HOST_NAME = { "No subject alternative*", "No name matching*" };
+
+	/**
+	 * A peer that rejects this node's certificate sends only an alert, and both TLS
+	 * libraries report its name only in their message.
+	 */
+	private static final List<Alert> ALERTS = List.of(
+			new Alert(List.of("expired"),
+					"rejects this node's certificate, because it has expired or is not valid "
+							+ "yet: renew it, or check the clocks of both machines."),
+			new Alert(List.of("unknown_ca", "certificate_unknown", "bad_certificate"),
+					"rejects this node's certificate: it is not valid yet (check the clocks), has "
+							+ "expired, is revoked, comes from a certificate authority (CA) that the peer does "
+							+ "not trust, or has no name that the peer expects."),
+			new Alert(List.of("handshake_failure"),
+					"has no key type, cipher suite or TLS version in common with this node. BoringSSL does not "
+							+ "support Ed25519 keys: remove netty-tcnative from the node that has it, or use EC keys."),
+			new Alert(List.of("certificate_required"),
+					"requires a certificate, but this node's SSL bundle has none of a type that the peer supports."));
 
 	private TlsFailures() {
 	}
@@ -34,21 +59,22 @@ public final class TlsFailures {
 		if (unexpected != null) {
 			return unexpected;
 		}
-		RevokedCertificateException revoked = find(failure, RevokedCertificateException.class);
+		String revoked = message(failure, RevokedCertificateException.class);
 		if (revoked != null) {
-			return "is rejected: %s.".formatted(revoked.getMessage());
+			return "is rejected: %s.".formatted(revoked);
 		}
-		if (hasCause(failure, CertificateExpiredException.class)) {
+		if (Causes.include(failure, CertificateExpiredException.class)) {
 			return "has an expired certificate: renew it on that peer.";
 		}
-		if (hasCause(failure, CertificateNotYetValidException.class)) {
+		if (Causes.include(failure, CertificateNotYetValidException.class)) {
 			return "has a certificate that is not valid yet: check the clocks of both machines.";
 		}
-		if (hasCause(failure, CertPathBuilderException.class) || hasCause(failure, CertPathValidatorException.class)) {
+		if (Causes.include(failure, CertPathBuilderException.class)
+				|| Causes.include(failure, CertPathValidatorException.class)) {
 			return "has a certificate from a certificate authority (CA) that this node's SSL bundle does not trust.";
 		}
-		SSLException alert = find(failure, SSLException.class);
-		return (alert != null) ? alert(String.valueOf(alert.getMessage()).toLowerCase(Locale.ROOT)) : null;
+		String alert = message(failure, SSLException.class);
+		return (alert != null) ? alert(alert.toLowerCase(Locale.ROOT)) : null;
 	}
 
 	/**
@@ -91,53 +117,29 @@ public final class TlsFailures {
 	}
 
 	private static @Nullable String unexpected(Throwable failure) {
-		CertificateException rejection = find(failure, CertificateException.class);
-		String message = (rejection != null) ? String.valueOf(rejection.getMessage()) : "";
-		if (rejection instanceof UnexpectedPeerException) {
-			return "has an unexpected identity: %s.".formatted(message);
+		String identity = message(failure, UnexpectedPeerException.class);
+		if (identity != null) {
+			return "has an unexpected identity: %s.".formatted(identity);
 		}
-		// The JDK has no special exception for a wrong host name
-		return (message.startsWith("No subject alternative") || message.startsWith("No name matching"))
+		return PatternMatchUtils.simpleMatch(WRONG_HOST_NAME, message(failure, CertificateException.class))
 				? "has a certificate for another host name. The name is verified for a 'dns:' address, or if "
 						+ "'rpcnet.client.ssl.verify-host-names' is true."
 				: null;
 	}
 
-	static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
-		return find(failure, type) != null;
+	private static @Nullable String message(Throwable failure, Class<? extends Throwable> type) {
+		return Causes.of(failure).filter(type::isInstance).findFirst().map(Throwable::getMessage).orElse(null);
 	}
 
-	private static <T extends Throwable> @Nullable T find(Throwable failure, Class<T> type) {
-		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-			if (type.isInstance(cause)) {
-				return type.cast(cause);
-			}
-		}
-		return null;
-	}
-
-	// A peer that refuses our certificate sends nothing but an alert
 	private static @Nullable String alert(String message) {
-		if (!message.contains("alert")) {
-			return null;
-		}
-		if (message.contains("expired")) {
-			return "rejects this node's certificate, because it has expired or is not valid "
-					+ "yet: renew it, or check the clocks of both machines.";
-		}
-		if (message.contains("unknown_ca") || message.contains("certificate_unknown")
-				|| message.contains("bad_certificate")) {
-			return "rejects this node's certificate: it is not valid yet (check the clocks), has "
-					+ "expired, is revoked, comes from a certificate authority (CA) that the peer does "
-					+ "not trust, or has no name that the peer expects.";
-		}
-		if (message.contains("handshake_failure")) {
-			return "has no key type, cipher suite or TLS version in common with this node. BoringSSL does not "
-					+ "support Ed25519 keys: remove netty-tcnative from the node that has it, or use EC keys.";
-		}
-		return message.contains("certificate_required")
-				? "requires a certificate, but this node's SSL bundle has none of a type that the peer supports."
-				: null;
+		return ALERTS.stream()
+			.filter((alert) -> message.contains("alert") && alert.names().stream().anyMatch(message::contains))
+			.findFirst()
+			.map(Alert::meaning)
+			.orElse(null);
+	}
+
+	private record Alert(List<String> names, String meaning) {
 	}
 
 }

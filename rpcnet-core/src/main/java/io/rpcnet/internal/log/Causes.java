@@ -1,0 +1,27 @@
+package io.rpcnet.internal.log;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Lists the causes of an exception.
+ */
+public final class Causes {
+
+	/** Causes can form a cycle. */
+	public static final int MAX_DEPTH = 20;
+
+	private Causes() {
+	}
+
+	/** Return an exception and its causes, the outermost first. */
+	public static Stream<Throwable> of(Throwable thrown) {
+		return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_DEPTH);
+	}
+
+	/** Return whether an exception or one of its causes has a type. */
+	public static boolean include(Throwable thrown, Class<? extends Throwable> type) {
+		return of(thrown).anyMatch(type::isInstance);
+	}
+
+}
