@@ -159,8 +159,7 @@ final class LostContent {
 		for (Class<?> owner = type; !bean && owner != null
 				&& !Libraries.contain(owner); owner = owner.getSuperclass()) {
 			Arrays.stream(owner.getDeclaredFields())
-				.filter((field) -> !field.isSynthetic() && field.getAnnotations().length == 0
-						&& (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+				.filter((field) -> FieldNames.isContent(field) && field.getAnnotations().length == 0)
 				.forEach((field) -> LostProperties.warn(type, field.getName(),
 						"only the elements of a collection or map are sent",
 						"Use a record with the elements and this field"));

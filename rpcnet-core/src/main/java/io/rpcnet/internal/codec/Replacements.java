@@ -9,18 +9,17 @@ import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.Supertypes;
 
 /**
  * Suggests what to use instead of a type that Jackson cannot read or write.
  */
 final class Replacements {
 
-	private static final String IN_ITS_PLACE = "Use %s instead";
-
 	// By name, as most applications do not have these classes. Subtypes count, too
 	private static final Map<String, String> KNOWN = Map.of("org.springframework.util.MultiValueMap",
-			"a Map whose values are lists", "org.springframework.http.HttpHeaders", "a Map whose values are lists",
-			"kotlin.time.Duration", "java.time.Duration");
+			"Use a Map whose values are lists instead", "org.springframework.http.HttpHeaders",
+			"Use a Map whose values are lists instead", "kotlin.time.Duration", "Use java.time.Duration instead");
 
 	private static final boolean KOTLIN_MODULE_PRESENT = ClassUtils
 		.isPresent("tools.jackson.module.kotlin.KotlinModule", Replacements.class.getClassLoader());
@@ -33,17 +32,12 @@ final class Replacements {
 	 * sent, or null for any other type.
 	 */
 	static @Nullable String known(Class<?> type) {
-		return KNOWN.entrySet()
-			.stream()
-			.filter((entry) -> isSubtype(type, entry.getKey()))
+		return Supertypes.all(type)
+			.map(Class::getName)
+			.filter(KNOWN::containsKey)
 			.findFirst()
-			.map((entry) -> IN_ITS_PLACE.formatted(entry.getValue()))
+			.map(KNOWN::get)
 			.orElse(null);
-	}
-
-	private static boolean isSubtype(@Nullable Class<?> type, String name) {
-		return type != null && (type.getName().equals(name) || isSubtype(type.getSuperclass(), name)
-				|| Arrays.stream(type.getInterfaces()).anyMatch((each) -> isSubtype(each, name)));
 	}
 
 	/**
@@ -68,7 +62,7 @@ final class Replacements {
 	 */
 	static String ofClass(Class<?> type, String own) {
 		boolean library = Libraries.contain(type) || Contract.isOfFramework(type);
-		return library ? IN_ITS_PLACE.formatted("a record or a simple value") : own;
+		return library ? "Use a record or a simple value instead" : own;
 	}
 
 	private static boolean hasUnnamedParameters(Class<?> type) {

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -27,6 +26,7 @@ import tools.jackson.databind.deser.std.StdConvertingDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
 
+import io.rpcnet.internal.codec.jackson.FieldNames;
 import io.rpcnet.internal.codec.jackson.LegacyTime;
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.OrderedCollections;
@@ -73,8 +73,7 @@ final class UnusableTypes {
 
 	private static boolean holdsValues(Class<?> type) {
 		List<Field> values = new ArrayList<>();
-		ReflectionUtils.doWithFields(type, values::add, (field) -> !field.isSynthetic()
-				&& (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0);
+		ReflectionUtils.doWithFields(type, values::add, FieldNames::isContent);
 		// An annotation may ignore the field
 		return !values.isEmpty() && values.stream().allMatch((field) -> field.getAnnotations().length == 0);
 	}

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.contract;
 
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Method;
 import java.util.stream.Stream;
 
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -15,63 +14,54 @@ import io.rpcnet.RpcNonBlocking;
 /**
  * The declarations that contradict {@link RpcNonBlocking}. Refers to annotations by name,
  * because an application may not have them on the classpath.
+ *
+ * @param method a method that is declared not to block
+ * @param service the class of its service
+ * @param place the class or method that has the annotation
  */
-final class BlockingDeclarations {
+record BlockingDeclarations(ContractMethod method, Class<?> service, String place) {
 
 	private static final String RESILIENCE = "org.springframework.resilience.annotation.";
 
 	private static final String DATABASE = "may wait for the database";
 
-	private BlockingDeclarations() {
-	}
-
 	/**
-	 * Check a method that is declared not to block.
-	 * @param handler the method of the service's class
-	 * @param place the class or method that has the annotation
-	 * @throws FailureAnalyzedException if another declaration makes the method block
+	 * Check the method.
+	 * @throws FailureAnalyzedException if another declaration makes it block
 	 */
-	static void requireNone(ContractMethod method, Method handler, Class<?> service, String place) {
-		Check check = new Check(method, handler, service, place);
-		check.reject("org.springframework.transaction.annotation.Transactional", DATABASE);
-		check.reject("jakarta.transaction.Transactional", DATABASE);
-		check.reject(RESILIENCE + "Retryable", "sleeps between attempts");
-		if (check.find(RESILIENCE + "ConcurrencyLimit")
-			.getValue("policy")
-			.filter((policy) -> policy.toString().equals("REJECT"))
-			.isEmpty()) {
-			check.reject(RESILIENCE + "ConcurrencyLimit", "waits for a permit");
+	void requireNone() {
+		reject("org.springframework.transaction.annotation.Transactional", DATABASE);
+		reject("jakarta.transaction.Transactional", DATABASE);
+		reject(RESILIENCE + "Retryable", "sleeps between attempts");
+		if (!"REJECT".equals(find(RESILIENCE + "ConcurrencyLimit").getValue("policy").orElse("").toString())) {
+			reject(RESILIENCE + "ConcurrencyLimit", "waits for a permit");
 		}
-		if (method.stream() != null && method.result().style() == ResultStyle.PLAIN) {
-			throw check.failure("it must wait for the items of its stream parameter before it returns");
+		if (this.method.stream() != null && this.method.result().style() == ResultStyle.PLAIN) {
+			throw failure("it must wait for the items of its stream parameter before it returns");
 		}
 	}
 
-	private record Check(ContractMethod method, Method handler, Class<?> service, String place) {
+	private MergedAnnotation<?> find(String annotation) {
+		return Stream.of(this.method.handler(this.service), this.method.javaMethod(), this.service)
+			.map((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).get(annotation))
+			.filter(MergedAnnotation::isPresent)
+			.findFirst()
+			.orElse(MergedAnnotation.missing());
+	}
 
-		private MergedAnnotation<?> find(String annotation) {
-			return Stream.of(this.handler, this.method.javaMethod(), this.service)
-				.map((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).get(annotation))
-				.filter(MergedAnnotation::isPresent)
-				.findFirst()
-				.orElse(MergedAnnotation.missing());
+	private void reject(String annotation, String effect) {
+		if (find(annotation).getSource() instanceof AnnotatedElement source) {
+			throw failure("@%s on %s %s".formatted(ClassUtils.getShortName(annotation),
+					NonBlockingMethods.describe(source), effect));
 		}
+	}
 
-		private void reject(String annotation, String effect) {
-			if (find(annotation).getSource() instanceof AnnotatedElement source) {
-				throw failure("@%s on %s %s".formatted(ClassUtils.getShortName(annotation),
-						NonBlockingMethods.describe(source), effect));
-			}
-		}
-
-		private FailureAnalyzedException failure(String reason) {
-			return new FailureAnalyzedException(
-					"'%s' would block an event loop: @RpcNonBlocking on %s applies to it, but %s."
-						.formatted(this.method.route(), this.place, reason),
-					"Remove @RpcNonBlocking, so that the method runs on a handler thread. If other methods "
-							+ "of the service never block, annotate only those.");
-		}
-
+	private FailureAnalyzedException failure(String reason) {
+		return new FailureAnalyzedException(
+				"'%s' would block an event loop: @RpcNonBlocking on %s applies to it, but %s."
+					.formatted(this.method.route(), this.place, reason),
+				"Remove @RpcNonBlocking, so that the method runs on a handler thread. If other methods "
+						+ "of the service never block, annotate only those.");
 	}
 
 }

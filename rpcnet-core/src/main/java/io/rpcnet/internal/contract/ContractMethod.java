@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
 
 /**
@@ -43,6 +44,14 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 */
 	public String name() {
 		return this.route.substring(this.route.lastIndexOf('.') + 1);
+	}
+
+	/**
+	 * Return the method of a service that implements this one.
+	 * @param service the class of the service, not of a proxy
+	 */
+	public Method handler(Class<?> service) {
+		return AopUtils.getMostSpecificMethod(this.javaMethod, service);
 	}
 
 	/**

@@ -62,7 +62,7 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 		});
 		return errors.values()
 			.stream()
-			.sorted(Comparator.comparingLong((error) -> -hierarchy(error.exception()).count()))
+			.sorted(Comparator.comparingLong((error) -> -Supertypes.classes(error.exception()).count()))
 			.toList();
 	}
 
@@ -132,11 +132,10 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 	 * null.
 	 */
 	public static @Nullable Class<?> annotatedClass(Class<?> exception) {
-		return hierarchy(exception).filter((type) -> type.isAnnotationPresent(RpcError.class)).findFirst().orElse(null);
-	}
-
-	private static Stream<Class<?>> hierarchy(Class<?> type) {
-		return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass);
+		return Supertypes.classes(exception)
+			.filter((type) -> type.isAnnotationPresent(RpcError.class))
+			.findFirst()
+			.orElse(null);
 	}
 
 	/**

@@ -2,7 +2,6 @@ package io.rpcnet.internal.contract;
 
 import com.fasterxml.jackson.annotation.JsonView;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedMethod;
 
 /**
@@ -13,7 +12,7 @@ import org.springframework.core.annotation.AnnotatedMethod;
 public record JsonViews(AnnotatedMethod handler) {
 
 	public JsonViews(ContractMethod method, Class<?> service) {
-		this(new AnnotatedMethod(AopUtils.getMostSpecificMethod(method.javaMethod(), service)));
+		this(new AnnotatedMethod(method.handler(service)));
 	}
 
 	/** Return the view of the result, or null. */

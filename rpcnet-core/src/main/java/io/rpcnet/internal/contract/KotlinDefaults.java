@@ -3,7 +3,6 @@ package io.rpcnet.internal.contract;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,18 +34,13 @@ public final class KotlinDefaults {
 			return null;
 		}
 		// A function inherits the default values of the one that it overrides
-		return hierarchy(function.getDeclaringClass()).filter(KotlinDetector::isKotlinType)
+		return Supertypes.all(function.getDeclaringClass())
+			.filter(KotlinDetector::isKotlinType)
 			.flatMap((type) -> Stream.concat(Stream.of(type), defaultImplementations(type)))
 			.flatMap((type) -> Arrays.stream(type.getDeclaredMethods()))
 			.filter((candidate) -> isGeneratedFor(candidate, function))
 			.findFirst()
 			.orElse(null);
-	}
-
-	private static Stream<Class<?>> hierarchy(Class<?> type) {
-		Stream<Class<?>> supertypes = Stream.concat(Stream.of(type.getSuperclass()).filter(Objects::nonNull),
-				Arrays.stream(type.getInterfaces()));
-		return Stream.concat(Stream.of(type), supertypes.flatMap(KotlinDefaults::hierarchy));
 	}
 
 	// Where the method of an interface is, depending on the compiler's -jvm-default

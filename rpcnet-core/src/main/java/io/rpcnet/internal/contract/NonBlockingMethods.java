@@ -4,10 +4,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,14 +27,11 @@ public final class NonBlockingMethods {
 
 	private final Class<?> service;
 
-	/** The method of the service's class for each exported method. */
-	private final Map<ContractMethod, Method> handlers = new LinkedHashMap<>();
+	private final List<ContractMethod> methods;
 
 	private NonBlockingMethods(Class<?> service, List<Contract> contracts) {
 		this.service = service;
-		contracts.forEach((contract) -> contract.methods()
-			.forEach((method) -> this.handlers.put(method,
-					AopUtils.getMostSpecificMethod(method.javaMethod(), service))));
+		this.methods = contracts.stream().flatMap((contract) -> contract.methods().stream()).toList();
 	}
 
 	/**
@@ -78,7 +72,7 @@ public final class NonBlockingMethods {
 	 * for {@code @Bean} methods, whose annotation belongs to the bean that they create.
 	 */
 	public static Stream<AnnotatedElement> annotatedIn(Class<?> type) {
-		return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+		return Supertypes.classes(type)
 			.filter((each) -> !Contract.isOfFramework(each))
 			.flatMap((each) -> Stream.<AnnotatedElement>concat(Stream.of(each),
 					Arrays.stream(ReflectionUtils.getDeclaredMethods(each))
@@ -98,7 +92,7 @@ public final class NonBlockingMethods {
 	}
 
 	private List<ContractMethod> affectedBy(AnnotatedElement place, boolean isFactory) {
-		List<ContractMethod> exported = isFactory ? List.copyOf(this.handlers.keySet()) : exportedOf(place);
+		List<ContractMethod> exported = isFactory ? this.methods : exportedOf(place);
 		if (exported.isEmpty()) {
 			throw new FailureAnalyzedException(
 					"@RpcNonBlocking on %s has no effect, because it applies to no exported method of %s."
@@ -115,10 +109,9 @@ public final class NonBlockingMethods {
 					"Remove the annotation.");
 		}
 		List<ContractMethod> affected = plain.stream()
-			.filter((method) -> isFactory || isImplementedBy(place, handler(method)))
+			.filter((method) -> isFactory || isImplementedBy(place, method.handler(this.service)))
 			.toList();
-		affected.forEach(
-				(method) -> BlockingDeclarations.requireNone(method, handler(method), this.service, describe(place)));
+		affected.forEach((method) -> new BlockingDeclarations(method, this.service, describe(place)).requireNone());
 		return affected;
 	}
 
@@ -130,16 +123,12 @@ public final class NonBlockingMethods {
 			.filter((method) -> !Modifier.isAbstract(method.getModifiers()))
 			.map((method) -> AopUtils.getMostSpecificMethod(method, this.service))
 			.collect(Collectors.toSet());
-		return this.handlers.keySet().stream().filter((method) -> implemented.contains(handler(method))).toList();
+		return this.methods.stream().filter((method) -> implemented.contains(method.handler(this.service))).toList();
 	}
 
 	private static boolean isImplementedBy(AnnotatedElement place, Method handler) {
 		return (place instanceof Class<?> type) ? handler.getDeclaringClass().isAssignableFrom(type)
 				: place.equals(handler);
-	}
-
-	private Method handler(ContractMethod method) {
-		return Objects.requireNonNull(this.handlers.get(method));
 	}
 
 }

@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -38,7 +37,7 @@ public record ValidatedMethod(Method handler, Class<?>[] groups, Class<?> @Nulla
 		if (!VALIDATION_PRESENT || (ofService == null && !isEnabled(beans))) {
 			return null;
 		}
-		AnnotatedMethod handler = new AnnotatedMethod(AopUtils.getMostSpecificMethod(method.javaMethod(), service));
+		AnnotatedMethod handler = new AnnotatedMethod(method.handler(service));
 		Validated ofMethod = handler.getMethodAnnotation(Validated.class);
 		Validated nearest = (ofMethod != null) ? ofMethod : ofService;
 		Class<?>[] groups = (nearest != null) ? nearest.value() : new Class<?>[0];

@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -39,7 +38,7 @@ public final class ControllerFeatures {
 
 	/** Check the parameters of a method, in the contract and in the service's class. */
 	public static void check(ContractMethod method, Class<?> service) {
-		AnnotatedMethod handler = new AnnotatedMethod(AopUtils.getMostSpecificMethod(method.javaMethod(), service));
+		AnnotatedMethod handler = new AnnotatedMethod(method.handler(service));
 		for (ContractMethod.Parameter value : method.values()) {
 			MethodParameter parameter = handler.getMethodParameters()[value.position()];
 			warn("the parameter '%s' of '%s'".formatted(parameter.getParameter().getName(), method.route()),

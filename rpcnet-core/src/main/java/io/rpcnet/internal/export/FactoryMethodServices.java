@@ -89,7 +89,7 @@ public final class FactoryMethodServices {
 		}
 	}
 
-	private static boolean isService(Class<?> type) {
+	static boolean isService(Class<?> type) {
 		return AnnotatedElementUtils.hasAnnotation(type, RpcService.class);
 	}
 

@@ -10,9 +10,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 
-import io.rpcnet.RpcService;
 import io.rpcnet.internal.contract.Contract;
 
 /**
@@ -35,7 +33,8 @@ public record HiddenServices(ConfigurableListableBeanFactory beans, BooleanSuppl
 			BeanDefinition definition = this.beans.getBeanDefinition(name);
 			boolean hasFactory = definition.getFactoryMethodName() != null;
 			Object bean = ((hasFactory || !serving) && !isOfSpring(definition)) ? this.beans.getSingleton(name) : null;
-			if (bean != null && isService(bean) && !this.exported.test(bean)) {
+			if (bean != null && FactoryMethodServices.isService(AopUtils.getTargetClass(bean))
+					&& !this.exported.test(bean)) {
 				warn(name, AopUtils.getTargetClass(bean), definition.getFactoryMethodName());
 			}
 		}
@@ -57,10 +56,6 @@ public record HiddenServices(ConfigurableListableBeanFactory beans, BooleanSuppl
 		String source = (definition.getFactoryMethodName() != null) ? definition.getFactoryBeanName()
 				: definition.getBeanClassName();
 		return source != null && Contract.isOfFramework(source);
-	}
-
-	private static boolean isService(Object bean) {
-		return AnnotatedElementUtils.hasAnnotation(AopUtils.getTargetClass(bean), RpcService.class);
 	}
 
 }

@@ -3,7 +3,6 @@ package io.rpcnet.internal.export;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.aot.BeanRegistrationAotContribution;
@@ -41,8 +40,7 @@ final class RpcServiceAotProcessor implements BeanRegistrationAotProcessor {
 			ContractHints.register(contract, hints.reflection());
 			ContractHints.registerSpringData(contract, hints);
 			contract.methods()
-				.forEach((method) -> hints.reflection()
-					.registerMethod(AopUtils.getMostSpecificMethod(method.javaMethod(), type), ExecutableMode.INVOKE));
+				.forEach((method) -> hints.reflection().registerMethod(method.handler(type), ExecutableMode.INVOKE));
 		}
 	}
 

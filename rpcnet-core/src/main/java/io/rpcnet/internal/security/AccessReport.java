@@ -54,7 +54,8 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		if (!this.settings.enforce()) {
 			logger.warn("Access rules are not enforced, because 'rpcnet.security.enforce' is false");
 		}
-		if (closed == 0 && this.settings.defaultRule() == null && !isCheckedBySpring(services)) {
+		if (closed == 0 && this.settings.defaultRule() == null
+				&& MethodSecurity.checked(services).findAny().isEmpty()) {
 			warnOfNoRule(tokens);
 		}
 		warnOfSharedNames();
@@ -84,14 +85,6 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		int names = this.settings.identities().size();
 		ways.add("certificates" + ((names > 0) ? " (%d in 'rpcnet.security.identities')".formatted(names) : ""));
 		return String.join(" and ", ways);
-	}
-
-	private static boolean isCheckedBySpring(List<ExportedContract> services) {
-		return services.stream()
-			.anyMatch((service) -> service.contract()
-				.methods()
-				.stream()
-				.anyMatch((method) -> MethodSecurity.isChecked(method, service.service())));
 	}
 
 	// Development mode accepts tokens without being asked to, so they show no intention

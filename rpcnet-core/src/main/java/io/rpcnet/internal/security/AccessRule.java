@@ -1,10 +1,8 @@
 package io.rpcnet.internal.security;
 
-import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -13,7 +11,6 @@ import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.security.DefaultRule;
 
 /**
@@ -99,15 +96,11 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 		}
 		return isMetBy(caller) ? null
 				: new RpcException(RpcStatus.PERMISSION_DENIED, "'%s' requires %s, which %s does not have."
-					.formatted(route, String.join(" and ", missing(caller)), nameOf(caller, caller.principal())));
+					.formatted(route, String.join(" and ", missing(caller)), nameOf(caller)));
 	}
 
-	// The application's own converter of tokens may take the token for the name
-	private static String nameOf(Caller caller, Principal principal) {
-		String name = Objects.requireNonNullElse(principal.getName(), "");
-		BearerToken token = caller.token();
-		boolean secret = token != null && name.contains(token.reveal());
-		return (secret || name.isEmpty()) ? "the caller" : "'" + Printable.text(name) + "'";
+	private static String nameOf(Caller caller) {
+		return caller.name().isEmpty() ? "the caller" : "'" + Printable.text(caller.name()) + "'";
 	}
 
 	private boolean isMetBy(Caller caller) {

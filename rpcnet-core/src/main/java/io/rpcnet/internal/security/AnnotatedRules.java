@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotation;
@@ -22,6 +21,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Supertypes;
 
 /**
  * Finds the {@link RequiresPermission} annotations that apply to the methods of one
@@ -41,22 +41,12 @@ final class AnnotatedRules {
 	AnnotatedRules(ExportedContract exported) {
 		this.exported = exported;
 		Class<?> type = exported.contract().type();
-		this.contract = type.isInterface() ? hierarchy(type).toList() : List.of(type);
+		this.contract = type.isInterface() ? Supertypes.all(type).toList() : List.of(type);
 		this.others = type.isInterface() ? exported.siblings()
 			.stream()
-			.flatMap(AnnotatedRules::hierarchy)
+			.flatMap(Supertypes::all)
 			.filter((other) -> !this.contract.contains(other))
 			.collect(Collectors.toSet()) : Set.of();
-	}
-
-	// Returns a type with its supertypes, in the order in which Spring searches them for
-	// annotations
-	private static Stream<Class<?>> hierarchy(@Nullable Class<?> type) {
-		return (type == null || type == Object.class) ? Stream.empty() : Stream
-			.of(Stream.<Class<?>>of(type), Arrays.stream(type.getInterfaces()).flatMap(AnnotatedRules::hierarchy),
-					hierarchy(type.getSuperclass()))
-			.flatMap((part) -> part)
-			.distinct();
 	}
 
 	/**
@@ -65,9 +55,8 @@ final class AnnotatedRules {
 	 * @return the nearest rule, or null when there is none
 	 */
 	@Nullable AccessRule ofMethod(ContractMethod method) {
-		Class<?> implementing = AopUtils.getMostSpecificMethod(method.javaMethod(), this.exported.service())
-			.getDeclaringClass();
-		return Stream.concat(hierarchy(implementing), hierarchy(this.exported.service()))
+		Class<?> implementing = method.handler(this.exported.service()).getDeclaringClass();
+		return Stream.concat(Supertypes.all(implementing), Supertypes.all(this.exported.service()))
 			.filter((type) -> !this.others.contains(type))
 			.map((type) -> declared(method.javaMethod(), type))
 			.filter(Objects::nonNull)
@@ -110,9 +99,7 @@ final class AnnotatedRules {
 	 */
 	@Nullable AccessRule ofTypes() {
 		List<Place> places = new ArrayList<>();
-		for (Class<?> type = this.exported.service(); type != null; type = type.getSuperclass()) {
-			Place.add(type, type.getName(), places);
-		}
+		Supertypes.classes(this.exported.service()).forEach((type) -> Place.add(type, type.getName(), places));
 		this.contract.forEach((type) -> Place.add(type, type.getName(), places));
 		List<Place> ambiguous = new ArrayList<>();
 		Method factory = this.exported.factory();
@@ -121,7 +108,7 @@ final class AnnotatedRules {
 					"the @Bean method %s.%s".formatted(factory.getDeclaringClass().getName(), factory.getName()),
 					ambiguous);
 		}
-		hierarchy(this.exported.service())
+		Supertypes.all(this.exported.service())
 			.filter((type) -> type.isInterface() && !this.others.contains(type) && !this.contract.contains(type))
 			.forEach((type) -> Place.add(type, type.getName(), ambiguous));
 		places.addAll(ambiguous);

@@ -1,5 +1,8 @@
 package io.rpcnet.internal.security;
 
+import java.security.Principal;
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.CallIdentity;
@@ -20,6 +23,18 @@ public interface Caller extends CallIdentity {
 	 * @return whether its token or certificate grants the permission
 	 */
 	boolean has(String permission);
+
+	/**
+	 * Return the name of the caller, for messages and vouchers.
+	 * @return the name; empty if there is none, or if it would reveal the token
+	 */
+	default String name() {
+		Principal principal = principal();
+		String name = (principal != null) ? Objects.requireNonNullElse(principal.getName(), "") : "";
+		BearerToken token = token();
+		// The application's own converter of tokens may take the token for the name
+		return (token != null && name.contains(token.reveal())) ? "" : name;
+	}
 
 	/**
 	 * Return the token that the caller has sent.

@@ -1,10 +1,8 @@
 package io.rpcnet.internal.security;
 
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 
@@ -35,23 +33,21 @@ final class MethodSecurity {
 	 */
 	static List<String> findUncallable(List<ExportedContract> exported, ListableBeanFactory beans) {
 		return REACTIVE.stream().noneMatch(beans::containsBean) ? List.of()
-				: exported.stream()
-					.flatMap((service) -> service.contract()
-						.methods()
-						.stream()
-						.filter((method) -> !method.result().style().isReactive())
-						.filter((method) -> isChecked(method, service.service())))
+				: checked(exported).filter((method) -> !method.result().style().isReactive())
 					.map(ContractMethod::route)
 					.sorted()
 					.toList();
 	}
 
-	/**
-	 * Return whether a method or the class of its service has a security expression.
-	 */
-	static boolean isChecked(ContractMethod method, Class<?> service) {
-		Method implementing = AopUtils.getMostSpecificMethod(method.javaMethod(), service);
-		return Stream.of(implementing, implementing.getDeclaringClass(), service)
+	/** Return the methods to which a security expression applies. */
+	static Stream<ContractMethod> checked(List<ExportedContract> exported) {
+		return exported.stream()
+			.flatMap(
+					(each) -> each.contract().methods().stream().filter((method) -> isChecked(method, each.service())));
+	}
+
+	private static boolean isChecked(ContractMethod method, Class<?> service) {
+		return Stream.of(method.handler(service), method.handler(service).getDeclaringClass(), service)
 			.map((element) -> MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
 			.anyMatch((found) -> ANNOTATIONS.stream().anyMatch(found::isPresent));
 	}

@@ -47,14 +47,12 @@ record VerifiedCaller(Authentication principal, Set<String> permissions, @Nullab
 		if (this.token == null) {
 			return null;
 		}
-		// The application's own converter of tokens may take the token for the name
-		String name = Objects.requireNonNullElse(this.principal.getName(), "");
 		Set<String> authorities = this.principal.getAuthorities()
 			.stream()
 			.map(GrantedAuthority::getAuthority)
 			.filter(Objects::nonNull)
 			.collect(Collectors.toSet());
-		return new Voucher(name.contains(this.token.reveal()) ? "" : name, List.copyOf(authorities),
+		return new Voucher(name(), List.copyOf(authorities),
 				this.permissions.stream().filter((permission) -> !authorities.contains(permission)).toList(), null)
 			.encode();
 	}

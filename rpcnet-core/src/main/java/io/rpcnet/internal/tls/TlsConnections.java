@@ -2,7 +2,6 @@ package io.rpcnet.internal.tls;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -74,7 +73,7 @@ final class TlsConnections {
 	}
 
 	private void record(Channel channel, X509Certificate[] chain, CertificateException rejection) {
-		String reason = RejectionReasonFinder.of(chain, rejection, authorities(this.trust.get()),
+		String reason = RejectionReasonFinder.of(chain, rejection, TlsMaterial.authorities(this.trust.get()),
 				this.formerAuthorities);
 		if (reason != null) {
 			this.record.add(chain[0], channel.remoteAddress(), reason);
@@ -85,18 +84,13 @@ final class TlsConnections {
 	 * Remember the authorities that were trusted until now and are not any more.
 	 */
 	void rememberAuthorities(X509TrustManager before) {
-		Set<X509Certificate> current = authorities(this.trust.get());
-		this.formerAuthorities = Stream.concat(authorities(before).stream(), this.formerAuthorities.stream())
+		Set<X509Certificate> current = TlsMaterial.authorities(this.trust.get());
+		this.formerAuthorities = Stream
+			.concat(TlsMaterial.authorities(before).stream(), this.formerAuthorities.stream())
 			.filter((authority) -> !current.contains(authority))
 			.distinct()
 			.limit(MOST_FORMER)
 			.collect(Collectors.toUnmodifiableSet());
-	}
-
-	// Trust managers of applications often return null, against their contract
-	private static Set<X509Certificate> authorities(X509TrustManager manager) {
-		X509Certificate[] issuers = manager.getAcceptedIssuers();
-		return (issuers != null) ? Set.copyOf(Arrays.asList(issuers)) : Set.of();
 	}
 
 	private void open(SslHandler handler, boolean checked, int before) {

@@ -92,7 +92,7 @@ record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager tr
 	 * Return whether both have the same certificates and trust the same authorities.
 	 */
 	boolean holdsTheSameAs(TlsMaterial other) {
-		return this.chains.equals(other.chains) && authorities().equals(other.authorities());
+		return this.chains.equals(other.chains) && authorities(this.trust).equals(authorities(other.trust));
 	}
 
 	/**
@@ -100,17 +100,14 @@ record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager tr
 	 * an Edwards curve, such as Ed25519.
 	 */
 	boolean hasEdwardsKey() {
-		return Stream.concat(this.chains.stream().flatMap((chain) -> chain.certificates().stream()), issuers())
-			.anyMatch((certificate) -> certificate.getPublicKey() instanceof EdECKey);
-	}
-
-	private Set<X509Certificate> authorities() {
-		return issuers().collect(Collectors.toSet());
+		Stream<X509Certificate> own = this.chains.stream().flatMap((chain) -> chain.certificates().stream());
+		return Stream.concat(own, authorities(this.trust).stream())
+			.anyMatch((each) -> each.getPublicKey() instanceof EdECKey);
 	}
 
 	// Trust managers of applications often return null, against their contract
-	private Stream<X509Certificate> issuers() {
-		return Stream.ofNullable(this.trust.getAcceptedIssuers()).flatMap(Arrays::stream);
+	static Set<X509Certificate> authorities(X509TrustManager trust) {
+		return Stream.ofNullable(trust.getAcceptedIssuers()).flatMap(Arrays::stream).collect(Collectors.toSet());
 	}
 
 }

@@ -67,7 +67,12 @@ public final class FieldNames extends DefaultAccessorNamingStrategy.Provider {
 	 */
 	static @Nullable Field find(Class<?> type, String name) {
 		Field field = ReflectionUtils.findField(type, name);
-		return (field != null && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) ? field : null;
+		return (field != null && isContent(field)) ? field : null;
+	}
+
+	/** Return whether a field belongs to the content of an object. */
+	public static boolean isContent(Field field) {
+		return !field.isSynthetic() && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0;
 	}
 
 	/**

@@ -2,11 +2,12 @@ package io.rpcnet.internal.codec.jackson;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 import org.springframework.data.web.PageableHandlerMethodArgumentResolver;
 import org.springframework.data.web.config.PageableHandlerMethodArgumentResolverCustomizer;
 import org.springframework.util.ClassUtils;
+
+import io.rpcnet.internal.settings.PropertyChecks;
 
 /**
  * The sizes of the pages that handlers are asked for, by default those of controllers.
@@ -20,10 +21,6 @@ public record PageSizes(int standard, int max) {
 	static final PageSizes DEFAULT = new PageSizes(20, 2000);
 
 	public static PageSizes of(@Nullable Integer ownMax, BeanFactory beans) {
-		if (ownMax != null && ownMax < 1) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.serialization.max-page-size", ownMax,
-					"It must be at least 1.");
-		}
 		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique();
 		PageSizes sizes = (environment != null)
 				? new PageSizes(
@@ -36,7 +33,7 @@ public record PageSizes(int standard, int max) {
 						PageSizes.class.getClassLoader())) {
 			sizes = new Resolver().customize(sizes, beans);
 		}
-		int max = (ownMax != null) ? ownMax : sizes.max;
+		int max = (ownMax != null) ? PropertyChecks.positive(ownMax, "rpcnet.serialization.max-page-size") : sizes.max;
 		return new PageSizes(Math.min(sizes.standard, max), max);
 	}
 

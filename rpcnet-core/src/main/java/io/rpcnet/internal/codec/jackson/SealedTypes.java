@@ -3,7 +3,6 @@ package io.rpcnet.internal.codec.jackson;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -27,8 +26,6 @@ public final class SealedTypes {
 
 	public static final String PROPERTY = "@type";
 
-	private static final List<String> JDK = List.of("java.", "javax.", "jdk.");
-
 	private SealedTypes() {
 	}
 
@@ -38,7 +35,7 @@ public final class SealedTypes {
 	 */
 	public static boolean isNamed(Class<?> type) {
 		// An enum is sealed if its constants have bodies
-		return type.isSealed() && !type.isEnum() && JDK.stream().noneMatch(type.getName()::startsWith)
+		return type.isSealed() && !type.isEnum() && !Libraries.contain(type)
 				&& !type.isAnnotationPresent(JsonSerialize.class) && !type.isAnnotationPresent(JsonDeserialize.class)
 				&& !hasJsonValue(type);
 	}

@@ -13,7 +13,6 @@ import jakarta.validation.ElementKind;
 import jakarta.validation.Path;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.util.ClassUtils;
 import org.springframework.validation.method.MethodValidationResult;
 import org.springframework.validation.method.ParameterErrors;
 import org.springframework.validation.method.ParameterValidationResult;
@@ -23,6 +22,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.ValidationFailure;
 import io.rpcnet.ValidationFailure.Violation;
 import io.rpcnet.internal.codec.DetailsCodec;
+import io.rpcnet.internal.contract.ValidatedMethod;
 
 /**
  * Tells a caller which of its arguments violate a constraint of the called method.
@@ -30,9 +30,6 @@ import io.rpcnet.internal.codec.DetailsCodec;
  * fault.
  */
 public final class InvalidArguments {
-
-	private static final boolean constraintsPresent = ClassUtils
-		.isPresent("jakarta.validation.ConstraintViolationException", InvalidArguments.class.getClassLoader());
 
 	private static final int MOST = 10;
 
@@ -53,7 +50,7 @@ public final class InvalidArguments {
 					? result.getParameterValidationResults().stream().flatMap(InvalidArguments::describe).toList()
 					: broken;
 		}
-		else if (constraintsPresent) {
+		else if (ValidatedMethod.VALIDATION_PRESENT) {
 			broken = Constraints.describe(failure, called);
 		}
 		List<Violation> sorted = broken.stream()

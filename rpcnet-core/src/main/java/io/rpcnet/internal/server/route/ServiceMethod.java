@@ -88,7 +88,7 @@ public final class ServiceMethod {
 		// Only methods that use the pool get a place in its queue
 		this.executor = this.mayBlock ? HandlerExecutor.of(handlers, method.service())
 				: (handler, call, lent) -> handlers.schedule(handler);
-		this.async = method.result().style() == ResultStyle.FUTURE && isAsync(method.javaMethod(), service);
+		this.async = method.result().style() == ResultStyle.FUTURE && isAsync(method, AopUtils.getTargetClass(service));
 		this.monitor = monitor.monitor(Side.SERVER, method);
 		this.contract = method.service();
 		this.name = method.name();
@@ -112,10 +112,9 @@ public final class ServiceMethod {
 		}
 	}
 
-	private static boolean isAsync(Method method, Object service) {
-		Class<?> type = AopUtils.getTargetClass(service);
-		return AnnotatedElementUtils.hasAnnotation(AopUtils.getMostSpecificMethod(method, type), Async.class)
-				|| AnnotatedElementUtils.hasAnnotation(type, Async.class);
+	private static boolean isAsync(ContractMethod method, Class<?> service) {
+		return AnnotatedElementUtils.hasAnnotation(method.handler(service), Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(service, Async.class);
 	}
 
 	public ContractMethod contractMethod() {
