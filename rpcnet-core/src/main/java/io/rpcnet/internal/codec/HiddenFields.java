@@ -206,7 +206,7 @@ final class HiddenFields {
 
 			@Override
 			public JsonObjectFormatVisitor expectObjectFormat(JavaType ignored) {
-				return new Collector(getContext(), found);
+				return collector(getContext(), found);
 			}
 
 		};
@@ -216,32 +216,26 @@ final class HiddenFields {
 		return found;
 	}
 
-	private record Payload(String route, Type type, @Nullable Class<?> view, boolean input) {
+	private static JsonObjectFormatVisitor collector(SerializationContext context, Map<String, BeanProperty> found) {
+		return new JsonObjectFormatVisitor.Base(context) {
+
+			@Override
+			public void property(BeanProperty property) {
+				optionalProperty(property);
+			}
+
+			// The mappers may differ in their naming strategy, and in using a field or
+			// its getter
+			@Override
+			public void optionalProperty(BeanProperty property) {
+				String member = property.getMember().getName();
+				found.put(member.replaceFirst("^(get|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT), property);
+			}
+
+		};
 	}
 
-	private static final class Collector extends JsonObjectFormatVisitor.Base {
-
-		private final Map<String, BeanProperty> found;
-
-		private Collector(SerializationContext context, Map<String, BeanProperty> found) {
-			super(context);
-			this.found = found;
-		}
-
-		@Override
-		public void property(BeanProperty property) {
-			optionalProperty(property);
-		}
-
-		// The mappers may differ in their naming strategy, and in using a field or its
-		// getter
-		@Override
-		public void optionalProperty(BeanProperty property) {
-			this.found.put(
-					property.getMember().getName().replaceFirst("^(get|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT),
-					property);
-		}
-
+	private record Payload(String route, Type type, @Nullable Class<?> view, boolean input) {
 	}
 
 }

@@ -57,7 +57,7 @@ public final class MethodCodec {
 	private static ValueCodec result(Type type, PayloadCodec codec) {
 		ValueCodec values = value(type, codec);
 		// An application's format may decode empty payloads despite readsEmpty()
-		return (codec instanceof DefaultFormat) ? ResultCodec.of(values) : values;
+		return (codec instanceof DefaultFormat && !values.readsEmpty()) ? new ResultCodec(values) : values;
 	}
 
 	private static ValueCodec value(Type type, PayloadCodec codec) {

@@ -13,13 +13,6 @@ import io.rpcnet.codec.ValueCodec;
  */
 record ResultCodec(ValueCodec values) implements ValueCodec {
 
-	/**
-	 * Wrap the codec of a result, unless it decodes empty payloads itself.
-	 */
-	static ValueCodec of(ValueCodec values) {
-		return values.readsEmpty() ? values : new ResultCodec(values);
-	}
-
 	@Override
 	public ByteBuf encode(@Nullable Object value) {
 		return this.values.encode(value);

@@ -2,9 +2,7 @@ package io.rpcnet.internal.export;
 
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -14,7 +12,6 @@ import org.springframework.aop.support.AopUtils;
 import io.rpcnet.RpcContract;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.security.ExportedContract;
 
 /**
  * A service bean.
@@ -49,11 +46,6 @@ public record ServiceBean(String name, Object bean, Supplier<Class<?>> type, @Nu
 					first.isInterface() ? "the interfaces to export"
 							: "an interface with the methods to export, or the class");
 		}
-	}
-
-	public ExportedContract export(Contract contract, List<Contract> contracts) {
-		Set<Class<?>> siblings = contracts.stream().map(Contract::type).collect(Collectors.toSet());
-		return new ExportedContract(contract, this.type.get(), this.factory, siblings);
 	}
 
 }

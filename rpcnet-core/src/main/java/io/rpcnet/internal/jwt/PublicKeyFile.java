@@ -6,9 +6,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.cert.CertificateFactory;
+import java.security.spec.InvalidKeySpecException;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,7 +34,7 @@ final class PublicKeyFile {
 		try {
 			byte[] decoded = Base64.getMimeDecoder().decode(pem.group(2));
 			return switch (pem.group(1)) {
-				case "PUBLIC KEY" -> key(decoded);
+				case "PUBLIC KEY" -> key(new X509EncodedKeySpec(decoded));
 				case "CERTIFICATE" -> CertificateFactory.getInstance("X.509")
 					.generateCertificate(new ByteArrayInputStream(decoded))
 					.getPublicKey();
@@ -47,17 +47,13 @@ final class PublicKeyFile {
 		}
 	}
 
-	private static PublicKey key(byte[] encoded) throws GeneralSecurityException {
-		GeneralSecurityException last = new GeneralSecurityException("No algorithm");
-		for (String algorithm : List.of("RSA", "EC")) {
-			try {
-				return KeyFactory.getInstance(algorithm).generatePublic(new X509EncodedKeySpec(encoded));
-			}
-			catch (GeneralSecurityException ex) {
-				last = ex;
-			}
+	private static PublicKey key(X509EncodedKeySpec encoded) throws GeneralSecurityException {
+		try {
+			return KeyFactory.getInstance("RSA").generatePublic(encoded);
 		}
-		throw last;
+		catch (InvalidKeySpecException ex) {
+			return KeyFactory.getInstance("EC").generatePublic(encoded);
+		}
 	}
 
 }

@@ -41,54 +41,28 @@ import io.rpcnet.internal.codec.jackson.ModelConverter;
  * become {@link Definitions}. A type that cannot be described has an empty schema, which
  * accepts anything.
  */
-final class SchemaWriter {
+record SchemaWriter(ObjectMapper mapper, ConstraintReader constraints, Definitions definitions,
+		SerializationContext context) {
 
 	private static final Logger logger = LoggerFactory.getLogger(SchemaWriter.class);
 
 	// A type that contains itself with ever longer type parameters has no end
 	private static final int MAX_PARAMETER_DEPTH = 16;
 
-	private final ObjectMapper mapper;
-
-	private final ConstraintReader constraints;
-
-	private final SerializationContext context;
-
-	private final Definitions definitions;
-
 	SchemaWriter(ObjectMapper mapper, ConstraintReader constraints) {
-		this(mapper, constraints, new Definitions(), null);
+		this(mapper, constraints, new Definitions(), context(mapper, null));
 	}
 
-	private SchemaWriter(ObjectMapper mapper, ConstraintReader constraints, Definitions definitions,
-			@Nullable Class<?> view) {
+	private static SerializationContext context(ObjectMapper mapper, @Nullable Class<?> view) {
 		JsonFormatVisitorWrapper.Base visitor = new JsonFormatVisitorWrapper.Base();
 		mapper.writerWithView(view).acceptJsonFormatVisitor(Object.class, visitor);
-		this.definitions = definitions;
-		this.mapper = mapper;
-		this.constraints = constraints;
-		this.context = visitor.getContext();
+		return visitor.getContext();
 	}
 
 	/** Return a writer with the same definitions for values in a {@code @JsonView}. */
 	SchemaWriter withView(@Nullable Class<?> view) {
-		return (view != null) ? new SchemaWriter(this.mapper, this.constraints, this.definitions, view) : this;
-	}
-
-	ObjectMapper mapper() {
-		return this.mapper;
-	}
-
-	SerializationContext context() {
-		return this.context;
-	}
-
-	ConstraintReader constraints() {
-		return this.constraints;
-	}
-
-	Definitions definitions() {
-		return this.definitions;
+		return (view != null)
+				? new SchemaWriter(this.mapper, this.constraints, this.definitions, context(this.mapper, view)) : this;
 	}
 
 	/**

@@ -39,23 +39,16 @@ import io.rpcnet.internal.contract.Validators;
 /**
  * Reads constraints from the metadata of the application's {@link Validator}, which also
  * covers inherited and composed constraints and XML mappings.
+ *
+ * @param service the class that declares the constraints of parameters
  */
-final class ValidatorConstraintReader implements ConstraintReader {
+record ValidatorConstraintReader(Validator validator, Class<?> service) implements ConstraintReader {
 
 	private static final Logger logger = LoggerFactory.getLogger(ValidatorConstraintReader.class);
 
 	private static final Set<String> NOT_ATTRIBUTES = Set.of("message", "groups", "payload", "validationAppliesTo");
 
 	private static final String COMPOSITION = "org.hibernate.validator.constraints.ConstraintComposition";
-
-	private final Validator validator;
-
-	private final Class<?> service;
-
-	private ValidatorConstraintReader(Validator validator, Class<?> service) {
-		this.validator = validator;
-		this.service = service;
-	}
 
 	static ConstraintReader of(Class<?> contract, Class<?> service, BeanFactory beans) {
 		Validator validator = Validators.find(beans);

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.security;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -78,13 +77,9 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 	}
 
 	private String identification(@Nullable String tokens) {
-		List<String> ways = new ArrayList<>();
-		if (tokens != null) {
-			ways.add("tokens from " + tokens);
-		}
 		int names = this.settings.identities().size();
-		ways.add("certificates" + ((names > 0) ? " (%d in 'rpcnet.security.identities')".formatted(names) : ""));
-		return String.join(" and ", ways);
+		return ((tokens != null) ? "tokens from %s and certificates".formatted(tokens) : "certificates")
+				+ ((names > 0) ? " (%d in '%s')".formatted(names, SecurityKeys.IDENTITIES) : "");
 	}
 
 	// Development mode accepts tokens without being asked to, so they show no intention

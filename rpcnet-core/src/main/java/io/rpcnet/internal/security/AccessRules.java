@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -91,7 +92,24 @@ public final class AccessRules {
 	 * @param granted the permissions that certificates grant
 	 */
 	public void requireReachable(Decisions decisions, Set<String> granted) {
-		decisions.requireReachable(granted, this.behindFilterChain);
+		Optional<String> unreachable = decisions.explicit()
+			.values()
+			.stream()
+			.flatMap((rules) -> rules.entrySet().stream())
+			.filter((rule) -> !rule.getValue().canBeMetBy(granted)
+					&& !this.behindFilterChain.test(rule.getKey().service()))
+			.map((rule) -> rule.getKey().route())
+			.min(Comparator.naturalOrder());
+		if (unreachable.isPresent()) {
+			throw new FailureAnalyzedException(
+					"No caller can ever call '%s': it requires permissions that no token or certificate can grant."
+						.formatted(unreachable.get()),
+					"""
+							Do one of:
+							- set '%s.issuer-uri' to the issuer whose tokens grant these permissions;
+							- grant the permissions to certificates under '%s'.""".formatted(JwtProperties.PREFIX,
+							SecurityKeys.IDENTITIES));
+		}
 	}
 
 	public Decisions now() {
@@ -186,26 +204,6 @@ public final class AccessRules {
 
 		int count(Contract contract) {
 			return this.explicit.getOrDefault(contract, Map.of()).size();
-		}
-
-		private void requireReachable(Set<String> granted, Predicate<String> exempt) {
-			this.explicit.values()
-				.stream()
-				.flatMap((rules) -> rules.entrySet().stream())
-				.filter((entry) -> !entry.getValue().canBeMetBy(granted) && !exempt.test(entry.getKey().service()))
-				.map((entry) -> entry.getKey().route())
-				.min(Comparator.naturalOrder())
-				.ifPresent((route) -> {
-					throw new FailureAnalyzedException(
-							("No caller can ever call '%s': it requires permissions "
-									+ "that no token or certificate can grant.")
-								.formatted(route),
-							"""
-									Do one of:
-									- set '%s.issuer-uri' to the issuer whose tokens grant these permissions;
-									- grant the permissions to certificates under '%s'."""
-								.formatted(JwtProperties.PREFIX, SecurityKeys.IDENTITIES));
-				});
 		}
 
 	}

@@ -1,7 +1,9 @@
 package io.rpcnet.internal.security;
 
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +20,10 @@ import io.rpcnet.internal.contract.Contract;
  */
 public record ExportedContract(Contract contract, Class<?> service, @Nullable Method factory, Set<Class<?>> siblings) {
 
-	public ExportedContract {
-		siblings = Set.copyOf(siblings);
+	public static ExportedContract of(Contract contract, Class<?> service, @Nullable Method factory,
+			List<Contract> siblings) {
+		return new ExportedContract(contract, service, factory,
+				siblings.stream().map(Contract::type).collect(Collectors.toSet()));
 	}
 
 }

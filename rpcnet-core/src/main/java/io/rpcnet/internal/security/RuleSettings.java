@@ -11,6 +11,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.settings.WrittenProperties;
@@ -35,7 +36,7 @@ public record RuleSettings(SecurityProperties properties, Supplier<Map<String, S
 		return new RuleSettings(properties, SingletonSupplier
 			.of(() -> RelaxedNameSource.bind(environment, AccessRules.CONTRACTS, SecurityProperties.Contract.class)),
 				new SecurityKeys(WrittenProperties.below(SecurityKeys.PREFIX, environment),
-						(key) -> WrittenProperties.areOfApplication(key, SecurityProperties.class, beans)));
+						(key) -> ApplicationProperties.of(beans, SecurityProperties.class).contain(key)));
 	}
 
 	@Nullable AccessRule of(Contract contract) {

@@ -54,15 +54,12 @@ final class CallAdmission {
 		this.routes = runtime.routes();
 		this.label = runtime.label();
 		this.mimeType = mimeType;
-		this.gate = (callers != null) ? open(callers, peer, token, origin.caller()) : null;
+		Caller known = origin.caller();
+		this.gate = (callers != null) ? ((known != null) ? callers.openFor(known, peer) : callers.open(peer, token))
+				: null;
 		this.origin = origin;
 		this.connected = (token != null) ? new UnverifiedCaller(token)
 				: (peer.certificate() != null) ? new CertifiedPeer(peer.certificate()) : null;
-	}
-
-	private static CallGate.Connection open(CallGate gate, RpcPeer peer, @Nullable BearerToken token,
-			@Nullable Caller authenticated) {
-		return (authenticated != null) ? gate.openFor(authenticated, peer) : gate.open(peer, token);
 	}
 
 	/**

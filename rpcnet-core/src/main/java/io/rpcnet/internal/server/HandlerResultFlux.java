@@ -2,11 +2,11 @@ package io.rpcnet.internal.server;
 
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Operators;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
@@ -52,7 +52,7 @@ final class HandlerResultFlux extends Flux<Object> {
 
 		private final RpcContext current;
 
-		private @Nullable Subscription upstream;
+		private Subscription upstream = Operators.emptySubscription();
 
 		private Items(ServerCall call, RpcContext current, CoreSubscriber<? super Object> actual) {
 			super(actual);
@@ -69,22 +69,16 @@ final class HandlerResultFlux extends Flux<Object> {
 		@Override
 		@SuppressWarnings("try")
 		public void request(long n) {
-			Subscription subscription = this.upstream;
-			if (subscription != null) {
-				try (RpcContext.Scope scope = this.call.makeCurrent(this.current, false)) {
-					subscription.request(n);
-				}
+			try (RpcContext.Scope scope = this.call.makeCurrent(this.current, false)) {
+				this.upstream.request(n);
 			}
 		}
 
 		@Override
 		@SuppressWarnings("try")
 		public void cancel() {
-			Subscription subscription = this.upstream;
-			if (subscription != null) {
-				try (RpcContext.Scope scope = this.call.makeCurrent(this.current, false)) {
-					subscription.cancel();
-				}
+			try (RpcContext.Scope scope = this.call.makeCurrent(this.current, false)) {
+				this.upstream.cancel();
 			}
 		}
 

@@ -15,13 +15,13 @@ import org.springframework.util.ClassUtils;
  *
  * @param types the classes by their prefixes
  */
-record ApplicationProperties(Map<ConfigurationPropertyName, Class<?>> types) {
+public record ApplicationProperties(Map<ConfigurationPropertyName, Class<?>> types) {
 
 	/**
 	 * Find these classes.
 	 * @param ours a class of this library to leave out, or null
 	 */
-	static ApplicationProperties of(ConfigurableListableBeanFactory beans, @Nullable Class<?> ours) {
+	public static ApplicationProperties of(ConfigurableListableBeanFactory beans, @Nullable Class<?> ours) {
 		Map<ConfigurationPropertyName, Class<?>> types = new HashMap<>();
 		for (String bean : beans.getBeanDefinitionNames()) {
 			ConfigurationProperties annotation = beans.findAnnotationOnBean(bean, ConfigurationProperties.class, false);
@@ -37,7 +37,8 @@ record ApplicationProperties(Map<ConfigurationPropertyName, Class<?>> types) {
 	/**
 	 * Return whether one of the classes reads a property.
 	 */
-	boolean contain(ConfigurationPropertyName name) {
+	public boolean contain(String key) {
+		ConfigurationPropertyName name = ConfigurationPropertyName.of(key);
 		return this.types.entrySet()
 			.stream()
 			.anyMatch((entry) -> entry.getKey().isAncestorOf(name)

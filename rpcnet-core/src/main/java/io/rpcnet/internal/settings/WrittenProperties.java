@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -51,17 +50,6 @@ public final class WrittenProperties {
 		return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
 			.filter(IterableConfigurationPropertySource.class::isInstance)
 			.map(IterableConfigurationPropertySource.class::cast);
-	}
-
-	/**
-	 * Return whether a class of the application reads a property.
-	 * @param key the whole key
-	 * @param ours the class of this library that reads the neighbouring properties
-	 * @param beans the beans of the application
-	 * @return whether another class with {@code @ConfigurationProperties} reads it
-	 */
-	public static boolean areOfApplication(String key, Class<?> ours, ConfigurableListableBeanFactory beans) {
-		return ApplicationProperties.of(beans, ours).contain(ConfigurationPropertyName.of(key));
 	}
 
 	/**

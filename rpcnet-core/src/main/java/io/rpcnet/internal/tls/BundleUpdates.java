@@ -75,7 +75,7 @@ final class BundleUpdates implements RpcCertificates {
 		Update update = update(name,
 				() -> Objects.requireNonNullElseGet(this.reader.apply(name), () -> this.bundles.getBundle(name)));
 		SslBundle used = this.contexts.bundle(name);
-		if (update.result() != Result.REFUSED && used != null && this.bundles instanceof SslBundleRegistry registry
+		if (update.result() != Result.REFUSED && this.bundles instanceof SslBundleRegistry registry
 				&& this.bundles.getBundle(name) != used) {
 			registry.updateBundle(name, used);
 		}

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -38,18 +39,16 @@ final class OpenBundles {
 		this.listeners.add(listener);
 	}
 
-	/**
-	 * Return a bundle as it was opened last, or null if it is not in use.
-	 */
-	@Nullable TlsMaterial get(String name) {
-		return this.materials.get(name);
+	/** Return an open bundle, as it was opened last. */
+	TlsMaterial get(String name) {
+		return Objects.requireNonNull(this.materials.get(name), name);
 	}
 
 	/**
 	 * Open a bundle, unless the same one is open.
 	 */
 	TlsMaterial open(String name, SslBundle bundle) {
-		TlsMaterial before = get(name);
+		TlsMaterial before = this.materials.get(name);
 		TlsMaterial material = this.materials.compute(name,
 				(key, known) -> (known != null && known.bundle() == bundle) ? known : read(name, bundle));
 		if (material != before) {

@@ -13,16 +13,10 @@ import io.rpcnet.internal.log.Printable;
  * The names of which a peer's certificate must have one, in addition to a trusted
  * authority.
  */
-public final class PeerIdentities {
+public record PeerIdentities(String key, List<String> expected, List<CertificateNames> patterns) {
 
 	/** In characters. A certificate may have thousands of long names. */
 	private static final int LONGEST_TEXT = 300;
-
-	private final String key;
-
-	private final List<String> expected;
-
-	private final List<CertificateNames> patterns;
 
 	/**
 	 * Parse the names.
@@ -32,14 +26,7 @@ public final class PeerIdentities {
 	 * @throws FailureAnalyzedException if no certificate can have one of the names
 	 */
 	public PeerIdentities(String key, List<String> expected) {
-		this.key = key;
-		this.expected = expected;
-		this.patterns = expected.stream().map((name) -> new CertificateNames(key, name)).toList();
-	}
-
-	/** Return the property that has the names. */
-	public String key() {
-		return this.key;
+		this(key, expected, expected.stream().map((name) -> new CertificateNames(key, name)).toList());
 	}
 
 	/**

@@ -79,9 +79,6 @@ final class RejectionReasonFinder {
 		List<X509Certificate> path = Arrays.stream(chain)
 			.takeWhile((certificate) -> !authorities.contains(certificate))
 			.toList();
-		if (authorities.isEmpty()) {
-			return false;
-		}
 		if (path.isEmpty()) {
 			// The peer's certificate is itself a trusted one
 			return true;

@@ -70,7 +70,7 @@ final class SerialNumbers {
 	 * @throws IOException if the file cannot be read
 	 * @throws FailureAnalyzedException if the files are too large
 	 */
-	SerialNumbers add(String name, Resource file) throws IOException {
+	void add(String name, Resource file) throws IOException {
 		int number = 0;
 		for (String line : text(file).lines().toList()) {
 			number++;
@@ -87,7 +87,6 @@ final class SerialNumbers {
 				}
 			}
 		}
-		return this;
 	}
 
 	private String text(Resource file) throws IOException {

@@ -132,19 +132,11 @@ final class TlsConnections {
 			handler.engine().getSession().invalidate();
 			Channel channel = channel(handler);
 			this.record.add(chain[0], channel.remoteAddress(), RejectionReasonFinder.of(ex));
-			fire(channel,
-					new DistrustedPeer(String.valueOf(ex.getMessage()), ex instanceof RevokedCertificateException));
+			// Directly after the handshake, the event precedes all data
+			channel.pipeline()
+				.fireUserEventTriggered(
+						new DistrustedPeer(String.valueOf(ex.getMessage()), ex instanceof RevokedCertificateException));
 			return false;
-		}
-	}
-
-	private static void fire(Channel channel, DistrustedPeer event) {
-		if (channel.eventLoop().inEventLoop()) {
-			// Directly after the handshake, before any data is read
-			channel.pipeline().fireUserEventTriggered(event);
-		}
-		else {
-			channel.eventLoop().execute(() -> channel.pipeline().fireUserEventTriggered(event));
 		}
 	}
 

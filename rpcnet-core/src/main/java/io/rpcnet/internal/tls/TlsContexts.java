@@ -129,9 +129,8 @@ public final class TlsContexts implements AutoCloseable {
 	 */
 	public TlsContext getForClient(String side, String prefix, @Nullable String bundle, List<String> identities) {
 		Use use = find(side, prefix, bundle, new Admission(null, identities(prefix, identities)));
-		TlsMaterial material = this.opened.get(use.bundle());
-		if (material != null && identities.isEmpty()) {
-			new BundleCheck(use.bundle(), material, this.files).warnIfAnyServerIsTrusted(side);
+		if (identities.isEmpty()) {
+			new BundleCheck(use.bundle(), this.opened.get(use.bundle()), this.files).warnIfAnyServerIsTrusted(side);
 		}
 		return use.context();
 	}
@@ -153,10 +152,7 @@ public final class TlsContexts implements AutoCloseable {
 				&& StringUtils.hasText(this.clientBundle);
 		Use use = ofClient ? find(side, CLIENT_PREFIX, this.clientBundle, admission)
 				: find(side, prefix, bundle, admission);
-		TlsMaterial material = this.opened.get(use.bundle());
-		if (material != null) {
-			material.chains().forEach((chain) -> chain.warnOfUses(use.bundle()));
-		}
+		this.opened.get(use.bundle()).chains().forEach((chain) -> chain.warnOfUses(use.bundle()));
 		return use.context();
 	}
 
@@ -309,12 +305,9 @@ public final class TlsContexts implements AutoCloseable {
 		return this.uses.stream().map(Use::bundle).distinct().toList();
 	}
 
-	/**
-	 * Return a bundle as it was opened last, or null if it is not in use.
-	 */
-	@Nullable SslBundle bundle(String name) {
-		TlsMaterial material = this.opened.get(name);
-		return (material != null) ? material.bundle() : null;
+	/** Return a bundle that is in use, as it was opened last. */
+	SslBundle bundle(String name) {
+		return this.opened.get(name).bundle();
 	}
 
 	/**
@@ -328,14 +321,14 @@ public final class TlsContexts implements AutoCloseable {
 		List<Use> affected = this.uses.stream().filter((use) -> use.bundle().equals(name)).toList();
 		TlsMaterial before = this.opened.get(name);
 		TlsMaterial after = affected.get(0).diagnosis().explain(() -> this.opened.readUpdate(name, reader.get()));
-		if (before != null && before.holdsTheSameAs(after)) {
+		if (before.holdsTheSameAs(after)) {
 			return false;
 		}
 		Map<TlsContext, TlsContext> successors = new LinkedHashMap<>();
 		affected.forEach((use) -> successors.put(use.context(),
 				use.diagnosis().explain(() -> newContext(use.diagnosis(), use.admission(), after))));
 		successors.forEach(TlsContext::replaceWith);
-		this.opened.put(name, (before != null) ? after.succeeding(before) : after);
+		this.opened.put(name, after.succeeding(before));
 		return true;
 	}
 

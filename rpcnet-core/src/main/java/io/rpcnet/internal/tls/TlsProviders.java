@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.internal.PlatformDependent;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 import io.rpcnet.internal.log.Printable;
 
@@ -34,7 +34,8 @@ final class TlsProviders {
 
 	private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-	private @Nullable Boolean available;
+	private final SingletonSupplier<Boolean> available = SingletonSupplier
+		.of(() -> ClassUtils.isPresent(LIBRARY, OpenSsl.class.getClassLoader()) && !isOnMusl() && hasNativeLibrary());
 
 	TlsProviders() {
 		this(LOADED);
@@ -45,7 +46,7 @@ final class TlsProviders {
 	}
 
 	SslProvider choose(String bundle, TlsMaterial material) {
-		boolean boring = isAvailable();
+		boolean boring = this.available.obtain();
 		if (boring && !material.hasEdwardsKey()) {
 			return SslProvider.OPENSSL;
 		}
@@ -55,15 +56,6 @@ final class TlsProviders {
 					+ "keys, or remove netty-tcnative from all nodes", bundle);
 		}
 		return SslProvider.JDK;
-	}
-
-	private synchronized boolean isAvailable() {
-		Boolean known = this.available;
-		if (known == null) {
-			known = ClassUtils.isPresent(LIBRARY, OpenSsl.class.getClassLoader()) && !isOnMusl() && hasNativeLibrary();
-			this.available = known;
-		}
-		return known;
 	}
 
 	private static boolean hasNativeLibrary() {

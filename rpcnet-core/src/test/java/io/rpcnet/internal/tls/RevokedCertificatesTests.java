@@ -150,8 +150,9 @@ class RevokedCertificatesTests {
 	@ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
 	void fileWithAMarkIsReadAsItSays(String charset) throws Exception {
 		Path file = Files.write(this.folder.resolve("revoked"), "\ufeff# Müller\r\n5f0c\r\n".getBytes(charset));
-		assertThat(new SerialNumbers(List.of()).add("revoked", new FileSystemResource(file)).all())
-			.containsExactly(new BigInteger("5f0c", 16));
+		SerialNumbers numbers = new SerialNumbers(List.of());
+		numbers.add("revoked", new FileSystemResource(file));
+		assertThat(numbers.all()).containsExactly(new BigInteger("5f0c", 16));
 	}
 
 	private Path write(String text) throws Exception {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ record ArrivalOrder(Map<Object, Integer> positions) implements Comparator<Object
 		if (isNatural(elements)) {
 			return null;
 		}
-		if (isSorted(elements, -1)) {
+		if (allFollow(elements, (order) -> order < 0)) {
 			return Collections.reverseOrder();
 		}
 		Map<Object, Integer> positions = new HashMap<>();
@@ -34,7 +35,7 @@ record ArrivalOrder(Map<Object, Integer> positions) implements Comparator<Object
 	}
 
 	static boolean isNatural(Collection<?> elements) {
-		return isSorted(elements, 1);
+		return allFollow(elements, (order) -> order > 0);
 	}
 
 	/**
@@ -48,28 +49,19 @@ record ArrivalOrder(Map<Object, Integer> positions) implements Comparator<Object
 	 * Return whether elements have a natural order.
 	 */
 	static boolean areComparable(Collection<?> elements) {
-		Object first = null;
-		try {
-			for (Object element : elements) {
-				if (!(element instanceof Comparable)) {
-					return false;
-				}
-				first = (first != null) ? first : element;
-				compareNaturally(element, first);
-			}
-			return true;
-		}
-		catch (ClassCastException ex) {
-			return false;
-		}
+		return allFollow(elements, (order) -> true);
 	}
 
-	private static boolean isSorted(Collection<?> elements, int direction) {
+	/**
+	 * Return whether each element can be compared with the previous one, with an expected
+	 * result.
+	 */
+	private static boolean allFollow(Collection<?> elements, IntPredicate expected) {
 		Object previous = null;
 		try {
 			for (Object element : elements) {
 				if (!(element instanceof Comparable)
-						|| (previous != null && Integer.signum(compareNaturally(element, previous)) != direction)) {
+						|| (previous != null && !expected.test(compareNaturally(element, previous)))) {
 					return false;
 				}
 				previous = element;

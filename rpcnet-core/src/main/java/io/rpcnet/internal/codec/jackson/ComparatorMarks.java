@@ -76,9 +76,9 @@ final class ComparatorMarks extends ValueSerializerModifier {
 
 	private ValueSerializer<?> marking(ValueSerializer<?> serializer, @Nullable BeanProperty property) {
 		if (serializer instanceof StringCollectionSerializer) {
-			return new Strings(serializer, property, this);
+			return new Strings(serializer, property);
 		}
-		return (serializer instanceof StdContainerSerializer<?> container) ? new Serializer(container, property, this)
+		return (serializer instanceof StdContainerSerializer<?> container) ? new Serializer(container, property)
 				: serializer;
 	}
 
@@ -151,31 +151,28 @@ final class ComparatorMarks extends ValueSerializerModifier {
 	/**
 	 * For sets of strings, whose serializer is not one of a container.
 	 */
-	private static final class Strings extends WrappingSerializer {
+	private final class Strings extends WrappingSerializer {
 
 		private final @Nullable BeanProperty property;
 
-		private final ComparatorMarks marks;
-
-		private Strings(ValueSerializer<?> standard, @Nullable BeanProperty property, ComparatorMarks marks) {
+		private Strings(ValueSerializer<?> standard, @Nullable BeanProperty property) {
 			super(standard);
 			this.property = property;
-			this.marks = marks;
 		}
 
 		@Override
 		protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> standard) {
-			return new Strings(standard, this.property, this.marks);
+			return new Strings(standard, this.property);
 		}
 
 		@Override
 		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
-			return this.marks.marking(this._delegatee.createContextual(context, property), property);
+			return marking(this._delegatee.createContextual(context, property), property);
 		}
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
-			this.marks.mark(value, generator, context, this.property);
+			mark(value, generator, context, this.property);
 			super.serialize(value, generator, context);
 		}
 
@@ -185,20 +182,17 @@ final class ComparatorMarks extends ValueSerializerModifier {
 	 * Not a {@link WrappingSerializer}: Jackson passes a property's {@code @JsonTypeInfo}
 	 * only to the serializers of containers.
 	 */
-	private static final class Serializer extends StdContainerSerializer<Object> {
+	private final class Serializer extends StdContainerSerializer<Object> {
 
 		private final StdContainerSerializer<Object> standard;
 
 		private final @Nullable BeanProperty property;
 
-		private final ComparatorMarks marks;
-
 		@SuppressWarnings("unchecked")
-		private Serializer(StdContainerSerializer<?> standard, @Nullable BeanProperty property, ComparatorMarks marks) {
+		private Serializer(StdContainerSerializer<?> standard, @Nullable BeanProperty property) {
 			super(standard);
 			this.standard = (StdContainerSerializer<Object>) standard;
 			this.property = property;
-			this.marks = marks;
 		}
 
 		@Override
@@ -208,23 +202,23 @@ final class ComparatorMarks extends ValueSerializerModifier {
 
 		@Override
 		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
-			return this.marks.marking(this.standard.createContextual(context, property), property);
+			return marking(this.standard.createContextual(context, property), property);
 		}
 
 		@Override
 		public @Nullable ValueSerializer<?> withFormatOverrides(SerializationConfig config, JsonFormat.Value format) {
 			ValueSerializer<?> formatted = this.standard.withFormatOverrides(config, format);
-			return (formatted != null) ? this.marks.marking(formatted, this.property) : null;
+			return (formatted != null) ? marking(formatted, this.property) : null;
 		}
 
 		@Override
 		protected StdContainerSerializer<?> _withValueTypeSerializer(TypeSerializer typeName) {
-			return new Serializer(this.standard.withValueTypeSerializer(typeName), this.property, this.marks);
+			return new Serializer(this.standard.withValueTypeSerializer(typeName), this.property);
 		}
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
-			this.marks.mark(value, generator, context, this.property);
+			mark(value, generator, context, this.property);
 			this.standard.serialize(value, generator, context);
 		}
 

@@ -34,11 +34,6 @@ public enum LegacyTime {
 	 */
 	SQL_DATE("java.sql.Date") {
 		@Override
-		ValueSerializer<?> standardSerializer() {
-			return JavaSqlDateSerializer.instance;
-		}
-
-		@Override
 		String write(Object value) {
 			return TimeText.withOffset(((Date) value).getTime(), TimeZone.getDefault());
 		}
@@ -55,11 +50,6 @@ public enum LegacyTime {
 	 */
 	SQL_TIME("java.sql.Time") {
 		private final AtomicBoolean warned = new AtomicBoolean();
-
-		@Override
-		ValueSerializer<?> standardSerializer() {
-			return JavaSqlTimeSerializer.instance;
-		}
 
 		@Override
 		String write(Object value) {
@@ -80,11 +70,6 @@ public enum LegacyTime {
 	 */
 	SQL_TIMESTAMP("java.sql.Timestamp") {
 		@Override
-		ValueSerializer<?> standardSerializer() {
-			return JavaUtilDateSerializer.instance;
-		}
-
-		@Override
 		String write(Object value) {
 			Timestamp timestamp = (Timestamp) value;
 			return TimeText.withNanos(timestamp.getTime(), timestamp.getNanos());
@@ -102,11 +87,6 @@ public enum LegacyTime {
 	 * An instant with its own time zone, of which the offset is sent.
 	 */
 	CALENDAR("java.util.Calendar") {
-		@Override
-		ValueSerializer<?> standardSerializer() {
-			return JavaUtilCalendarSerializer.instance;
-		}
-
 		@Override
 		String write(Object value) {
 			Calendar calendar = (Calendar) value;
@@ -127,11 +107,6 @@ public enum LegacyTime {
 	 * A date or time of JAXB, which Jackson sends as a calendar.
 	 */
 	XML_CALENDAR("javax.xml.datatype.XMLGregorianCalendar") {
-		@Override
-		ValueSerializer<?> standardSerializer() {
-			return new XMLGregorianCalendarSerializer();
-		}
-
 		@Override
 		String write(Object value) {
 			return CALENDAR.write(((XMLGregorianCalendar) value).toGregorianCalendar());
@@ -165,7 +140,15 @@ public enum LegacyTime {
 	/**
 	 * Return the serializer that Jackson has for the type.
 	 */
-	abstract ValueSerializer<?> standardSerializer();
+	ValueSerializer<?> standardSerializer() {
+		return switch (this) {
+			case SQL_DATE -> JavaSqlDateSerializer.instance;
+			case SQL_TIME -> JavaSqlTimeSerializer.instance;
+			case SQL_TIMESTAMP -> JavaUtilDateSerializer.instance;
+			case CALENDAR -> JavaUtilCalendarSerializer.instance;
+			case XML_CALENDAR -> new XMLGregorianCalendarSerializer();
+		};
+	}
 
 	abstract String write(Object value);
 

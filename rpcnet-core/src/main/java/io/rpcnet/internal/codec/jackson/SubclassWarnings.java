@@ -48,7 +48,7 @@ final class SubclassWarnings extends ValueSerializerModifier {
 		}
 		Class<?> type = serializer.handledType();
 		return (serializer instanceof BeanSerializerBase bean && !type.isRecord() && !Libraries.contain(type))
-				? new Serializer(bean, this) : serializer;
+				? new Serializer(bean) : serializer;
 	}
 
 	private void check(SerializationContext context, JavaType declared, Class<?> actual) {
@@ -93,18 +93,15 @@ final class SubclassWarnings extends ValueSerializerModifier {
 	 * Takes part when Jackson prepares the serializer of a class for a place. It stays
 	 * only where the object is the whole payload.
 	 */
-	private static final class Serializer extends WrappingSerializer {
+	private final class Serializer extends WrappingSerializer {
 
-		private final SubclassWarnings warnings;
-
-		private Serializer(ValueSerializer<?> bean, SubclassWarnings warnings) {
+		private Serializer(ValueSerializer<?> bean) {
 			super(bean);
-			this.warnings = warnings;
 		}
 
 		@Override
 		protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> bean) {
-			return new Serializer(bean, this.warnings);
+			return new Serializer(bean);
 		}
 
 		@Override
@@ -114,15 +111,14 @@ final class SubclassWarnings extends ValueSerializerModifier {
 			if (declared == null) {
 				return contextual;
 			}
-			this.warnings.check(context, DeclaredType.innermost(declared), handledType());
-			return (property == null && declared.hasRawClass(handledType())) ? new Serializer(contextual, this.warnings)
-					: contextual;
+			check(context, DeclaredType.innermost(declared), handledType());
+			return (property == null && declared.hasRawClass(handledType())) ? new Serializer(contextual) : contextual;
 		}
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
 			if (value.getClass() != handledType()) {
-				this.warnings.check(context, context.constructType(handledType()), value.getClass());
+				check(context, context.constructType(handledType()), value.getClass());
 			}
 			super.serialize(value, generator, context);
 		}

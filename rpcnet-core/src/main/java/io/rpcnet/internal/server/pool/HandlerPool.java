@@ -76,7 +76,7 @@ final class HandlerPool implements Scheduler {
 		synchronized (this) {
 			this.queue.setWaiting(waiting);
 			this.stalled.check();
-			chosen = (waiting && !this.disposed) ? chooseThread() : null;
+			chosen = waiting ? chooseThread() : null;
 		}
 		wake(chosen);
 	}
@@ -113,7 +113,7 @@ final class HandlerPool implements Scheduler {
 	private void wakeOne() {
 		PoolThread chosen;
 		synchronized (this) {
-			chosen = this.disposed ? null : chooseThread();
+			chosen = chooseThread();
 		}
 		wake(chosen);
 	}
@@ -147,7 +147,7 @@ final class HandlerPool implements Scheduler {
 		synchronized (this) {
 			this.queue.release(task);
 			startOnLentThread();
-			chosen = this.disposed ? null : chooseThread();
+			chosen = chooseThread();
 		}
 		wake(chosen);
 	}
@@ -167,7 +167,7 @@ final class HandlerPool implements Scheduler {
 
 	// A thread is running, idle or being woken, so the queue limits their number
 	private @Nullable PoolThread chooseThread() {
-		if (this.waking || this.queue.peek() == null) {
+		if (this.disposed || this.waking || this.queue.peek() == null) {
 			return null;
 		}
 		this.waking = true;

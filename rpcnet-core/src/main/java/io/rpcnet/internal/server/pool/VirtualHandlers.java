@@ -12,21 +12,10 @@ import reactor.core.scheduler.Schedulers;
  * Runs each blocking handler on a new virtual thread. Their number is not limited, but
  * {@link CarrierQueue} rejects calls that would wait too long for a processor. Disposing
  * the scheduler interrupts no task. Thread-safe.
+ *
+ * @param general runs the tasks that an application submits itself
  */
-final class VirtualHandlers implements Scheduler, HandlerExecutor {
-
-	private final Executor threads;
-
-	private final CarrierQueue queue;
-
-	/** Runs the tasks that an application submits itself. */
-	private final Scheduler general;
-
-	VirtualHandlers(Executor threads, CarrierQueue queue, Scheduler general) {
-		this.threads = threads;
-		this.queue = queue;
-		this.general = general;
-	}
+record VirtualHandlers(Executor threads, CarrierQueue queue, Scheduler general) implements Scheduler, HandlerExecutor {
 
 	@Override
 	public Disposable schedule(Runnable handler, PoolTask.@Nullable Sheddable call, @Nullable LentThread lent) {

@@ -85,16 +85,17 @@ final class ArgumentValidator {
 		}
 		Object service = hasValidConstraints(validator, type, first.bySpring()) ? routes.service(contract)
 				: standIn(validator, contract.type());
-		for (ContractMethod method : contract.methods()) {
+		routes.methods(contract).forEach((target) -> {
+			ContractMethod method = target.contractMethod();
 			ValidatedMethod validated = Objects.requireNonNull(ValidatedMethod.of(method, type, beans));
 			ArgumentValidator created = new ArgumentValidator(validator, method, validated, service);
 			if (ValidatedMethod.isEnabled(beans)) {
 				created.addGroupedParameters(new AnnotatedMethod(validated.handler()));
 			}
 			if (created.constrained != null || created.items != null || !created.grouped.isEmpty()) {
-				Objects.requireNonNull(routes.find(method.route(), contract.version())).validate(created);
+				target.validate(created);
 			}
-		}
+		});
 	}
 
 	private static boolean hasValidConstraints(Validator validator, Class<?> service, boolean bySpring) {
@@ -150,7 +151,7 @@ final class ArgumentValidator {
 				.validateParameters(this.constrained, this.method.javaMethod(), sent, this.groups));
 			violations.removeIf((violation) -> isOfOmitted(violation, arguments));
 			if (!violations.isEmpty()) {
-				throw new InvalidArgumentsException(violations);
+				throw new InvalidArgumentException(null, violations);
 			}
 		}
 		this.grouped.forEach((position, parameter) -> parameter.validate(arguments[position]));
@@ -165,17 +166,6 @@ final class ArgumentValidator {
 	/** Return the stream for the handler, which fails at the first invalid item. */
 	Flux<Object> validate(Flux<Object> stream) {
 		return (this.items != null) ? stream.doOnNext(this.items::validate) : stream;
-	}
-
-	/** The violations of the arguments of the current call. */
-	static final class InvalidArgumentsException extends ConstraintViolationException {
-
-		private static final long serialVersionUID = 1;
-
-		private InvalidArgumentsException(Set<ConstraintViolation<?>> violations) {
-			super(violations);
-		}
-
 	}
 
 }

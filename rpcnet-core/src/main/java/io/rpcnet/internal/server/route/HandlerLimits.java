@@ -25,10 +25,7 @@ public final class HandlerLimits {
 
 	/** Return the limits that apply to a method, or null if there are none. */
 	@Nullable HandlerLimit of(ContractMethod method) {
-		if (this.settings.isEmpty()) {
-			return null;
-		}
-		String contract = "%s[%s]".formatted(HandlerSettings.CONTRACTS, method.service());
+		String contract = HandlerSettings.CONTRACTS + "[" + method.service() + "]";
 		HandlerLimit ofContract = limit(method.service(), contract,
 				this.settings.contract(method.service()).maxConcurrentRequests(), null);
 		return limit(method.route(), contract + ".methods." + method.name(),

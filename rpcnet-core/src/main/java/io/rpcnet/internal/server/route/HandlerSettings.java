@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.contract.Contract;
@@ -17,17 +16,12 @@ import io.rpcnet.service.HandlerProperties;
 
 /**
  * The properties below {@code rpcnet.server.handlers.contracts}.
+ *
+ * @param contracts the properties of each contract, by the letters of its name
  */
-public final class HandlerSettings {
+public record HandlerSettings(Map<String, HandlerProperties.Contract> contracts) {
 
 	static final String CONTRACTS = "rpcnet.server.handlers.contracts";
-
-	/** By the letters of the contract's name. */
-	private final Map<String, HandlerProperties.Contract> contracts;
-
-	private HandlerSettings(Map<String, HandlerProperties.Contract> contracts) {
-		this.contracts = contracts;
-	}
 
 	/**
 	 * Read the properties.
@@ -70,12 +64,11 @@ public final class HandlerSettings {
 						"a method");
 				HandlerProperties.Method own = method(name, method);
 				requirePositive(own.maxConcurrentRequests(), methodPath + ".max-concurrent-requests");
-				if (own.interruptOnCancel() != null && !blocking.getOrDefault(method, false)) {
-					throw new InvalidConfigurationPropertyValueException(methodPath, methods.get(key),
-							("'%s.%s' is reactive, suspending or @RpcNonBlocking, so it has no thread to interrupt, and is "
-									+ "always cancelled with its call. Remove the property.")
-								.formatted(name, method));
-				}
+				PropertyChecks.require(own.interruptOnCancel() == null || blocking.getOrDefault(method, false),
+						methodPath, methods.get(key),
+						("'%s.%s' is reactive, suspending or @RpcNonBlocking, so it has no thread to interrupt, and is "
+								+ "always cancelled with its call. Remove the property.")
+							.formatted(name, method));
 			});
 	}
 
@@ -87,10 +80,6 @@ public final class HandlerSettings {
 		if (value != null) {
 			PropertyChecks.positive(value, key);
 		}
-	}
-
-	boolean isEmpty() {
-		return this.contracts.isEmpty();
 	}
 
 	HandlerProperties.Contract contract(String name) {

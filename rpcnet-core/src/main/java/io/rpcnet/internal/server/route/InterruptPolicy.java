@@ -20,23 +20,16 @@ import io.rpcnet.service.HandlerProperties;
  * By default, none is in an application with a database: {@code @Transactional} commits
  * when a handler throws the checked {@link InterruptedException}, and an interrupt closes
  * the files of an embedded database.
+ *
+ * @param byDefault applies to the handlers for which no property is set
  */
-public final class InterruptPolicy {
+public record InterruptPolicy(boolean byDefault, HandlerSettings settings) {
 
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.server.InterruptPolicy");
 
 	private static final List<String> DATABASE_TYPES = List.of("javax.sql.DataSource",
 			"org.springframework.transaction.TransactionManager");
-
-	private final boolean byDefault;
-
-	private final HandlerSettings settings;
-
-	private InterruptPolicy(boolean byDefault, HandlerSettings settings) {
-		this.byDefault = byDefault;
-		this.settings = settings;
-	}
 
 	/**
 	 * Read the policy. Log it if the default applies because of a database, or is risky.
@@ -80,9 +73,6 @@ public final class InterruptPolicy {
 	}
 
 	private @Nullable Boolean configured(ContractMethod method) {
-		if (this.settings.isEmpty()) {
-			return null;
-		}
 		Boolean own = this.settings.method(method.service(), method.name()).interruptOnCancel();
 		return (own != null) ? own : this.settings.contract(method.service()).interruptOnCancel();
 	}

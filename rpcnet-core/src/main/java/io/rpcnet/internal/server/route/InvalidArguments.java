@@ -119,19 +119,18 @@ public final class InvalidArguments {
 	private static final class Constraints {
 
 		private static List<Violation> describe(Throwable failure, ServiceMethod called) {
-			if (failure instanceof ItemValidator.InvalidItemException item) {
-				return item.getConstraintViolations()
-					.stream()
-					.map((violation) -> describe(item.parameter(), violation))
-					.distinct()
-					.toList();
+			if (!(failure instanceof ConstraintViolationException violated)) {
+				return List.of();
 			}
-			return (failure instanceof ConstraintViolationException violated) ? violated.getConstraintViolations()
-				.stream()
-				.filter((violation) -> failure instanceof ArgumentValidator.InvalidArgumentsException
-						|| isOfArgument(violation, called))
+			Stream<ConstraintViolation<?>> all = violated.getConstraintViolations().stream();
+			String parameter = (failure instanceof InvalidArgumentException own) ? own.parameter : null;
+			if (parameter != null) {
+				return all.map((violation) -> describe(parameter, violation)).distinct().toList();
+			}
+			return all
+				.filter((violation) -> failure instanceof InvalidArgumentException || isOfArgument(violation, called))
 				.map(Constraints::describe)
-				.toList() : List.of();
+				.toList();
 		}
 
 		private static Violation describe(String stream, ConstraintViolation<?> violation) {

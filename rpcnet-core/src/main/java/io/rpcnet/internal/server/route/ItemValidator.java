@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 
 import jakarta.validation.ConstraintViolation;
-import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
 
@@ -15,25 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Validates the value of one parameter, or the items of a stream parameter, with Jakarta
  * Validation, which is optional.
  */
-final class ItemValidator {
-
-	private final Validator validator;
-
-	private final String parameter;
-
-	private final Class<?>[] groups;
-
-	ItemValidator(Validator validator, String parameter, Class<?>[] groups) {
-		this.validator = validator;
-		this.parameter = parameter;
-		this.groups = groups;
-	}
+record ItemValidator(Validator validator, String parameter, Class<?>[] groups) {
 
 	void validate(@Nullable Object item) {
 		Set<ConstraintViolation<?>> violations = new LinkedHashSet<>();
 		collect(item, violations);
 		if (!violations.isEmpty()) {
-			throw new InvalidItemException(this.parameter, violations);
+			throw new InvalidArgumentException(this.parameter, violations);
 		}
 	}
 
@@ -52,27 +39,6 @@ final class ItemValidator {
 		else if (value instanceof Object[] array) {
 			collect(Arrays.asList(array), violations);
 		}
-	}
-
-	/**
-	 * The violations of an item. Their paths begin at the item, not at the method.
-	 */
-	static final class InvalidItemException extends ConstraintViolationException {
-
-		private static final long serialVersionUID = 1;
-
-		private final String parameter;
-
-		private InvalidItemException(String parameter, Set<ConstraintViolation<?>> violations) {
-			super(violations);
-			this.parameter = parameter;
-		}
-
-		/** Return the name of the parameter. */
-		String parameter() {
-			return this.parameter;
-		}
-
 	}
 
 }

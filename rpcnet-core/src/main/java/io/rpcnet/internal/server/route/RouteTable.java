@@ -89,7 +89,8 @@ public final class RouteTable {
 				requireNotReserved(contract);
 				contract.methods().forEach((method) -> ControllerFeatures.check(method, service.type().get()));
 				add(contract, service.bean(), nonBlocking);
-				this.ruled.add(new Ruled(contract, () -> service.export(contract, exported)));
+				this.ruled.add(new Ruled(contract,
+						() -> ExportedContract.of(contract, service.type().get(), service.factory(), exported)));
 			}
 		}
 		this.names = new RouteNames(this.routes.keySet());
@@ -110,15 +111,14 @@ public final class RouteTable {
 	 */
 	public void addBuiltIn(Object service) {
 		List<Contract> contracts = Contract.exportedBy(service.getClass());
-		contracts.forEach((contract) -> {
+		for (Contract contract : contracts) {
 			add(contract, service, Set.of());
-			// Any peer that can connect may ask for the health of this node
+			// Any peer that can connect may request the health of this node
 			if (contract.type() != Health.class) {
 				this.ruled
-					.add(new Ruled(contract, () -> new ServiceBean(contract.name(), service, service::getClass, null)
-						.export(contract, contracts)));
+					.add(new Ruled(contract, () -> ExportedContract.of(contract, service.getClass(), null, contracts)));
 			}
-		});
+		}
 		this.names = new RouteNames(this.routes.keySet());
 	}
 
@@ -220,12 +220,7 @@ public final class RouteTable {
 	}
 
 	private void protect(Contract contract, Function<ContractMethod, AccessRule> rules) {
-		contract.methods().forEach((method) -> {
-			ServiceMethod found = find(method.route(), contract.version());
-			if (found != null) {
-				found.protect(rules.apply(method));
-			}
-		});
+		methods(contract).forEach((method) -> method.protect(rules.apply(method.contractMethod())));
 	}
 
 	/**
@@ -233,11 +228,8 @@ public final class RouteTable {
 	 * many calls each method handles at once, and whether slow queues reject calls.
 	 */
 	public void apply(InterruptPolicy policy, HandlerLimits limits, boolean earlyRejection) {
-		methods().forEach((method) -> {
-			method.interruptOnCancel(policy.interrupts(method.contractMethod()));
-			method.limit(limits.of(method.contractMethod()));
-			method.rejectEarly(earlyRejection);
-		});
+		methods().forEach((method) -> method.configure(policy.interrupts(method.contractMethod()),
+				limits.of(method.contractMethod()), earlyRejection));
 	}
 
 	/**
@@ -257,8 +249,15 @@ public final class RouteTable {
 		return methods().anyMatch((method) -> method.service() == service);
 	}
 
-	Stream<ServiceMethod> methods() {
+	private Stream<ServiceMethod> methods() {
 		return this.routes.values().stream().flatMap(List::stream);
+	}
+
+	/** Return the methods of an exported contract. */
+	Stream<ServiceMethod> methods(Contract contract) {
+		return contract.methods()
+			.stream()
+			.map((method) -> Objects.requireNonNull(find(method.route(), contract.version()), method::route));
 	}
 
 	/** Return the methods of the application's services. */
@@ -298,9 +297,7 @@ public final class RouteTable {
 	 * Prepare a format for the methods of a contract, so that no call has to.
 	 */
 	public void prepareFormat(Contract contract, String mimeType) {
-		for (ContractMethod method : contract.methods()) {
-			Objects.requireNonNull(find(method.route(), contract.version())).codec(mimeType);
-		}
+		methods(contract).forEach((method) -> method.codec(mimeType));
 	}
 
 	/**
@@ -328,8 +325,7 @@ public final class RouteTable {
 
 	/** Return the bean that implements an exported contract. */
 	public Object service(Contract contract) {
-		ServiceMethod method = find(contract.methods().get(0).route(), contract.version());
-		return Objects.requireNonNull(method, contract::name).service();
+		return methods(contract).findFirst().orElseThrow().service();
 	}
 
 	/**

@@ -165,17 +165,9 @@ public final class ServiceMethod {
 		return this.executor;
 	}
 
-	void rejectEarly(boolean reject) {
-		this.rejectedEarly = reject;
-	}
-
 	/** Return whether a call that would miss its deadline is rejected. */
 	public boolean isRejectedEarly() {
 		return this.rejectedEarly;
-	}
-
-	void limit(@Nullable HandlerLimit limit) {
-		this.limit = limit;
 	}
 
 	/** Return the concurrency limits of the method and its contract, or null for none. */
@@ -201,8 +193,11 @@ public final class ServiceMethod {
 		return arguments;
 	}
 
-	void interruptOnCancel(boolean interrupt) {
-		this.interruptedOnCancel = interrupt;
+	/** Apply the properties below {@code rpcnet.server.handlers}. */
+	void configure(boolean interruptedOnCancel, @Nullable HandlerLimit limit, boolean rejectedEarly) {
+		this.interruptedOnCancel = interruptedOnCancel;
+		this.limit = limit;
+		this.rejectedEarly = rejectedEarly;
 	}
 
 	/** Return whether cancelling a call interrupts the method if it blocks. */
