@@ -223,6 +223,7 @@
 								<include>**/TestListener*</include>
 								<include>**/TestMember*</include>
 								<include>**/TestNameServer*</include>
+								<include>**/TestTls*</include>
 							</includes>
 						</configuration>
 					</execution>

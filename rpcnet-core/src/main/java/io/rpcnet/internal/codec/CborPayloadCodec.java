@@ -67,10 +67,6 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 		return this.knowsPlainTypes ? PlainShapeFinder.find(type) : null;
 	}
 
-	JacksonPayloadCodec asJson() {
-		return this.jackson.get().asJson();
-	}
-
 	// An event loop would otherwise spend the time to load Jackson on the first payload
 	@Override
 	public void prepare() {

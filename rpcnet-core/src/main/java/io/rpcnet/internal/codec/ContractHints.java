@@ -92,20 +92,16 @@ public final class ContractHints {
 	// Binding follows components and type parameters, but not permitted subtypes. Those
 	// may again have components of sealed types
 	private static void addPermittedSubtypes(Set<Type> types, @Nullable ClassLoader loader) {
-		boolean more = true;
-		while (more) {
-			more = types.addAll(permitted(types, loader));
-		}
-	}
-
-	private static List<Class<?>> permitted(Set<Type> types, @Nullable ClassLoader loader) {
 		ReflectionHints reached = new ReflectionHints();
 		bind(types, reached);
-		return reached.typeHints()
+		List<Class<?>> permitted = reached.typeHints()
 			.map((hint) -> ClassUtils.resolveClassName(hint.getType().getName(), loader))
 			.filter(Class::isSealed)
 			.<Class<?>>flatMap((type) -> Stream.of(type.getPermittedSubclasses()))
 			.toList();
+		if (types.addAll(permitted)) {
+			addPermittedSubtypes(types, loader);
+		}
 	}
 
 	private static void bind(Collection<Type> types, ReflectionHints hints) {

@@ -24,23 +24,14 @@ import io.rpcnet.internal.contract.KotlinDefaults;
  * Encodes and decodes an array of values with Jackson. The array may be shorter or longer
  * than expected.
  */
-public final class JacksonArrayCodec implements JacksonCodec {
-
-	private final JacksonFormat format;
-
-	private final List<JavaType> types;
-
-	private final JacksonFailures failures;
+public final class JacksonArrayCodec extends JacksonCodec {
 
 	private final List<ObjectWriter> writers;
 
 	private final List<ObjectReader> readers;
 
 	JacksonArrayCodec(JacksonFormat format, List<JavaType> types) {
-		this.format = format;
-		this.types = types;
-		this.failures = new JacksonFailures(format.mimeType(),
-				types.stream().map(JacksonFormat::display).collect(Collectors.joining(", ", "[", "]")));
+		super(format, types, types.stream().map(JacksonFormat::display).collect(Collectors.joining(", ", "[", "]")));
 		this.writers = types.stream().map(format::writer).toList();
 		this.readers = IntStream.range(0, types.size())
 			.mapToObj((i) -> format.reader(types.get(i), i).without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS))
@@ -121,11 +112,6 @@ public final class JacksonArrayCodec implements JacksonCodec {
 		catch (JacksonException ex) {
 			throw this.format.names().prepend(ex, values, index);
 		}
-	}
-
-	@Override
-	public @Nullable String obstacle(boolean reading) {
-		return this.format.obstacle(this.types, reading);
 	}
 
 }

@@ -14,22 +14,14 @@ import tools.jackson.databind.ObjectWriter;
 /**
  * Encodes and decodes a single value with Jackson.
  */
-final class JacksonValueCodec implements JacksonCodec {
-
-	private final JacksonFormat format;
-
-	private final JavaType type;
-
-	private final JacksonFailures failures;
+final class JacksonValueCodec extends JacksonCodec {
 
 	private final ObjectWriter writer;
 
 	private final ObjectReader reader;
 
 	JacksonValueCodec(JacksonFormat format, JavaType type) {
-		this.format = format;
-		this.type = type;
-		this.failures = new JacksonFailures(format.mimeType(), JacksonFormat.display(type));
+		super(format, List.of(type), JacksonFormat.display(type));
 		this.writer = format.writer(type);
 		this.reader = format.reader(type, 0);
 	}
@@ -63,11 +55,6 @@ final class JacksonValueCodec implements JacksonCodec {
 	private JacksonException named(JacksonException failure) {
 		PayloadNames names = this.format.names();
 		return names.parameters().isEmpty() ? failure : names.prepend(failure, this, 0);
-	}
-
-	@Override
-	public @Nullable String obstacle(boolean reading) {
-		return this.format.obstacle(List.of(this.type), reading);
 	}
 
 }

@@ -2,7 +2,6 @@ package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -114,8 +113,8 @@ final class LostContent {
 				warnOfFailure(names, type,
 						"RpcNet's mapper has no filter for its @JsonFilter. Set a filter provider with an RpcMapperCustomizer");
 			}
-			if (type.isContainerType() && first) {
-				checkContainer(type.getRawClass(), bean);
+			if (type.isContainerType() && first && !bean) {
+				checkContainer(type.getRawClass());
 			}
 			else if (!type.isContainerType() && (bean || writer instanceof UnknownSerializer)
 					&& this.mapper._deserializationContext()
@@ -155,15 +154,11 @@ final class LostContent {
 		}
 	}
 
-	private static void checkContainer(Class<?> type, boolean bean) {
-		for (Class<?> owner = type; !bean && owner != null
-				&& !Libraries.contain(owner); owner = owner.getSuperclass()) {
-			Arrays.stream(owner.getDeclaredFields())
-				.filter((field) -> FieldNames.isContent(field) && field.getAnnotations().length == 0)
-				.forEach((field) -> LostProperties.warn(type, field.getName(),
-						"only the elements of a collection or map are sent",
-						"Use a record with the elements and this field"));
-		}
+	private static void checkContainer(Class<?> type) {
+		ReflectionUtils.doWithFields(type, (field) -> LostProperties.warn(type, field.getName(),
+				"only the elements of a collection or map are sent", "Use a record with the elements and this field"),
+				(field) -> !Libraries.contain(field.getDeclaringClass()) && FieldNames.isContent(field)
+						&& field.getAnnotations().length == 0);
 	}
 
 	private static Map<String, PropertyWriter> properties(ValueSerializer<?> writer) {

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.Assert;
 
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
@@ -143,9 +144,7 @@ public final class MethodCodec {
 	 * @return the codec
 	 */
 	public ValueCodec item() {
-		if (this.item == null) {
-			throw new IllegalStateException("The method has no stream parameter");
-		}
+		Assert.state(this.item != null, "The method has no stream parameter");
 		return this.item;
 	}
 

@@ -184,7 +184,7 @@ public final class PayloadCodecs {
 		CborPayloadCodec cbor = CborPayloadCodec.of(application);
 		Map<String, PayloadCodec> merged = new LinkedHashMap<>();
 		merged.put(CBOR, cbor);
-		Lazy<JacksonPayloadCodec> json = new Lazy<>(cbor::asJson);
+		Lazy<JacksonPayloadCodec> json = new Lazy<>(() -> cbor.jackson().get().asJson());
 		merged.put(JSON, new LazyFormat(JSON, json, new Lazy<>(() -> json.get().strict())));
 		if (PROTOBUF_PRESENT) {
 			merged.put(PROTOBUF, new ProtobufPayloadCodec());

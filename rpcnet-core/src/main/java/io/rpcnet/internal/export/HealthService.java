@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.readiness.ClusterReadiness;
@@ -11,31 +12,17 @@ import io.rpcnet.internal.readiness.ClusterReadiness;
 /**
  * Responds at once on the event loop, so a response shows that event loops are not
  * blocked.
+ *
+ * @param version the version of the application; null or blank when it has none
+ * @param readiness returns the readiness rule, which is created after this service
  */
-public final class HealthService implements Health {
-
-	private static final String UNKNOWN = "unknown";
-
-	private final String version;
-
-	private final Supplier<Duration> uptime;
-
-	private final Supplier<ClusterReadiness> readiness;
-
-	/**
-	 * Create the service.
-	 * @param version the version of the application; null or blank when it has none
-	 * @param readiness returns the readiness rule, which is created after this service
-	 */
-	public HealthService(@Nullable String version, Supplier<Duration> uptime, Supplier<ClusterReadiness> readiness) {
-		this.version = (version != null && !version.isBlank()) ? version : UNKNOWN;
-		this.uptime = uptime;
-		this.readiness = readiness;
-	}
+public record HealthService(@Nullable String version, Supplier<Duration> uptime,
+		Supplier<ClusterReadiness> readiness) implements Health {
 
 	@Override
 	public Mono<Status> health() {
-		return Mono.fromSupplier(() -> new Status(true, this.version, Math.max(0, this.uptime.get().toSeconds())));
+		String known = StringUtils.hasText(this.version) ? this.version : "unknown";
+		return Mono.fromSupplier(() -> new Status(true, known, Math.max(0, this.uptime.get().toSeconds())));
 	}
 
 	@Override

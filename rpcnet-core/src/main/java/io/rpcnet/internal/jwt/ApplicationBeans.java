@@ -66,7 +66,7 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 	 * @return the prefix, or null when the application has set none
 	 */
 	public @Nullable String rolePrefix() {
-		Method method = OptionalMethod.ROLE_PREFIX.find();
+		Method method = OptionalMethod.ROLE_PREFIX.find(getClass().getClassLoader());
 		Object defaults = (method != null) ? find(ResolvableType.forClass(method.getDeclaringClass())) : null;
 		Object prefix = (method != null && defaults != null) ? ReflectionUtils.invokeMethod(method, defaults) : null;
 		return (prefix != null) ? prefix.toString() : null;

@@ -21,7 +21,7 @@ record DecoderCustomizers(@Nullable Method method, List<?> beans) {
 	 */
 	static DecoderCustomizers find(ListableBeanFactory beans, boolean reactive) {
 		Method method = (reactive ? OptionalMethod.CUSTOMIZE_REACTIVE_DECODER : OptionalMethod.CUSTOMIZE_DECODER)
-			.find();
+			.find(DecoderCustomizers.class.getClassLoader());
 		return new DecoderCustomizers(method, (method != null)
 				? beans.getBeanProvider(method.getDeclaringClass()).orderedStream().toList() : List.of());
 	}

@@ -40,13 +40,7 @@ enum OptionalMethod {
 		this.name = name;
 	}
 
-	/**
-	 * Return the method, or null when the library is absent.
-	 */
-	@Nullable Method find() {
-		return find(OptionalMethod.class.getClassLoader());
-	}
-
+	/** Return the method, or null when the library is absent. */
 	@Nullable Method find(@Nullable ClassLoader classes) {
 		if (!ClassUtils.isPresent(this.type, classes)) {
 			return null;

@@ -1,9 +1,9 @@
 package io.rpcnet.internal.security;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -94,9 +94,8 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 					"'%s' requires authentication: send a bearer token with the request or, over RSocket, in SETUP."
 						.formatted(route));
 		}
-		return isMetBy(caller) ? null
-				: new RpcException(RpcStatus.PERMISSION_DENIED, "'%s' requires %s, which %s does not have."
-					.formatted(route, String.join(" and ", missing(caller)), nameOf(caller)));
+		return isMetBy(caller) ? null : new RpcException(RpcStatus.PERMISSION_DENIED,
+				"'%s' requires %s, which %s does not have.".formatted(route, missing(caller), nameOf(caller)));
 	}
 
 	private static String nameOf(Caller caller) {
@@ -112,17 +111,16 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 		return this.any.isEmpty() || this.any.stream().anyMatch(caller::has);
 	}
 
-	private List<String> missing(Caller caller) {
-		List<String> missing = new ArrayList<>();
-		for (String permission : this.all) {
-			if (!caller.has(permission)) {
-				missing.add("the permission '%s'".formatted(permission));
-			}
-		}
+	private String missing(Caller caller) {
+		StringJoiner missing = new StringJoiner(" and ");
+		this.all.stream()
+			.filter((each) -> !caller.has(each))
+			.map("the permission '%s'"::formatted)
+			.forEach(missing::add);
 		if (!this.any.isEmpty() && this.any.stream().noneMatch(caller::has)) {
 			missing.add("one of the permissions %s".formatted(this.any));
 		}
-		return missing;
+		return missing.toString();
 	}
 
 }

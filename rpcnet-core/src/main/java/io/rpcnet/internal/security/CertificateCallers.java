@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -17,6 +16,7 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.tls.CertificateNames;
+import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.security.SecurityProperties;
 
 /**
@@ -70,7 +70,8 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	 */
 	Caller of(X509Certificate certificate) {
 		return of(CertificateNames.nameOf(certificate), certificate,
-				String.join("\n", CertificateNames.describe(certificate)), (names) -> names.isOneOf(certificate));
+				String.join("\n", CertificateNames.describe(certificate)),
+				ChainCertificate.alternativeNames(certificate));
 	}
 
 	/**
@@ -83,11 +84,9 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 		if (all.isEmpty()) {
 			return Caller.NOBODY;
 		}
-		// Skip the first name, which has no type prefix: a certificate with the URI
-		// 'DNS:admin'
-		// would otherwise match the DNS name 'admin'
-		List<String> alternativeNames = all.subList(1, all.size());
-		return of(all.get(0), all.get(0), names, (known) -> known.isOneOf(alternativeNames));
+		// Skip the first name, which has no type prefix: otherwise, a certificate with
+		// the URI 'DNS:admin' would match the DNS name 'admin'
+		return of(all.get(0), all.get(0), names, all.subList(1, all.size()));
 	}
 
 	/**
@@ -95,8 +94,8 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	 * @param certificate its certificate, or null without one
 	 */
 	boolean isDirector(@Nullable X509Certificate certificate) {
-		return certificate != null && (this.directors == null
-				|| this.directors.stream().anyMatch((director) -> director.isOneOf(certificate)));
+		return certificate != null && (this.directors == null || this.directors.stream()
+			.anyMatch((director) -> director.isOneOf(ChainCertificate.alternativeNames(certificate))));
 	}
 
 	/**
@@ -108,10 +107,10 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 				"'%s' does not list this director".formatted(SecurityKeys.DIRECTORS));
 	}
 
-	private Caller of(String name, Object proof, String names, Predicate<CertificateNames> matching) {
+	private Caller of(String name, Object proof, String names, List<String> alternativeNames) {
 		Set<String> granted = new HashSet<>(this.everybody);
 		this.permissions.forEach((known, given) -> {
-			if (matching.test(known)) {
+			if (known.isOneOf(alternativeNames)) {
 				granted.addAll(given);
 			}
 		});

@@ -105,9 +105,9 @@ final class CallAdmission {
 	 * format
 	 */
 	MethodCodec codec(ServiceMethod method, CallMetadata request, Interaction interaction) {
-		if (!fits(interaction, method.interaction())) {
+		if (!fits(interaction, method.contractMethod().interaction())) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT, "Route '%s' must be called with %s, not with %s."
-				.formatted(request.route(), method.interaction(), interaction));
+				.formatted(request.route(), method.contractMethod().interaction(), interaction));
 		}
 		String format = (request.dataMimeType() != null) ? request.dataMimeType() : this.mimeType;
 		MethodCodec codec = method.codec(format);

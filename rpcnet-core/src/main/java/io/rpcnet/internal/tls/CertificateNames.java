@@ -58,15 +58,6 @@ public final class CertificateNames {
 	}
 
 	/**
-	 * Return whether one of a certificate's alternative names matches.
-	 * @param certificate the certificate
-	 * @return true if one matches
-	 */
-	public boolean isOneOf(X509Certificate certificate) {
-		return isOneOf(ChainCertificate.alternativeNames(certificate));
-	}
-
-	/**
 	 * Return whether one of these names matches.
 	 * @param alternativeNames names as {@link #describe} returns them
 	 * @return true if one matches

@@ -142,7 +142,12 @@ public final class TlsContext {
 	private SslHandler follow(Channel channel, Function<Handlers, SslHandler> maker) {
 		int checks = this.connections.checks();
 		Handlers current = this.handlers;
-		return this.connections.follow(channel, withTimeout(maker.apply(current)), current.trust(), checks);
+		SslHandler handler = maker.apply(current);
+		handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT.toMillis());
+		// Frames already come in batches of up to one TLS record. Netty would copy them
+		// to combine them again
+		handler.setWrapDataSize(0);
+		return this.connections.follow(channel, handler, current.trust(), checks);
 	}
 
 	private static SslHandler verifyingHost(SslHandler handler) {
@@ -150,14 +155,6 @@ public final class TlsContext {
 		// RFC 2818, section 3.1
 		parameters.setEndpointIdentificationAlgorithm("HTTPS");
 		handler.engine().setSSLParameters(parameters);
-		return handler;
-	}
-
-	private static SslHandler withTimeout(SslHandler handler) {
-		handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT.toMillis());
-		// Frames already come in batches of up to one TLS record. Netty would copy them
-		// to combine them again
-		handler.setWrapDataSize(0);
 		return handler;
 	}
 

@@ -17,8 +17,6 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.PropertyResolver;
-import org.springframework.core.env.PropertySourcesPropertyResolver;
-import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -69,17 +67,6 @@ public final class TlsContexts implements AutoCloseable {
 	private RejectionNotifier rejections = RejectionNotifier.NONE;
 
 	private final Disposable.Swap revocationChecks = Disposables.swap();
-
-	/**
-	 * Create the contexts of an application whose settings are unknown.
-	 * @param bundles the bundles of the application
-	 * @param serverBundle the value of {@code rpcnet.server.ssl.bundle}, or null
-	 * @param development whether {@code rpcnet.dev.enabled} is set
-	 */
-	public TlsContexts(SslBundles bundles, @Nullable String serverBundle, boolean development) {
-		this(bundles, serverBundle, development, new PropertySourcesPropertyResolver(null), new DefaultResourceLoader(),
-				(name) -> null);
-	}
 
 	/**
 	 * Create the contexts of an application.

@@ -16,6 +16,7 @@ import javax.net.ssl.X509TrustManager;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.util.Assert;
 
 /**
  * The certificates and keys of an SSL bundle, opened once for all sides. Spring Boot
@@ -81,10 +82,8 @@ record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager tr
 			return this;
 		}
 		TlsMaterial rejecting = checking(revoked::check);
-		if (rejecting == null) {
-			throw new IllegalArgumentException(
-					"'rpcnet.certificates.revoked' requires a trust manager that extends X509ExtendedTrustManager");
-		}
+		Assert.notNull(rejecting,
+				"'rpcnet.certificates.revoked' requires a trust manager that extends X509ExtendedTrustManager");
 		return rejecting;
 	}
 

@@ -22,8 +22,8 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
-import io.rpcnet.internal.tls.TlsContexts;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,7 +64,7 @@ class RSocketTransportTests {
 	}
 
 	private static TlsContext tls(String name, ClientAuth clientAuth) {
-		return new TlsContexts(authority.bundles(name), name, false).get("The test", "test.ssl", null, clientAuth);
+		return TestTls.contexts(authority.bundles(name), name, false).get("The test", "test.ssl", null, clientAuth);
 	}
 
 	private abstract static class Transport implements TransportTest {

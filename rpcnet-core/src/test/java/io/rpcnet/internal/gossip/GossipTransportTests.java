@@ -31,8 +31,8 @@ import reactor.test.StepVerifier;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.cluster.ReservedPorts;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
-import io.rpcnet.internal.tls.TlsContexts;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,7 +73,7 @@ class GossipTransportTests {
 
 	@Test
 	void whenAMemberHasNoExpectedNameThenBothSidesRefuseAndNameIt(CapturedOutput output) throws Exception {
-		GossipTransport strict = listen(new TlsContexts(authority.bundles("node"), "node", false)
+		GossipTransport strict = listen(TestTls.contexts(authority.bundles("node"), "node", false)
 			.getForMember("The test", "rpcnet.cluster.ssl", null, List.of("*.shop.example.com")));
 		GossipTransport other = listen(tls());
 		StepVerifier.create(strict.send(other.address(), message(strict, "c"))).expectError().verify(SOON);
@@ -327,8 +327,8 @@ class GossipTransportTests {
 	}
 
 	private static TlsContext tls() {
-		return new TlsContexts(authority.bundles("node"), "node", false).get("The test", "rpcnet.cluster.ssl", null,
-				ClientAuth.REQUIRE);
+		return TestTls.contexts(authority.bundles("node"), "node", false)
+			.get("The test", "rpcnet.cluster.ssl", null, ClientAuth.REQUIRE);
 	}
 
 	private GossipTransport listen(@Nullable TlsContext tls) throws IOException {

@@ -7,14 +7,30 @@ import javax.net.ssl.SSLException;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslProvider;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.env.PropertySourcesPropertyResolver;
+import org.springframework.core.io.DefaultResourceLoader;
 
 /**
- * Creates TLS contexts with a given TLS library, for tests of connections.
+ * Creates TLS contexts for tests.
  */
 public final class TestTls {
 
 	private TestTls() {
+	}
+
+	/**
+	 * Create the contexts of an application without properties.
+	 * @param bundles the bundles of the application
+	 * @param serverBundle the name of the server's bundle, or null
+	 * @param development whether development mode is on
+	 * @return the contexts
+	 */
+	public static TlsContexts contexts(SslBundles bundles, @Nullable String serverBundle, boolean development) {
+		return new TlsContexts(bundles, serverBundle, development, new PropertySourcesPropertyResolver(null),
+				new DefaultResourceLoader(), (name) -> null);
 	}
 
 	/**

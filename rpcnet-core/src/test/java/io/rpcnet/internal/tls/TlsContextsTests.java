@@ -18,7 +18,7 @@ class TlsContextsTests {
 	@Test
 	void bundleIsOpenedOnceForAllSidesUntilItIsUpdated() {
 		DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry("test", this.authority.bundle("server"));
-		TlsContexts contexts = new TlsContexts(bundles, "test", false);
+		TlsContexts contexts = TestTls.contexts(bundles, "test", false);
 		contexts.openAhead();
 		TlsMaterial opened = contexts.open("test");
 		contexts.get("The listener", "rpcnet.server.ssl", null, ClientAuth.REQUIRE);

@@ -36,6 +36,7 @@ import org.springframework.core.NestedExceptionUtils;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
+import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.settings.SettingsAutoConfiguration;
 import io.rpcnet.transport.RpcServer;
@@ -316,7 +317,7 @@ class ClusterAutoConfigurationTests {
 
 		@Bean
 		TlsContexts tlsContexts(SslBundles bundles, @Value("${rpcnet.server.ssl.bundle}") String bundle) {
-			return new TlsContexts(bundles, bundle, false);
+			return TestTls.contexts(bundles, bundle, false);
 		}
 
 	}

@@ -32,6 +32,7 @@ import org.springframework.mock.env.MockEnvironment;
 
 import io.rpcnet.internal.dev.DevCertificates;
 import io.rpcnet.internal.jwt.LocalIssuer;
+import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContexts;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -114,7 +115,7 @@ class DevAutoConfigurationTests {
 
 	@Test
 	void contextOfTransportIsMadeFromTheBundle() {
-		prepared().run((context) -> assertThat(new TlsContexts(context.getBean(SslBundles.class), null, true)
+		prepared().run((context) -> assertThat(TestTls.contexts(context.getBean(SslBundles.class), null, true)
 			.get("The test", "rpcnet.server.ssl", null, ClientAuth.REQUIRE)).isNotNull());
 	}
 
@@ -135,7 +136,7 @@ class DevAutoConfigurationTests {
 
 	@Test
 	void whenProcessedAheadOfTimeWithoutItThenMessageSaysSo() {
-		TlsContexts contexts = new TlsContexts(new DefaultSslBundleRegistry(), null, true);
+		TlsContexts contexts = TestTls.contexts(new DefaultSslBundleRegistry(), null, true);
 		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(() -> contexts.get("The RPC listener", "rpcnet.server.ssl", null, ClientAuth.REQUIRE))
 			.satisfies((ex) -> {
@@ -215,7 +216,7 @@ class DevAutoConfigurationTests {
 	void whenFolderCannotBeUsedThenTransportPassesTheAdviceOn() throws Exception {
 		Files.writeString(directory(), "a file");
 		enabled().run((context) -> {
-			TlsContexts contexts = new TlsContexts(context.getBean(SslBundles.class), null, true);
+			TlsContexts contexts = TestTls.contexts(context.getBean(SslBundles.class), null, true);
 			assertThatExceptionOfType(FailureAnalyzedException.class)
 				.isThrownBy(() -> contexts.get("The test", "rpcnet.server.ssl", null, ClientAuth.REQUIRE))
 				.satisfies((ex) -> assertThat(ex.analysis().getAction()).contains("'rpcnet.dev.directory'"));

@@ -2,7 +2,8 @@ package io.rpcnet.internal.server.limit;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ public final class ConnectionCalls {
 
 	private static final int FIRST_PLACES = 8;
 
-	private final InFlightCalls open;
+	final InFlightCalls all;
 
 	/** Each row but the first is as long as all before it, so growing moves no call. */
 	private volatile Row[] rows = { new Row(FIRST_PLACES) };
@@ -32,12 +33,12 @@ public final class ConnectionCalls {
 	/** After the connection is closed, no call is open below this place. */
 	private int left;
 
-	ConnectionCalls(InFlightCalls open) {
-		this.open = open;
+	ConnectionCalls(InFlightCalls all) {
+		this.all = all;
 	}
 
 	boolean isRejecting() {
-		return this.open.isRejecting();
+		return this.all.isRejecting();
 	}
 
 	/**
@@ -93,24 +94,11 @@ public final class ConnectionCalls {
 		}
 	}
 
-	/**
-	 * Count a call that ends, if the node drains. Return whether it was counted.
-	 */
-	boolean addFinished() {
-		return this.open.addFinished();
-	}
-
-	/**
-	 * Undo {@link #addFinished}.
-	 */
-	void removeFinished() {
-		this.open.removeFinished();
-	}
-
-	void forEach(Consumer<SlotSubscriber<?>> visitor) {
-		for (Row row : this.rows) {
-			row.forEach(visitor);
-		}
+	/** Return the calls that have not ended. */
+	Stream<SlotSubscriber<?>> calls() {
+		return Stream.of(this.rows)
+			.flatMap((row) -> IntStream.range(0, row.length()).<SlotSubscriber<?>>mapToObj(row::get))
+			.filter((call) -> call != null && !call.isOver());
 	}
 
 	/**
@@ -129,7 +117,7 @@ public final class ConnectionCalls {
 			this.left++;
 		}
 		if (this.left == size(current)) {
-			this.open.disconnect(this);
+			this.all.disconnect(this);
 		}
 	}
 
@@ -158,15 +146,6 @@ public final class ConnectionCalls {
 
 		private void free(int place) {
 			setRelease(index(place), null);
-		}
-
-		private void forEach(Consumer<SlotSubscriber<?>> visitor) {
-			for (int i = 0; i < length(); i++) {
-				SlotSubscriber<?> call = get(i);
-				if (call != null && !call.isOver()) {
-					visitor.accept(call);
-				}
-			}
 		}
 
 	}

@@ -24,13 +24,6 @@ public record HandlerLimit(Slots slots, String message, @Nullable HandlerLimit p
 		return reached;
 	}
 
-	void takeBeyondLimit() {
-		this.slots.takeBeyondLimit();
-		if (this.parent != null) {
-			this.parent.takeBeyondLimit();
-		}
-	}
-
 	public void giveBack() {
 		if (this.parent != null) {
 			this.parent.giveBack();

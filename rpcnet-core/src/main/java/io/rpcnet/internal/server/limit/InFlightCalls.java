@@ -153,13 +153,7 @@ public final class InFlightCalls {
 	}
 
 	private int count(Predicate<SlotSubscriber<?>> which) {
-		AtomicInteger number = new AtomicInteger();
-		this.connections.forEach((connection) -> connection.forEach((call) -> {
-			if (which.test(call)) {
-				number.incrementAndGet();
-			}
-		}));
-		return number.get();
+		return (int) this.connections.stream().flatMap(ConnectionCalls::calls).filter(which).count();
 	}
 
 	public ConnectionCalls connect() {
@@ -172,6 +166,7 @@ public final class InFlightCalls {
 		this.connections.remove(connection);
 	}
 
+	/** Count a call that ends, if the node drains. Return whether it was counted. */
 	boolean addFinished() {
 		if (this.draining) {
 			this.finished.incrementAndGet();
@@ -180,6 +175,7 @@ public final class InFlightCalls {
 		return false;
 	}
 
+	/** Undo {@link #addFinished}. */
 	void removeFinished() {
 		this.finished.decrementAndGet();
 	}

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.server.limit;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.rsocket.RSocket;
@@ -60,12 +62,7 @@ public final class RequestLimits {
 		 * @return frees the slots, to be run once
 		 */
 		public Runnable hold(ContractMethod method, @Nullable HandlerLimit limit) {
-			this.own.takeBeyondLimit();
-			Runnable others = holdForFuture(method, limit);
-			return () -> {
-				this.own.giveBack();
-				others.run();
-			};
+			return hold(method, limit, new ArrayList<>(List.of(this.own)));
 		}
 
 		/**
@@ -74,23 +71,21 @@ public final class RequestLimits {
 		 * @return frees the slots, to be run once
 		 */
 		public Runnable holdForFuture(ContractMethod method, @Nullable HandlerLimit limit) {
-			boolean counted = method.interaction() != Interaction.REQUEST_CHANNEL
-					&& !Contract.isBuiltIn(method.route());
-			Slots total = counted ? this.shared : null;
-			if (total != null) {
-				total.takeBeyondLimit();
+			return hold(method, limit, new ArrayList<>());
+		}
+
+		private Runnable hold(ContractMethod method, @Nullable HandlerLimit limit, List<Slots> held) {
+			if (this.shared != null && method.interaction() != Interaction.REQUEST_CHANNEL
+					&& !Contract.isBuiltIn(method.route())) {
+				held.add(this.shared);
 			}
-			if (limit != null) {
-				limit.takeBeyondLimit();
+			for (HandlerLimit each = limit; each != null; each = each.parent()) {
+				held.add(each.slots());
 			}
+			held.forEach(Slots::takeBeyondLimit);
 			this.open.addCancelledHandler(method.route());
 			return () -> {
-				if (total != null) {
-					total.giveBack();
-				}
-				if (limit != null) {
-					limit.giveBack();
-				}
+				held.forEach(Slots::giveBack);
 				this.open.removeCancelledHandler(method.route());
 			};
 		}

@@ -60,10 +60,10 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 	private boolean end(int how, boolean counts) {
 		// Count first, so that a drain that sees no open call also sees all that have
 		// ended
-		boolean counted = counts && get() == OPEN && this.calls.addFinished();
+		boolean counted = counts && get() == OPEN && this.calls.all.addFinished();
 		if (!compareAndSet(OPEN, how)) {
 			if (counted) {
-				this.calls.removeFinished();
+				this.calls.all.removeFinished();
 			}
 			return false;
 		}

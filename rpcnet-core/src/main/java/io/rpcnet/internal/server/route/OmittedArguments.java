@@ -16,17 +16,11 @@ import io.rpcnet.internal.contract.KotlinDefaults;
 /**
  * Converts the arguments of a Kotlin function to those of its {@link KotlinDefaults
  * generated method}, so that omitted arguments get their default values.
+ *
+ * @param types the parameter types of the function
+ * @param masks the number of bit masks that the generated method takes
  */
-final class OmittedArguments implements UnaryOperator<@Nullable Object[]> {
-
-	private final Class<?>[] types;
-
-	private final int masks;
-
-	private OmittedArguments(Method function) {
-		this.types = function.getParameterTypes();
-		this.masks = KotlinDefaults.masks(function);
-	}
+record OmittedArguments(Class<?>[] types, int masks) implements UnaryOperator<@Nullable Object[]> {
 
 	/**
 	 * Return a handle that also accepts {@link KotlinDefaults#OMITTED}.
@@ -47,7 +41,7 @@ final class OmittedArguments implements UnaryOperator<@Nullable Object[]> {
 			.asType(direct.type());
 		MethodHandle convert = MethodHandles.lookup()
 			.findVirtual(Function.class, "apply", MethodType.genericMethodType(1))
-			.bindTo(new OmittedArguments(function))
+			.bindTo(new OmittedArguments(function.getParameterTypes(), KotlinDefaults.masks(function)))
 			.asType(MethodType.methodType(Object[].class, Object[].class));
 		return MethodHandles.filterArguments(withDefaults, 0, convert);
 	}

@@ -31,7 +31,6 @@ import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.security.AccessRule;
@@ -137,10 +136,6 @@ public final class ServiceMethod {
 	/** Return whether a cancellation could interrupt a thread, or cancel a future. */
 	boolean isInterruptible() {
 		return this.mayBlock || this.method.result().style() == ResultStyle.FUTURE;
-	}
-
-	public Interaction interaction() {
-		return this.method.interaction();
 	}
 
 	/**

@@ -31,8 +31,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.frame.RawPeer;
+import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
-import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.FrameAllocator;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -186,8 +186,8 @@ class ConnectionLimitsTests {
 	}
 
 	private void listen(boolean encrypted, int maxConnections, Duration handshake, Duration setup, Duration idle) {
-		TlsContext tls = encrypted ? new TlsContexts(authority.bundles("server"), "server", false).get("The listener",
-				"test.ssl", null, ClientAuth.REQUIRE) : null;
+		TlsContext tls = encrypted ? TestTls.contexts(authority.bundles("server"), "server", false)
+			.get("The listener", "test.ssl", null, ClientAuth.REQUIRE) : null;
 		this.listener = new TestListener(tls,
 				new ListenerLimits(TestListener.limits().frames(), maxConnections, handshake, setup, idle, null));
 	}

@@ -31,8 +31,8 @@ import io.rpcnet.fuzz.FuzzedApplication.Item;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
-import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.transport.VictimApplication;
 import io.rpcnet.transport.VictimApplication.Company;
@@ -86,8 +86,8 @@ public final class Victim implements AutoCloseable {
 			.atMost(START)
 			.until(() -> announcedPort(VictimApplication.READY), (port) -> port != null);
 		this.sockets = authority.bundle("attacker").createSslContext().getSocketFactory();
-		TlsContext tls = new TlsContexts(authority.bundles("client"), "client", false).getForClient("The attacker",
-				"test.ssl", null, List.of());
+		TlsContext tls = TestTls.contexts(authority.bundles("client"), "client", false)
+			.getForClient("The attacker", "test.ssl", null, List.of());
 		this.client = new RpcConnectionFactory(() -> this.loops, () -> tls, PayloadCodecs.CBOR, Duration.ofSeconds(5),
 				Duration.ofSeconds(30), MAX_PAYLOAD)
 			.connect("127.0.0.1:" + this.port)

@@ -29,7 +29,7 @@ import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.internal.cluster.TestMember;
 import io.rpcnet.internal.connection.Victim;
 import io.rpcnet.internal.frame.RawPeer;
-import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.internal.tls.TestTls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,7 +64,7 @@ final class GossipVictim implements AutoCloseable {
 		this.authority = victim.authority();
 		this.port = victim.gossipPort();
 		this.sockets = factory(this.authority.bundle("attacker"));
-		this.spy = new GossipTransport(new GossipCodec(), new TlsContexts(this.authority.bundles("spy"), "spy", false)
+		this.spy = new GossipTransport(new GossipCodec(), TestTls.contexts(this.authority.bundles("spy"), "spy", false)
 			.get("The spy", "rpcnet.cluster.ssl", null, ClientAuth.REQUIRE), null);
 		InetSocketAddress bound = this.spy.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 		this.spy.advertise("127.0.0.1:" + bound.getPort());

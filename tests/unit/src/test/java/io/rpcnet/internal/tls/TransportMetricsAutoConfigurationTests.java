@@ -110,7 +110,7 @@ class TransportMetricsAutoConfigurationTests {
 	@Test
 	void gaugeComesAndChangesWithTheBundle() {
 		DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry("node", new TestCertificates().bundle("old"));
-		TlsContexts contexts = new TlsContexts(bundles, "node", false);
+		TlsContexts contexts = TestTls.contexts(bundles, "node", false);
 		MeterRegistry registry = new SimpleMeterRegistry();
 		bind(contexts, InstantSource.system(), registry);
 		assertThat(registry.getMeters()).isEmpty();
@@ -163,7 +163,7 @@ class TransportMetricsAutoConfigurationTests {
 	}
 
 	private static TlsContexts contexts(SslBundle bundle) {
-		return new TlsContexts(new DefaultSslBundleRegistry("node", bundle), "node", false);
+		return TestTls.contexts(new DefaultSslBundleRegistry("node", bundle), "node", false);
 	}
 
 	private static void open(TlsContexts contexts) {

@@ -260,8 +260,8 @@ class UnusableBundleTests {
 			SslBundle bundle = SslBundle
 				.of(new PemSslStoreBundle(PemSslStore.of(own.getCertificatePathList(), own.getKeyPair().getPrivate()),
 						PemSslStore.of(List.of(own.getCertificate()), null)));
-			new TlsContexts(new DefaultSslBundleRegistry("own", bundle), "own", false).getForMember("The member",
-					"rpcnet.cluster.ssl", null, List.of());
+			TestTls.contexts(new DefaultSslBundleRegistry("own", bundle), "own", false)
+				.getForMember("The member", "rpcnet.cluster.ssl", null, List.of());
 		}
 		assertThat(output).containsOnlyOnce("'CN=server'").doesNotContain("'CN=node'");
 	}
