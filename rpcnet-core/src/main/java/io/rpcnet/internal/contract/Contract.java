@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -79,6 +80,14 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 	/** Return whether a class name belongs to the JDK or a framework. */
 	public static boolean isOfFramework(String name) {
 		return FOREIGN_PACKAGES.stream().anyMatch(name::startsWith) && !name.startsWith("org.springframework.samples.");
+	}
+
+	/**
+	 * Return whether the declarations of a class show what may be null. For Kotlin, that
+	 * needs kotlin-reflect.
+	 */
+	public static boolean showsNullness(Class<?> type) {
+		return !KotlinDetector.isKotlinType(type) || KotlinDetector.isKotlinReflectPresent();
 	}
 
 	/**

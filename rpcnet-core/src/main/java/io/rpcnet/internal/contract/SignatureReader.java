@@ -179,10 +179,8 @@ final class SignatureReader {
 		return parameter.isNamePresent() ? parameter.getName() : null;
 	}
 
-	private static boolean isRequired(java.lang.reflect.Parameter parameter) {
-		boolean unreadable = KotlinDetector.isKotlinType(parameter.getDeclaringExecutable().getDeclaringClass())
-				&& !KotlinDetector.isKotlinReflectPresent();
-		return !parameter.getType().isPrimitive() && !unreadable
+	private boolean isRequired(java.lang.reflect.Parameter parameter) {
+		return !parameter.getType().isPrimitive() && Contract.showsNullness(this.method.getDeclaringClass())
 				&& Nullness.forParameter(parameter) == Nullness.NON_NULL;
 	}
 

@@ -25,6 +25,8 @@ import org.springframework.core.Nullness;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 
+import io.rpcnet.internal.contract.Contract;
+
 /**
  * What the declaration of a parameter, a result, a property or an element adds to its
  * type.
@@ -76,10 +78,8 @@ record UseSite(Nullness nullness, @Nullable AnnotatedType annotated, boolean nul
 	private static <M extends Member & AnnotatedElement> UseSite of(M owner, AnnotatedType type,
 			Supplier<Nullness> nullness) {
 		boolean kotlin = KotlinDetector.isKotlinType(owner.getDeclaringClass());
-		// Only kotlin-reflect can read the nullability of Kotlin types
-		boolean unreadable = kotlin && !KotlinDetector.isKotlinReflectPresent();
-		return new UseSite(unreadable ? Nullness.UNSPECIFIED : nullness.get(), type, !kotlin && isNullMarked(owner),
-				null, JsonFormat.Value.empty(), Constraints.NONE);
+		return new UseSite(Contract.showsNullness(owner.getDeclaringClass()) ? nullness.get() : Nullness.UNSPECIFIED,
+				type, !kotlin && isNullMarked(owner), null, JsonFormat.Value.empty(), Constraints.NONE);
 	}
 
 	private static <M extends Member & AnnotatedElement> boolean isNullMarked(M member) {

@@ -159,16 +159,6 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Return the rule of a method.
-	 * @param contract a contract that was read
-	 * @param method one of its methods
-	 * @return the rule
-	 */
-	public AccessRule of(Contract contract, ContractMethod method) {
-		return this.decisions.of(contract, method);
-	}
-
-	/**
 	 * The rules in force.
 	 *
 	 * @param services the exported contracts; empty until they are read
@@ -178,7 +168,8 @@ public final class AccessRules {
 	public record Decisions(List<ExportedContract> services, Map<Contract, Map<ContractMethod, AccessRule>> explicit,
 			AccessRule otherwise) {
 
-		AccessRule of(Contract contract, ContractMethod method) {
+		/** Return the rule of a method of an exported contract. */
+		public AccessRule of(Contract contract, ContractMethod method) {
 			return this.explicit.getOrDefault(contract, Map.of()).getOrDefault(method, this.otherwise);
 		}
 

@@ -28,23 +28,18 @@ final class CallerAuthentication extends AbstractAuthenticationToken {
 		this(name, principal, authorities, false);
 	}
 
-	private CallerAuthentication(String name, Object principal, Collection<? extends GrantedAuthority> authorities,
+	/**
+	 * Create the authentication of a caller with a token or a certificate.
+	 * @param principal the {@code Jwt} or {@code X509Certificate}, or the name that a
+	 * director has read from it
+	 */
+	CallerAuthentication(String name, Object principal, Collection<? extends GrantedAuthority> authorities,
 			boolean byCertificate) {
 		super(authorities);
 		this.byCertificate = byCertificate;
 		this.name = name;
 		this.principal = principal;
 		setAuthenticated(true);
-	}
-
-	/**
-	 * Create the authentication of a caller without a token.
-	 * @param principal the {@code X509Certificate}, or the name that a director has read
-	 * from it
-	 */
-	static CallerAuthentication ofCertificate(String name, Object principal,
-			Collection<? extends GrantedAuthority> authorities) {
-		return new CallerAuthentication(name, principal, authorities, true);
 	}
 
 	@Override

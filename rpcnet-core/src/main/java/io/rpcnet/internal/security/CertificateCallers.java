@@ -10,7 +10,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.security.core.authority.SimpleGrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
 
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.jwt.LocalIssuer;
@@ -114,8 +114,8 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 				granted.addAll(given);
 			}
 		});
-		CallerAuthentication authentication = CallerAuthentication.ofCertificate(name, proof,
-				granted.stream().map(SimpleGrantedAuthority::new).toList());
+		CallerAuthentication authentication = new CallerAuthentication(name, proof,
+				AuthorityUtils.createAuthorityList(granted), true);
 		return new VerifiedCaller(authentication, granted, null, names);
 	}
 

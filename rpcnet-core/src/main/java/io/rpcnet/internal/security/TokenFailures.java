@@ -26,9 +26,9 @@ import io.rpcnet.internal.settings.JwtProperties;
  */
 final class TokenFailures {
 
-	private static final WarningThrottle warnings = new WarningThrottle(LoggerFactory.getLogger(TokenCallers.class));
-
 	private static final Logger logger = LoggerFactory.getLogger(TokenCallers.class);
+
+	private static final WarningThrottle warnings = new WarningThrottle(logger);
 
 	// The only message of Spring Security that is about the settings and never has a
 	// token

@@ -2,8 +2,8 @@ package io.rpcnet.internal.tls;
 
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -47,13 +47,10 @@ final class JdkTls {
 		this.context.init(material.keys().getKeyManagers(), new TrustManager[] { trust }, null);
 		SslOptions options = material.bundle().getOptions();
 		Set<String> supported = Set.of(this.context.getSupportedSSLParameters().getCipherSuites());
-		this.ciphers = orElse(options.getCiphers(), CIPHERS.stream().filter(supported::contains));
-		this.protocols = orElse(options.getEnabledProtocols(), protocols.stream());
+		this.ciphers = Objects.requireNonNullElse(options.getCiphers(),
+				CIPHERS.stream().filter(supported::contains).toArray(String[]::new));
+		this.protocols = Objects.requireNonNullElse(options.getEnabledProtocols(), protocols.toArray(String[]::new));
 		newEngine(null, -1);
-	}
-
-	private static String[] orElse(String @Nullable [] configured, Stream<String> otherwise) {
-		return (configured != null) ? configured : otherwise.toArray(String[]::new);
 	}
 
 	private SSLEngine newEngine(@Nullable String host, int port) {

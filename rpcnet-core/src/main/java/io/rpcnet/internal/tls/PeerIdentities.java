@@ -61,10 +61,8 @@ public record PeerIdentities(String key, List<String> expected, List<Certificate
 	 * @return why they do not match, as a clause; null if one of them does
 	 */
 	public @Nullable String mismatch(List<String> names) {
-		for (CertificateNames pattern : this.patterns) {
-			if (pattern.isOneOf(names)) {
-				return null;
-			}
+		if (this.patterns.stream().anyMatch((pattern) -> pattern.isOneOf(names))) {
+			return null;
 		}
 		return "its certificate is for %s, but '%s' expects %s"
 			.formatted(StringUtils.truncate(Printable.text(names), LONGEST_TEXT), this.key, this.expected);

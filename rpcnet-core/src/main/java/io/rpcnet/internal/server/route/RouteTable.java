@@ -216,7 +216,7 @@ public final class RouteTable {
 	 */
 	public void protect(AccessRules rules) {
 		rules.read(() -> this.ruled.stream().map((each) -> each.exported().get()).toList(), () -> this.ruled
-			.forEach((each) -> protect(each.contract(), (method) -> rules.of(each.contract(), method))));
+			.forEach((each) -> protect(each.contract(), (method) -> rules.now().of(each.contract(), method))));
 	}
 
 	private void protect(Contract contract, Function<ContractMethod, AccessRule> rules) {
