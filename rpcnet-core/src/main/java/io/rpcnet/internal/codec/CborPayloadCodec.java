@@ -16,7 +16,7 @@ import io.rpcnet.internal.cbor.PlainShapeFinder;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 
 /**
- * The CBOR format. Plain types are prepared without Jackson, so that the start does not
+ * The CBOR format. Plain types are prepared without Jackson, so that startup does not
  * wait until all of Jackson is loaded. Jackson handles all other types, and unusual
  * payloads of plain ones.
  */

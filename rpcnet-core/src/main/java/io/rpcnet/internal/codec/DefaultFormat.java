@@ -17,7 +17,7 @@ interface DefaultFormat extends PayloadCodec {
 	}
 
 	/**
-	 * Do what takes time and is not needed at start: load what the first payload may
+	 * Do what takes time and is not needed at startup: load what the first payload may
 	 * need, and check the types of payloads for content that would be lost.
 	 */
 	default void prepare() {

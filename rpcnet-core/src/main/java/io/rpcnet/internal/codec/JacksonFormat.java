@@ -85,7 +85,7 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	/**
 	 * Find out why no value of the given types can be read or written.
 	 * @param reading whether to read rather than to write
-	 * @return a sentence that says why, or null if values can be read or written
+	 * @return a sentence that states why, or null if values can be read or written
 	 */
 	@Nullable String obstacle(List<JavaType> types, boolean reading) {
 		for (JavaType type : types) {

@@ -52,7 +52,7 @@ import io.rpcnet.internal.codec.jackson.LostProperties;
  * computes the same value for the receiver. It also warns about filters and subtypes that
  * make calls fail.
  * <p>
- * This takes time, so the types are only collected at start.
+ * This takes time, so the types are only collected at startup.
  */
 final class LostContent {
 
@@ -123,7 +123,7 @@ final class LostContent {
 			}
 		}
 		catch (RuntimeException ex) {
-			// Cannot be written or read at all, which is reported at start
+			// Cannot be written or read at all, which is reported at startup
 		}
 	}
 

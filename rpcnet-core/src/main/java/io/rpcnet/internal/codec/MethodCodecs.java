@@ -25,10 +25,10 @@ import io.rpcnet.internal.log.Printable;
 /**
  * The formats in which one method can be called.
  * <p>
- * For an application's method, all formats except JSON are prepared at start, and JSON by
- * the first call that uses it. For a built-in method, each default format is prepared by
- * the first call that uses it. With Kotlin's reflection, all formats are prepared at
- * start: it reads files when Jackson inspects a type, and calls arrive on event loops.
+ * For an application's method, all formats except JSON are prepared at startup, and JSON
+ * by the first call that uses it. For a built-in method, each default format is prepared
+ * by the first call that uses it. With Kotlin's reflection, all formats are prepared at
+ * startup: it reads files when Jackson inspects a type, and calls arrive on event loops.
  */
 public final class MethodCodecs {
 

@@ -68,7 +68,7 @@ public final class PayloadCodecs {
 
 	/**
 	 * Find the format for a MIME type, in any case and with any parameters.
-	 * @param mimeType the MIME type that a connection, a request or a setting names
+	 * @param mimeType the MIME type that a connection, a request or a property names
 	 * @param formats the MIME types of the available formats
 	 * @return one of the available types, or null
 	 * @throws IllegalArgumentException if the MIME type names a charset other than UTF-8
@@ -104,7 +104,7 @@ public final class PayloadCodecs {
 	/**
 	 * Return whether a type is a protobuf message.
 	 * @param type the type
-	 * @return whether it is one; false if protobuf is not on the class path
+	 * @return whether it is one; false if protobuf is not on the classpath
 	 */
 	public static boolean isMessage(Type type) {
 		return PROTOBUF_PRESENT && type instanceof Class<?> raw && ProtobufPayloadCodec.isMessage(raw);
@@ -146,7 +146,7 @@ public final class PayloadCodecs {
 
 	/**
 	 * Prepare on another thread what formats need for some payloads and did not load at
-	 * start. Otherwise the first such payload would load it on an event loop. Also warn
+	 * startup. Otherwise the first such payload would load it on an event loop. Also warn
 	 * about types whose values would arrive without a part of their content.
 	 * @param codecs the formats
 	 */

@@ -30,7 +30,7 @@ record RawCodec<T>(Class<T> type, Function<T, ByteBuf> writer, Function<ByteBuf,
 
 	private static final List<RawCodec<?>> ARGUMENTS = List.of(
 			new RawCodec<>(byte[].class, Unpooled::wrappedBuffer, RawCodec::array),
-			// A duplicate is always big-endian and has a position of its own
+			// A duplicate is always big-endian and has a separate position
 			new RawCodec<>(ByteBuffer.class, (bytes) -> Unpooled.wrappedBuffer(bytes.duplicate()), RawCodec::view),
 			new RawCodec<>(ByteBuf.class, ByteBuf::retainedDuplicate, RawCodec::keep));
 

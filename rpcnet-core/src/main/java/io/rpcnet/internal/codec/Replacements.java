@@ -16,7 +16,7 @@ import io.rpcnet.internal.contract.Supertypes;
  */
 final class Replacements {
 
-	// By name, as most applications do not have these classes. Subtypes count, too
+	// By name, as most applications do not have these classes. Subtypes also count
 	private static final Map<String, String> KNOWN = Map.of("org.springframework.util.MultiValueMap",
 			"Use a Map whose values are lists instead", "org.springframework.http.HttpHeaders",
 			"Use a Map whose values are lists instead", "kotlin.time.Duration", "Use java.time.Duration instead");

@@ -23,8 +23,8 @@ import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.SealedTypes;
 
 /**
- * Rejects, at start, types that Jackson would reject during a call or write in a form
- * that nobody can read. It also checks all types that a type contains, at any depth.
+ * Rejects, at startup, types that Jackson would reject during a call or write in a form
+ * that no receiver can read. It also checks all types that a type contains, at any depth.
  */
 record TypeInspector(ObjectMapper mapper) {
 

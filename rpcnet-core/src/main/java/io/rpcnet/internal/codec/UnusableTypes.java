@@ -139,7 +139,7 @@ final class UnusableTypes {
 		return (deserializer instanceof ReferenceTypeDeserializer) ? whyUnreadable(type.getContentType()) : null;
 	}
 
-	// A constructor that takes a text does not help, as an object was written
+	// A constructor that takes a string does not help, as an object was written
 	private boolean canCreate(ValueInstantiator instantiator, JavaType type) {
 		return instantiator.canCreateUsingDefault() || instantiator.canCreateFromObjectWith()
 				|| instantiator.canCreateUsingDelegate() || instantiator.canCreateUsingArrayDelegate()

@@ -22,7 +22,7 @@ import org.springframework.core.ReactiveAdapter;
  * @param contextPosition the position of the {@code RpcContext} parameter, or -1
  * @param callerPosition the position of the parameter that receives the caller's
  * identity, or -1
- * @param idempotent whether repeating a call has no further effect
+ * @param idempotent whether retrying a call has no further effect
  * @param timeout the time limit of a call, or null for the default of the client
  * @param errors the business errors, subclasses before their superclasses
  */

@@ -28,7 +28,7 @@ public enum ResultStyle {
 	PLAIN;
 
 	/**
-	 * Return whether the signature itself promises that the method does not block.
+	 * Return whether the signature itself guarantees that the method does not block.
 	 * @return false for plain values and futures
 	 */
 	public boolean isReactive() {

@@ -161,8 +161,8 @@ final class SignatureReader {
 		}
 		java.lang.reflect.Parameter declared = this.method.getParameters()[position];
 		boolean required = isRequired(declared);
-		// Only kotlin-reflect tells which parameters have a default value. It is present
-		// if a parameter of Kotlin is required
+		// Only kotlin-reflect reports which parameters have a default value. It is
+		// present if a parameter of Kotlin is required
 		boolean omissible = this.hasDefaults && (!required || MethodParameter.forParameter(declared).isOptional());
 		this.values.add(new Parameter(position, concrete(parameter, "parameter " + position), name(position), required,
 				omissible));
@@ -256,7 +256,7 @@ final class SignatureReader {
 
 	/**
 	 * Replace the type variables and wildcards in a type by what the contract makes of
-	 * them, or else by their bounds. The Kotlin compiler, too, turns {@code List<Shape>}
+	 * them, or else by their bounds. The Kotlin compiler also turns {@code List<Shape>}
 	 * into {@code List<? extends Shape>}, and {@code List<Any>} into {@code List<?>}.
 	 * @return the type, or null if a part of it is not known
 	 */

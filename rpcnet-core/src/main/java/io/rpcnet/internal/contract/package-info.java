@@ -1,5 +1,5 @@
 /**
- * Reads a Java interface as a contract, once at the start, for both sides. Open
+ * Reads a Java interface as a contract, once at startup, for both sides. Open
  * {@link Contract} first.
  */
 @NullMarked

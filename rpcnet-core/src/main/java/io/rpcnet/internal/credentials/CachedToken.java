@@ -23,7 +23,7 @@ import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
- * Caches a token. Gets a new one before it expires, or when a server refuses it. The
+ * Caches a token. Gets a new one before it expires, or when a server rejects it. The
  * first token is requested when the first call needs it.
  */
 public final class CachedToken implements TokenSource, CallToken, AutoCloseable {
@@ -38,7 +38,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 
 	private static final Duration WITHOUT_END = Duration.ofSeconds(20);
 
-	/** Limits the requests to the issuer if every new token is refused, too. */
+	/** Limits the requests to the issuer if every new token is also rejected. */
 	private static final Duration BETWEEN_REJECTIONS = Duration.ofMinutes(1);
 
 	private final String origin;
@@ -55,11 +55,11 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 
 	private volatile @Nullable Version version;
 
-	private @Nullable Mono<Version> asked;
+	private @Nullable Mono<Version> pending;
 
 	private boolean suspended;
 
-	/** When a refused token was last replaced, as {@code System.nanoTime()}. */
+	/** When a rejected token was last replaced, as {@code System.nanoTime()}. */
 	private long replacedAt = System.nanoTime() - BETWEEN_REJECTIONS.toNanos();
 
 	/**
@@ -98,12 +98,12 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	public Mono<Version> current() {
 		return Mono.defer(() -> {
 			Version known = this.version;
-			return (known != null && known.isValid()) ? Mono.just(known) : ask();
+			return (known != null && known.isValid()) ? Mono.just(known) : request();
 		});
 	}
 
 	/**
-	 * Request a new token because a server has refused a call with this one. Returns at
+	 * Request a new token because a server has rejected a call with this one. Returns at
 	 * once, and does nothing if this was done less than a minute ago.
 	 */
 	public synchronized void replace() {
@@ -115,9 +115,9 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 		}
 	}
 
-	private synchronized Mono<Version> ask() {
-		if (this.asked == null) {
-			this.asked = Mono.defer(this.provider)
+	private synchronized Mono<Version> request() {
+		if (this.pending == null) {
+			this.pending = Mono.defer(this.provider)
 				.subscribeOn(this.threads)
 				.switchIfEmpty(Mono.error(() -> new IllegalStateException("it returned no token")))
 				.timeout(LONGEST_WAIT)
@@ -129,11 +129,11 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 				.doOnError((failure) -> this.threads.schedule(this::forget, SOONEST.toMillis(), TimeUnit.MILLISECONDS))
 				.cache();
 		}
-		return this.asked;
+		return this.pending;
 	}
 
 	private synchronized void forget() {
-		this.asked = null;
+		this.pending = null;
 	}
 
 	// The cause may contain internal host names or the token: it is logged here, and not
@@ -180,7 +180,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 			return;
 		}
 		this.renewal.update(Mono.delay(time, this.threads)
-			.then(Mono.defer(this::ask))
+			.then(Mono.defer(this::request))
 			.subscribe(null, (failure) -> renewAfter(AFTER_FAILURE)));
 	}
 

@@ -29,7 +29,7 @@ import reactor.core.scheduler.Schedulers;
  * <p>
  * An {@code OAuth2AuthorizedClientManager} of the application is not used. Most
  * applications have the one that Spring Security creates for HTTP, which works only
- * during a request. And any of them would return a refused token again until it expires.
+ * during a request. And any of them would return a rejected token again until it expires.
  *
  * @param beans the beans of the application, which include the registrations
  * @param registration the name of the registration

@@ -32,7 +32,7 @@ public final class TokenRelay implements TokenSource {
 
 	/**
 	 * Create a relay.
-	 * @param key the setting that asks for it
+	 * @param key the property that asks for it
 	 * @param authenticates whether the application can authenticate HTTP requests by
 	 * their tokens
 	 */

@@ -14,10 +14,10 @@ import tools.jackson.databind.json.JsonMapper;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
- * Parses a bearer token as it stands in files and settings.
+ * Parses a bearer token as it stands in files and properties.
  *
  * @param token the token
- * @param end when it expires, or null if it does not say so
+ * @param end when it expires, or null if it has no expiry time
  * @see "RFC 6750, section 2.1; RFC 7519, section 4.1.4"
  */
 public record TokenText(BearerToken token, @Nullable Instant end) {

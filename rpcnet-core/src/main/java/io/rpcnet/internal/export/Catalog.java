@@ -66,9 +66,9 @@ public interface Catalog {
 	}
 
 	/**
-	 * A method. Each schema is a JSON Schema of draft 2020-12 and a document of its own.
-	 * It describes the JSON format. In CBOR, a string with {@code contentEncoding} is a
-	 * byte string.
+	 * A method. Each schema is a JSON Schema of draft 2020-12 and a separate document. It
+	 * describes the JSON format. In CBOR, a string with {@code contentEncoding} is a byte
+	 * string.
 	 *
 	 * @param name the name, which follows the contract's in the route
 	 * @param interaction {@code fire-and-forget}, {@code request-response},
@@ -81,7 +81,7 @@ public interface Catalog {
 	 * Absent when nothing is returned
 	 * @param parameterNames the names of the values that are sent first. Absent if there
 	 * are none, or if both the contract and the service were compiled without them
-	 * @param idempotent true if a call may be repeated. Absent otherwise
+	 * @param idempotent true if a call may be retried. Absent otherwise
 	 * @param errors the business errors, sorted by type. Absent if there are none
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)

@@ -137,8 +137,8 @@ public final class CatalogService implements Catalog {
 		 * Ask a node that exports a contract to describe it. Blocks.
 		 * @param contract the name of the contract
 		 * @param caller the call to this node, on whose behalf it asks
-		 * @return the answer of {@code rpcnet.Catalog} as JSON, or null if no node gives
-		 * one
+		 * @return the response of {@code rpcnet.Catalog} as JSON, or null if no node
+		 * responds
 		 */
 		byte @Nullable [] ask(String contract, RpcContext caller);
 

@@ -51,7 +51,7 @@ public record HiddenServices(ConfigurableListableBeanFactory beans, BooleanSuppl
 				+ "or declare the class as its return type", name, type.getName(), factoryMethod);
 	}
 
-	// Checking Boot's beans, which are nearly all, would add 3 ms to each start
+	// Checking Boot's beans, which are nearly all, would add 3 ms to each startup
 	private static boolean isOfSpring(BeanDefinition definition) {
 		String source = (definition.getFactoryMethodName() != null) ? definition.getFactoryBeanName()
 				: definition.getBeanClassName();

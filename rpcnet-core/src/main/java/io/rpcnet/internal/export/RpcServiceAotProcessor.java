@@ -15,7 +15,7 @@ import io.rpcnet.internal.contract.Contract;
 
 /**
  * Registers the runtime hints of each service bean when an application is processed ahead
- * of time. A contract that cannot be exported then fails the build instead of the start.
+ * of time. A contract that cannot be exported then fails the build instead of startup.
  */
 final class RpcServiceAotProcessor implements BeanRegistrationAotProcessor {
 

@@ -32,7 +32,7 @@ record ServiceTypes(ConfigurableListableBeanFactory beans) {
 			Class<?> declared = declaredType(proxy.getTargetSource());
 			return (declared != null) ? declared : typeOfTarget(name, proxy.getTargetSource());
 		}
-		// An opaque proxy does not tell its target
+		// An opaque proxy does not reveal its target
 		Class<?> hidden = Proxy.isProxyClass(bean.getClass()) ? AutoProxyUtils.determineTargetClass(this.beans, name)
 				: null;
 		return (hidden != null) ? hidden : ClassUtils.getUserClass(bean);

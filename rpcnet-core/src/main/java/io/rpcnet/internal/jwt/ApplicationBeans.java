@@ -15,8 +15,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds beans that the application itself has declared. Skips beans of the same types
- * that Boot creates from settings: RPC reads these settings itself, so that they work
- * without a web server, too.
+ * that Boot creates from properties: RPC reads these properties itself, so that they also
+ * work without a web server.
  *
  * @param beans all beans
  */

@@ -13,7 +13,7 @@ import org.springframework.util.ClassUtils;
  *
  * @param reactive whether they use the reactive types of Spring Security
  * @param decodesBySettings whether they use the decoder that Boot creates from the
- * settings
+ * properties
  * @param securedByBoot whether they use the filter chain of Boot, which accepts
  * converters of one type only
  */

@@ -55,7 +55,7 @@ final class IssuerDecoder {
 	 * Create a decoder with the key in a file.
 	 * @param file the file
 	 * @param checks validates the claims
-	 * @throws FailureAnalyzedException if a setting is not valid
+	 * @throws FailureAnalyzedException if a property is not valid
 	 */
 	static TokenDecoder ofFile(JwtProperties properties, Resource file, OAuth2TokenValidator<Jwt> checks) {
 		JwtDecoder decoder = decoder(only(read(file)), algorithms(properties.jwsAlgorithms()), checks);
@@ -69,7 +69,7 @@ final class IssuerDecoder {
 	 * @param checks validates the claims
 	 * @param customizers those of the application, which may change how the issuer is
 	 * reached, for example
-	 * @throws FailureAnalyzedException if a setting is not valid
+	 * @throws FailureAnalyzedException if a property is not valid
 	 */
 	static TokenDecoder ofAddress(JwtProperties properties, OAuth2TokenValidator<Jwt> checks,
 			DecoderCustomizers customizers) {
@@ -150,7 +150,7 @@ final class IssuerDecoder {
 
 	/**
 	 * Return the accepted signature algorithms. Algorithms with a shared secret are never
-	 * accepted: whoever can verify such a token could also sign one.
+	 * accepted: any node that can verify such a token could also sign one.
 	 * @param names the names of the algorithms; empty for all
 	 * @throws FailureAnalyzedException if a name is unknown
 	 */
@@ -172,7 +172,7 @@ final class IssuerDecoder {
 	}
 
 	/**
-	 * An answer of the issuer that is read, and not far larger than any keys.
+	 * A response of the issuer that has been read, and not far larger than any keys.
 	 */
 	private record BufferedResponse(HttpStatusCode getStatusCode, String getStatusText, HttpHeaders getHeaders,
 			InputStream getBody) implements ClientHttpResponse {

@@ -8,7 +8,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * A method of an optional library. It is called by reflection, because the library would
- * secure the HTTP endpoints of every application that has it on the class path.
+ * secure the HTTP endpoints of every application that has it on the classpath.
  */
 enum OptionalMethod {
 

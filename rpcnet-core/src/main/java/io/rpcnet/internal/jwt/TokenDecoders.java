@@ -19,11 +19,11 @@ import io.rpcnet.internal.settings.JwtProperties;
  * Chooses the decoder that verifies tokens, so that RPC accepts the same tokens as the
  * application's HTTP endpoints.
  * <p>
- * The decoder that Boot makes from the settings is replaced by one with the same settings
- * and customizers. Boot's decoder refuses access tokens of the type {@code at+jwt},
- * accepts tokens for a minute after they expire, needs a servlet request for tokens that
- * are bound to a certificate, and loses the issuer's keys when the issuer cannot be
- * reached for some minutes.
+ * The decoder that Boot makes from the properties is replaced by one with the same
+ * properties and customizers. Boot's decoder rejects access tokens of the type
+ * {@code at+jwt}, accepts tokens for a minute after they expire, needs a servlet request
+ * for tokens that are bound to a certificate, and loses the issuer's keys when the issuer
+ * cannot be reached for some minutes.
  *
  * @param beans the beans that the application has declared
  * @param http how its HTTP endpoints treat tokens
@@ -37,8 +37,8 @@ public record TokenDecoders(ApplicationBeans beans, HttpTokens http) {
 
 	/**
 	 * Find out which tokens are accepted: those of the application's own decoder, else
-	 * those of the issuer in the settings, else those of development mode.
-	 * @param settings the settings of the issuer
+	 * those of the issuer in the properties, else those of development mode.
+	 * @param settings the properties of the issuer
 	 * @param local the issuer of development mode, or null without it
 	 * @return the accepted tokens, or null when no token can be verified
 	 */

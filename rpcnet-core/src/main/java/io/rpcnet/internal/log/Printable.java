@@ -29,7 +29,7 @@ public final class Printable {
 	}
 
 	/**
-	 * Return whether a text can be logged unchanged.
+	 * Return whether a string can be logged unchanged.
 	 * @param text the text
 	 * @return whether it has no line break, control character or change of direction
 	 */
@@ -53,7 +53,7 @@ public final class Printable {
 	}
 
 	/**
-	 * Escape a text for the log.
+	 * Escape a string for the log.
 	 * @param text the text, or an object whose string form is used
 	 * @return the text, unchanged if it is printable
 	 */

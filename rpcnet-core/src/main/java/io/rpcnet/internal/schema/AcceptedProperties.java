@@ -68,8 +68,7 @@ final class AcceptedProperties {
 		}
 		catch (JacksonException | StackOverflowError ex) {
 			// A result need not be readable here, because callers may declare another
-			// class.
-			// The stack overflows for a type with ever longer type parameters
+			// class. The stack overflows for a type with ever longer type parameters
 			return null;
 		}
 	}

@@ -109,7 +109,7 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 
 	@Override
 	public void property(BeanProperty property) {
-		// Otherwise the deserializer tells what it requires
+		// Otherwise the deserializer decides what it requires
 		if (!this.accepted.isKnown() && !this.properties.has(property.getName())) {
 			require(property.getName());
 		}

@@ -73,8 +73,7 @@ record SchemaWriter(ObjectMapper mapper, ConstraintReader constraints, Definitio
 		if (type.isReferenceType()) {
 			JavaType value = type.getReferencedType();
 			// The serializer of the reference applies the annotations of the property to
-			// a
-			// scalar or a collection, but hides which serializer a class has
+			// a scalar or a collection, but hides which serializer a class has
 			boolean hidden = handler instanceof ReferenceTypeSerializer && !value.isContainerType()
 					&& !value.isEnumType() && !value.getRawClass().getPackageName().startsWith("java.");
 			return describe(value.isPrimitive()

@@ -17,7 +17,7 @@ import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.security.SecurityProperties;
 
 /**
- * Logs once at startup who may call, and warns of settings that protect less than they
+ * Logs once at startup who may call, and warns of properties that protect less than they
  * seem to.
  *
  * @param issuer returns the issuer of the accepted tokens, or null when none are accepted

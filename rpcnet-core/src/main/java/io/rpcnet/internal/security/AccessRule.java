@@ -80,7 +80,7 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 	/**
 	 * Check a caller.
 	 * @param route the called route, for the message
-	 * @return the failure to refuse the call with, or null when the caller may call
+	 * @return the failure that rejects the call, or null when the caller may call
 	 */
 	public @Nullable RpcException rejection(Caller caller, String route) {
 		if (isOpen()) {

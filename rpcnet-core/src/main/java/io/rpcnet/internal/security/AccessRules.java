@@ -21,7 +21,7 @@ import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.security.DefaultRule;
 
 /**
- * Decides who may call the methods of this node. Of several settings and annotations,
+ * Decides who may call the methods of this node. Of several properties and annotations,
  * only the nearest to the method counts.
  */
 public final class AccessRules {
@@ -64,7 +64,7 @@ public final class AccessRules {
 
 	/**
 	 * Compute the rules without applying them.
-	 * @throws FailureAnalyzedException if a setting is wrong
+	 * @throws FailureAnalyzedException if a property is wrong
 	 */
 	Decisions decide(RuleSettings settings) {
 		List<ExportedContract> services = this.exported.get();
@@ -162,7 +162,7 @@ public final class AccessRules {
 	 * The rules in force.
 	 *
 	 * @param services the exported contracts; empty until they are read
-	 * @param explicit the rules from settings and annotations
+	 * @param explicit the rules from properties and annotations
 	 * @param otherwise the rule of all other methods
 	 */
 	public record Decisions(List<ExportedContract> services, Map<Contract, Map<ContractMethod, AccessRule>> explicit,

@@ -9,8 +9,8 @@ import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 
 /**
- * Identifies the caller of each incoming call, and refuses calls that break a rule. A
- * call is refused before its payload is read.
+ * Identifies the caller of each incoming call, and rejects calls that break a rule. A
+ * call is rejected before its payload is read.
  */
 public interface CallGate {
 
@@ -64,7 +64,7 @@ public interface CallGate {
 		 * @param rule the rule of the called method
 		 * @return the caller, or null when the token must be verified first: see
 		 * {@link #verify}
-		 * @throws RpcException if the rule refuses the caller
+		 * @throws RpcException if the rule rejects the caller
 		 */
 		@Nullable Caller admit(CallMetadata request, AccessRule rule);
 
@@ -73,12 +73,12 @@ public interface CallGate {
 		 * @param request the metadata of the call
 		 * @param rule the rule of the called method
 		 * @return the caller, on the event loop; an {@link RpcException} if the token is
-		 * not valid or the rule refuses the caller
+		 * not valid or the rule rejects the caller
 		 */
 		Mono<Caller> verify(CallMetadata request, AccessRule rule);
 
 		/**
-		 * Return whether the peer is a director that is trusted to tell who makes the
+		 * Return whether the peer is a director that is trusted to report who makes the
 		 * calls that it forwards.
 		 * @return false by default
 		 */

@@ -58,7 +58,7 @@ final class CallerAuthentication extends AbstractAuthenticationToken {
 	}
 
 	/**
-	 * Return whether the settings of this node grant every authority to the certificate
+	 * Return whether the properties of this node grant every authority to the certificate
 	 * of the caller.
 	 */
 	boolean permitsAll() {

@@ -17,7 +17,7 @@ public interface CallerContexts {
 	/**
 	 * Return the security contexts of an application.
 	 * @param beans its beans
-	 * @return the contexts, or null without Spring Security on the class path
+	 * @return the contexts, or null without Spring Security on the classpath
 	 */
 	static @Nullable CallerContexts in(BeanFactory beans) {
 		return ClassUtils.isPresent("org.springframework.security.core.context.SecurityContextHolder",

@@ -90,7 +90,7 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	}
 
 	/**
-	 * Return whether a node is trusted to tell the names of callers.
+	 * Return whether a node is trusted to report the names of callers.
 	 * @param certificate its certificate, or null without one
 	 */
 	boolean isDirector(@Nullable X509Certificate certificate) {

@@ -39,7 +39,7 @@ final class HeapSize {
 	 * Estimate the size of a token in bytes.
 	 */
 	static long of(Jwt token, VerifiedToken read) {
-		// The caller keeps the text of the token, too, to relay it
+		// The caller also keeps the text of the token to relay it
 		long bytes = TOKEN + 2L * token.getTokenValue().length() + of(token.getClaims()) + of(token.getHeaders());
 		Authentication caller = read.authentication();
 		for (GrantedAuthority granted : caller.getAuthorities()) {

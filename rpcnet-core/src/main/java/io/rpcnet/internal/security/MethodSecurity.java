@@ -10,7 +10,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 
 /**
  * Checks how Spring Security's method security treats services. Refers to its types by
- * name, because an application may not have it on the class path.
+ * name, because an application may not have it on the classpath.
  */
 final class MethodSecurity {
 

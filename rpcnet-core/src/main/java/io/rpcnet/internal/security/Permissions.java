@@ -58,7 +58,7 @@ final class Permissions {
 				addWithoutPrefix(names, name, SCOPE);
 			}
 		}
-		// Only a setting of this node can grant all permissions
+		// Only a property of this node can grant all permissions
 		names.remove(ALL);
 		return names;
 	}

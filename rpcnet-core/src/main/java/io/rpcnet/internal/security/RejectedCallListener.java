@@ -1,13 +1,13 @@
 package io.rpcnet.internal.security;
 
 /**
- * Listens to refused calls.
+ * Listens to rejected calls.
  */
 @FunctionalInterface
 public interface RejectedCallListener {
 
 	/**
-	 * Record a refused call. Several threads may call this at once, among them event
+	 * Record a rejected call. Several threads may call this at once, among them event
 	 * loops: it must not block.
 	 * @param call the call
 	 */

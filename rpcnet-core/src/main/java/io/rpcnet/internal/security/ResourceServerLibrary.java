@@ -25,7 +25,7 @@ import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.settings.JwtProperties;
 
 /**
- * Uses Spring Security's library for resource servers where it is on the class path. The
+ * Uses Spring Security's library for resource servers where it is on the classpath. The
  * library is optional, because it changes how the application's HTTP endpoints are
  * secured.
  */

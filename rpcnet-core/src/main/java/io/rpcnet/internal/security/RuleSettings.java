@@ -19,10 +19,10 @@ import io.rpcnet.security.DefaultRule;
 import io.rpcnet.security.SecurityProperties;
 
 /**
- * The rules in the settings.
+ * The rules in the configuration properties.
  *
- * @param properties the settings, as bound
- * @param contracts the settings of contracts, by the letters of their names
+ * @param properties the properties, as bound
+ * @param contracts the properties of contracts, by the letters of their names
  * @param keys finds keys that have no effect
  */
 public record RuleSettings(SecurityProperties properties, Supplier<Map<String, SecurityProperties.Contract>> contracts,

@@ -79,7 +79,7 @@ public final class SecurityKeys {
 		List<String> elements = property.elements();
 		String setting = match(elements.get(0), SETTINGS);
 		boolean contracts = CONTRACTS.equals(setting);
-		// Other programs set variables, too. An empty one sets nothing
+		// Other programs also set variables. An empty one sets nothing
 		if (property.variable() && (!contracts || property.value().isBlank())) {
 			return;
 		}

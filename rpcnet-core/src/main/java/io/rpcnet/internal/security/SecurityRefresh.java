@@ -13,8 +13,8 @@ import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.security.SecurityProperties;
 
 /**
- * Applies changed settings below {@code rpcnet.security} to a running node. Applies none
- * of them if one is wrong.
+ * Applies changed properties below {@code rpcnet.security} to a running node. Applies
+ * none of them if one is wrong.
  */
 public final class SecurityRefresh {
 
@@ -42,7 +42,7 @@ public final class SecurityRefresh {
 	}
 
 	/**
-	 * Read the settings again and apply them to all further calls, also on open
+	 * Read the properties again and apply them to all further calls, also on open
 	 * connections.
 	 */
 	public synchronized void run() {

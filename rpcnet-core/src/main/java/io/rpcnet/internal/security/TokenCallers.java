@@ -146,7 +146,7 @@ public final class TokenCallers implements AutoCloseable {
 			.flatMap((jwt) -> read(jwt).map((read) -> remember(key.hash(), token, jwt, read)));
 	}
 
-	// Reactive decoders answer on event loops, which converters must not block
+	// Reactive decoders respond on event loops, which converters must not block
 	private Mono<VerifiedToken> read(Jwt jwt) {
 		Mono<VerifiedToken> read = Mono.defer(() -> this.reader.apply(jwt));
 		return Schedulers.isInNonBlockingThread() ? read.subscribeOn(this.threads) : read;

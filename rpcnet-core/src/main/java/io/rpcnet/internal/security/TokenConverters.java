@@ -31,7 +31,7 @@ public final class TokenConverters {
 	}
 
 	/**
-	 * Find the converter, or return null when the settings decide.
+	 * Find the converter, or return null when the properties decide.
 	 */
 	public static @Nullable Function<Jwt, Mono<AbstractAuthenticationToken>> find(ApplicationBeans beans,
 			HttpTokens http) {

@@ -21,7 +21,7 @@ import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.settings.JwtProperties;
 
 /**
- * Maps failures of the verification to what the caller is told. Messages of parsers are
+ * Maps failures of the verification to what the caller receives. Messages of parsers are
  * left out, because they may quote the token.
  */
 final class TokenFailures {
@@ -30,7 +30,7 @@ final class TokenFailures {
 
 	private static final WarningThrottle warnings = new WarningThrottle(logger);
 
-	// The only message of Spring Security that is about the settings and never has a
+	// The only message of Spring Security that is about the properties and never has a
 	// token
 	private static final Pattern OTHER_ISSUER = Pattern.compile("The Issuer \"(.*)\" provided .* issuer \"(.*)\"");
 

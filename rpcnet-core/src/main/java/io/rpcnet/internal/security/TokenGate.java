@@ -28,7 +28,7 @@ import io.rpcnet.security.SecurityProperties;
  */
 public final class TokenGate implements CallGate {
 
-	/** Callers whose names come from a node that is not trusted to tell them. */
+	/** Callers whose names come from a node that is not trusted to report them. */
 	private static final Caller OF_UNKNOWN_DIRECTOR = new UnverifiedCaller(BearerToken.NOBODY);
 
 	private final @Nullable TokenCallers tokens;
@@ -47,7 +47,7 @@ public final class TokenGate implements CallGate {
 	 * @param enforced false to report calls that break a rule, and let them in
 	 * @param attached whether this node is an attached worker. Other nodes ignore
 	 * vouchers, with which a director could claim any permission
-	 * @param rejected the listeners for refused calls
+	 * @param rejected the listeners for rejected calls
 	 */
 	public TokenGate(@Nullable TokenCallers tokens, CertificateCallers certificates, boolean enforced, boolean attached,
 			List<RejectedCallListener> rejected) {
@@ -58,7 +58,7 @@ public final class TokenGate implements CallGate {
 	}
 
 	/**
-	 * Replace the settings, also for the calls of open connections.
+	 * Replace the properties, also for the calls of open connections.
 	 */
 	void use(CertificateCallers certificates, boolean enforced) {
 		this.settings = new Settings(certificates, enforced);
@@ -67,7 +67,7 @@ public final class TokenGate implements CallGate {
 	/**
 	 * Return whether callers can have other permissions than those of certificates: from
 	 * tokens, or from the vouchers of a trusted director.
-	 * @param properties the settings, which name the trusted directors
+	 * @param properties the properties, which name the trusted directors
 	 * @return false if only certificates grant permissions
 	 */
 	public boolean acceptsAnyPermission(SecurityProperties properties) {
@@ -282,8 +282,8 @@ public final class TokenGate implements CallGate {
 		}
 
 		/**
-		 * Report a refused call to the listeners. Throw the refusal unless rules are not
-		 * enforced.
+		 * Report a rejected call to the listeners. Throw the rejection unless rules are
+		 * not enforced.
 		 */
 		private void reject(String route, Caller caller, RpcException rejection) {
 			boolean enforced = TokenGate.this.settings.enforced();
@@ -300,7 +300,7 @@ public final class TokenGate implements CallGate {
 	/**
 	 * A voucher that was read.
 	 *
-	 * @param settings the settings that decided whether its director is trusted
+	 * @param settings the properties that decided whether its director is trusted
 	 * @param voucher the encoded voucher
 	 * @param caller the caller
 	 * @param rejection why the director rejected the token, or null
@@ -316,10 +316,10 @@ public final class TokenGate implements CallGate {
 	}
 
 	/**
-	 * The settings that a refresh may replace.
+	 * The properties that a refresh may replace.
 	 *
 	 * @param certificates identifies callers by their certificates
-	 * @param enforced whether calls that break a rule are refused
+	 * @param enforced whether calls that break a rule are rejected
 	 */
 	private record Settings(CertificateCallers certificates, boolean enforced) {
 	}

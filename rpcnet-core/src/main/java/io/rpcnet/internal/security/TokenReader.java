@@ -41,7 +41,7 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 	 * Create a reader.
 	 * @param properties names the claims
 	 * @param rolePrefix the prefix of the names of roles, or null for the default one
-	 * @param converter the converter of the application, or null to use the settings
+	 * @param converter the converter of the application, or null to use the properties
 	 */
 	public TokenReader(JwtProperties properties, HttpTokens http, @Nullable String rolePrefix,
 			@Nullable Function<Jwt, Mono<AbstractAuthenticationToken>> converter) {

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
- * A caller whose token was not verified, perhaps because this node does not know the
- * issuer. The caller is anonymous here, but further calls can relay the token to nodes
- * that verify it.
+ * A caller whose token was not verified, perhaps because this node has no issuer
+ * configured. The caller is anonymous here, but further calls can relay the token to
+ * nodes that verify it.
  *
  * @param token the token
  */

@@ -31,7 +31,7 @@ record VerifiedCaller(Authentication principal, Set<String> permissions, @Nullab
 	static VerifiedCaller of(Voucher voucher) {
 		Set<String> permissions = new HashSet<>(voucher.authorities());
 		permissions.addAll(voucher.permissions());
-		// Only a setting of this node can grant all permissions
+		// Only a property of this node can grant all permissions
 		permissions.remove(Permissions.ALL);
 		return new VerifiedCaller(new CallerAuthentication(voucher.name(), voucher.name(),
 				AuthorityUtils.createAuthorityList(voucher.authorities())), permissions, null, null);

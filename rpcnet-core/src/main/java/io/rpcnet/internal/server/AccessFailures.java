@@ -10,7 +10,7 @@ import io.rpcnet.RpcStatus;
 
 /**
  * Recognizes calls that fail because of their caller: Spring Security, which is optional,
- * or the handler itself has refused the caller.
+ * or the handler itself has rejected the caller.
  */
 final class AccessFailures {
 
@@ -29,7 +29,7 @@ final class AccessFailures {
 	}
 
 	/**
-	 * Return whether this node refused the caller. False if another node did, which the
+	 * Return whether this node rejected the caller. False if another node did, which the
 	 * handler had called.
 	 */
 	static boolean isRejection(RpcException failure) {
@@ -38,7 +38,7 @@ final class AccessFailures {
 	}
 
 	/**
-	 * Return a sentence that says that a handler refused its caller. It leaves out the
+	 * Return a sentence that states that a handler rejected its caller. It leaves out the
 	 * handler's own message.
 	 */
 	static String reason(RpcStatus status, String route) {

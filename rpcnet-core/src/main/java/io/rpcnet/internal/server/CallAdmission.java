@@ -23,7 +23,7 @@ import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
- * Decides which calls of one connection are answered: the route must exist, the request
+ * Decides which calls of one connection are handled: the route must exist, the request
  * must fit it, and the caller must have permission. For the connection's event loop only.
  */
 final class CallAdmission {
@@ -63,7 +63,7 @@ final class CallAdmission {
 	}
 
 	/**
-	 * Return whether the peer is a director that is trusted to tell who makes the calls
+	 * Return whether the peer is a director that is trusted to report who makes the calls
 	 * that it forwards.
 	 */
 	boolean isOfDirector() {

@@ -39,7 +39,7 @@ record CallLogScope(RpcContext.Scope keys, RpcContext.@Nullable Scope traced) im
 			}
 		}
 		catch (Throwable ex) {
-			// The line is written, and a tracer that throws has failed the handler, too
+			// The line is written, and a tracer that throws has also failed the handler
 		}
 		finally {
 			this.keys.close();

@@ -103,13 +103,14 @@ public final class Callers {
 			if (nodeId == null) {
 				return this.unidentified;
 			}
-			if (!hasRoomFor(nodeId)) {
+			if (!hasCapacityFor(nodeId)) {
 				evictDisconnected();
 			}
-			return hasRoomFor(nodeId) ? this.nodes.computeIfAbsent(nodeId, (id) -> new Counts()) : this.unidentified;
+			return hasCapacityFor(nodeId) ? this.nodes.computeIfAbsent(nodeId, (id) -> new Counts())
+					: this.unidentified;
 		}
 
-		private boolean hasRoomFor(String nodeId) {
+		private boolean hasCapacityFor(String nodeId) {
 			return this.nodes.size() < MOST || this.nodes.containsKey(nodeId);
 		}
 

@@ -55,10 +55,10 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 			return declared;
 		}
 		if (reason instanceof RpcException known && !isUndeclaredError(known)) {
-			// Before the call has begun, only this node can have refused it
+			// Before the call has begun, only this node can have rejected it
 			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
 		}
-		// The handler's own scope is closed if it threw, and mappers may log, too
+		// The handler's own scope is closed if it threw, and mappers may also log
 		try (CallLogScope scope = call.openLogScope()) {
 			RpcException mapped = mapKnown(unwrapped, called, call);
 			if (mapped == null && reason != described) {

@@ -5,8 +5,8 @@ import io.rpcnet.RpcException;
 
 /**
  * The failure of a call that a handler made and did not catch, so that the handler's own
- * call fails the same way. The nested call may have been refused without being executed.
- * The handler's call was executed, so its caller must not repeat it.
+ * call fails the same way. The nested call may have been rejected without being executed.
+ * The handler's call was executed, so its caller must not retry it.
  */
 final class NestedCallException extends RpcException {
 

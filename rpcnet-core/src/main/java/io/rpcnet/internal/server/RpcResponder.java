@@ -20,10 +20,10 @@ import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.CallMetadata;
 
 /**
- * Answers the requests of one connection, on its event loop.
+ * Handles the requests of one connection, on its event loop.
  * <p>
  * Request payloads are heap buffers. They are released when the arguments are read or the
- * request is refused. If the call is cancelled before its thread starts, the garbage
+ * request is rejected. If the call is cancelled before its thread starts, the garbage
  * collector takes them. Response payloads belong to RSocket.
  */
 final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
@@ -80,7 +80,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 		ServerFailures.failOneWay(identify(payload), failure);
 	}
 
-	/** Create a call that is refused, reading no more than its metadata. */
+	/** Create a call that is rejected, reading no more than its metadata. */
 	private ServerCall identify(@Nullable Payload payload) {
 		ServerCall call = newCall();
 		if (payload != null) {
@@ -178,7 +178,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	/**
 	 * Return the receiver of a call to a contract of other nodes. Return null if this
-	 * node answers, or refuses the call.
+	 * node handles or rejects the call.
 	 */
 	private @Nullable RSocket otherReceiver(ServerCall call, Payload payload) {
 		CallMetadata request = call.read(payload);
@@ -195,9 +195,9 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 	}
 
 	/**
-	 * Open a call. Return null if it can be answered at once, as nearly all can.
-	 * Otherwise return a publisher that completes when the caller is verified, or fails
-	 * with the error to send.
+	 * Open a call. Return null if it can be handled at once, as nearly all can. Otherwise
+	 * return a publisher that completes when the caller is verified, or fails with the
+	 * error to send.
 	 */
 	private static @Nullable Mono<Void> open(ServerCall call, Payload payload, Interaction interaction) {
 		boolean admitted = call.open(payload, interaction);

@@ -14,7 +14,7 @@ import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.service.RpcServerInterceptor;
 
 /**
- * The parts that answer calls, shared by all connections.
+ * The parts that handle calls, shared by all connections.
  *
  * @param routes the routes
  * @param interceptors the interceptors, outermost first
@@ -22,7 +22,7 @@ import io.rpcnet.service.RpcServerInterceptor;
  * @param tracer creates the spans of calls, or null without tracing
  * @param gate admits calls, or null to admit all
  * @param contexts creates the security contexts of calls, or null without Spring Security
- * @param rejections the listeners for callers that handlers refuse
+ * @param rejections the listeners for callers that handlers reject
  * @param forwarder finds other nodes for calls to contracts of theirs, or null
  * @param label returns the label of this node, or null when it has none
  * @param callers counts the calls of those who connect

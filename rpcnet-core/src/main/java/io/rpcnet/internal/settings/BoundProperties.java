@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.core.env.Environment;
 
 /**
- * Finds out to which settings a bean is bound, and whether any of them is set.
+ * Finds out to which properties a bean is bound, and whether any of them is set.
  */
 public final class BoundProperties {
 
@@ -24,7 +24,7 @@ public final class BoundProperties {
 	}
 
 	/**
-	 * Return the prefix of the settings that are bound to a bean of this library.
+	 * Return the prefix of the properties that are bound to a bean of this library.
 	 * @param bean the bean's name, which Boot composes of prefix and class name
 	 * @return the prefix, or null for any other bean
 	 */
@@ -34,7 +34,7 @@ public final class BoundProperties {
 	}
 
 	/**
-	 * Return whether a setting with a prefix may be set.
+	 * Return whether a property with a prefix may be set.
 	 * @param prefix the prefix, without a dot at its end
 	 * @param environment the environment of the application
 	 * @return false only if certainly none is set

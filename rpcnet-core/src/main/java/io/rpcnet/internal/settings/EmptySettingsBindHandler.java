@@ -8,9 +8,9 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Treats a setting with an empty value as not set: scripts and charts write
+ * Treats a property with an empty value as not set: scripts and charts write
  * {@code RPCNET_SERVER_SSL_BUNDLE=} for none. Boot does so for some types only. It would
- * take the empty text for a name, and fail for numbers.
+ * take the empty string for a name, and fail for numbers.
  */
 public final class EmptySettingsBindHandler extends AbstractBindHandler {
 
@@ -19,7 +19,7 @@ public final class EmptySettingsBindHandler extends AbstractBindHandler {
 	/**
 	 * Create a handler.
 	 * @param parent the next handler
-	 * @param texts returns the raw values of the settings to handle
+	 * @param texts returns the raw values of the properties to handle
 	 */
 	public EmptySettingsBindHandler(BindHandler parent, RawPropertyText texts) {
 		super(parent);

@@ -10,7 +10,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.util.StringUtils;
 
 /**
- * Settings of the issuer whose tokens are accepted, under Boot's keys for resource
+ * Properties of the issuer whose tokens are accepted, under Boot's keys for resource
  * servers. Boot's own class is in a library that would secure the application's HTTP
  * endpoints.
  *
@@ -36,10 +36,10 @@ public record JwtProperties(@Nullable String jwkSetUri, @DefaultValue List<Strin
 		@Nullable String authoritiesClaimName, @DefaultValue List<String> authoritiesClaimExpressions,
 		@Nullable String principalClaimName) {
 
-	/** The prefix of the settings. */
+	/** The prefix of the properties. */
 	public static final String PREFIX = "spring.security.oauth2.resourceserver.jwt";
 
-	// As for this library's own settings, an empty environment variable sets nothing
+	// As for this library's own properties, an empty environment variable sets nothing
 	public JwtProperties {
 		jwkSetUri = orNull(jwkSetUri);
 		issuerUri = orNull(issuerUri);
@@ -50,9 +50,9 @@ public record JwtProperties(@Nullable String jwkSetUri, @DefaultValue List<Strin
 	}
 
 	/**
-	 * Read the settings.
+	 * Read the properties.
 	 * @param environment the environment of the application
-	 * @return the settings
+	 * @return the properties
 	 */
 	public static JwtProperties of(Environment environment) {
 		return Binder.get(environment).bindOrCreate(PREFIX, JwtProperties.class);

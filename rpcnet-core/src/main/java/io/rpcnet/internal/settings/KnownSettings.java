@@ -14,8 +14,8 @@ import org.springframework.core.io.UrlResource;
 import io.rpcnet.cluster.NodeProperties;
 
 /**
- * The settings that this library has, from the metadata that the build generates for the
- * completion of keys in editors.
+ * The properties that this library has, from the metadata that the build generates for
+ * the completion of keys in editors.
  *
  * @param metadata the content of the file; empty where it is missing, as in a native
  * image
@@ -41,7 +41,7 @@ record KnownSettings(String metadata) {
 					(metadata != null && metadata.exists()) ? metadata.getContentAsString(StandardCharsets.UTF_8) : "");
 		}
 		catch (IOException ex) {
-			// The names only help to find typing errors: without them the start goes on
+			// The names only help to find typing errors: without them, startup continues
 			return new KnownSettings("");
 		}
 	}
@@ -51,7 +51,7 @@ record KnownSettings(String metadata) {
 	 */
 	List<String> names() {
 		// The generator writes each name on its own line. A JSON parser would take longer
-		// than the rest of the start
+		// than the rest of startup
 		return this.metadata.substring(Math.max(0, this.metadata.indexOf(PROPERTIES)))
 			.lines()
 			.map(String::strip)
@@ -62,8 +62,8 @@ record KnownSettings(String metadata) {
 	}
 
 	/**
-	 * Return the settings that are lists or maps of records: the class name of the record
-	 * by the name of the setting.
+	 * Return the properties that are lists or maps of records: the class name of the
+	 * record by the name of the property.
 	 */
 	Map<String, String> containersOfRecords() {
 		return CONTAINER_OF_RECORDS.matcher(this.metadata)

@@ -24,13 +24,13 @@ public final class OneMachine {
 	}
 
 	/**
-	 * Return the host that nodes of such a cluster tell each other. Unlike the other
-	 * addresses of a laptop, it stays when the network changes.
-	 * @param listener the prefix of the settings of a listener, like
+	 * Return the host that nodes of such a cluster advertise to each other. Unlike the
+	 * other addresses of a laptop, it stays when the network changes.
+	 * @param listener the prefix of the properties of a listener, like
 	 * {@code rpcnet.server}
 	 * @param environment the environment of the application
 	 * @return the loopback address, or null if other machines may connect or the listener
-	 * has an address of its own
+	 * has an explicit address
 	 */
 	public static @Nullable String host(String listener, Environment environment) {
 		return host(listener, environment, () -> isContainer(environment));
@@ -42,8 +42,8 @@ public final class OneMachine {
 			.of("rpcnet.dev.directory", "rpcnet.cluster.seeds", "rpcnet.cluster.seeds[0]", listener + ".address",
 					listener + ".advertised-address")
 			.noneMatch((key) -> StringUtils.hasText(environment.getProperty(key)));
-		// Containers may share the certificates, too, and each has a loopback address of
-		// its own
+		// Containers may also share the certificates, and each has a separate loopback
+		// address
 		return (local && !container.getAsBoolean()) ? InetAddress.getLoopbackAddress().getHostAddress() : null;
 	}
 

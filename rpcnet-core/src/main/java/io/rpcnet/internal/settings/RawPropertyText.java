@@ -9,15 +9,15 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.env.Environment;
 
 /**
- * Returns the text of a setting, as it was written, while it is bound.
+ * Returns the text of a property, as it was written, while it is bound.
  *
  * @param environment resolves placeholders
- * @param prefixes the keys above the settings to look at
+ * @param prefixes the keys above the properties to look at
  */
 public record RawPropertyText(Environment environment, List<ConfigurationPropertyName> prefixes) {
 
 	/**
-	 * Return the text, or null for a setting outside the prefixes, and for a value that
+	 * Return the text, or null for a property outside the prefixes, and for a value that
 	 * is neither a string nor a number.
 	 */
 	@Nullable String get(ConfigurationPropertyName name, BindContext context) {

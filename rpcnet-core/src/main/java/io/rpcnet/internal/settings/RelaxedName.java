@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name reduced to what matters when it is the key of a setting. Case, dashes and dots
+ * A name reduced to what matters when it is the key of a property. Case, dashes and dots
  * do not matter, because environment variables cannot express them.
  *
  * @param letters the letters and digits, in lower case

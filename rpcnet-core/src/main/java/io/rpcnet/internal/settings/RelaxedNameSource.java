@@ -19,7 +19,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 
 /**
- * A source of settings in which the names of contracts and methods are reduced to their
+ * A source of properties in which the names of contracts and methods are reduced to their
  * letters. {@code [text.WordCount]} in a file and {@code TEXTWORDCOUNT} in an environment
  * variable then have the same name, and the variable wins as usual.
  */
@@ -38,12 +38,12 @@ public final class RelaxedNameSource implements IterableConfigurationPropertySou
 	}
 
 	/**
-	 * Bind the settings of contracts.
+	 * Bind the properties of contracts.
 	 * @param environment the environment of the application
 	 * @param key the parent key of the names of contracts
-	 * @param type the type of the settings of one contract
+	 * @param type the type of the properties of one contract
 	 * @param <T> this type
-	 * @return the settings, by the letters of the contract's name
+	 * @return the properties, by the letters of the contract's name
 	 */
 	public static <T> Map<String, T> bind(Environment environment, String key, Class<T> type) {
 		ConfigurationPropertyName contracts = ConfigurationPropertyName.of(key);

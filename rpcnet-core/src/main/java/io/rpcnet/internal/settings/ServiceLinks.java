@@ -4,7 +4,8 @@ import java.util.regex.Pattern;
 
 /**
  * The environment variables that Kubernetes sets in each container for the services
- * around it. Those of a service whose name starts with {@code rpcnet} look like settings.
+ * around it. Those of a service whose name starts with {@code rpcnet} look like
+ * properties.
  *
  * @see <a href=
  * "https://kubernetes.io/docs/concepts/services-networking/service/#environment-variables">Environment

@@ -10,7 +10,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Tells whether an application is started by a test with {@code @SpringBootTest}, and
+ * Detects whether an application is started by a test with {@code @SpringBootTest}, and
  * what that test wants.
  */
 public final class TestRun {
@@ -24,7 +24,7 @@ public final class TestRun {
 	}
 
 	/**
-	 * Return whether a test starts the application without having asked for a setting.
+	 * Return whether a test starts the application without having asked for a property.
 	 * @param environment the environment of the application
 	 * @param setting the key of a list
 	 * @return false if there is no test, or if it sets the key itself: in its annotations

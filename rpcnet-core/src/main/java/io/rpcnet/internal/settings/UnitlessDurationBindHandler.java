@@ -42,7 +42,7 @@ public final class UnitlessDurationBindHandler extends AbstractBindHandler {
 	public @Nullable Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 			Object result) {
 		if (result instanceof Duration time && isMeantInSeconds(time, target.getAnnotation(DefaultValue.class))
-				&& isBare(this.texts.get(name, context))) {
+				&& isUnitless(this.texts.get(name, context))) {
 			long number = time.toMillis();
 			logger.warn("'{}' has no unit, so it is interpreted as {} milliseconds. Write '{}s' for seconds, or '{}ms'",
 					name, number, number, number);
@@ -50,7 +50,7 @@ public final class UnitlessDurationBindHandler extends AbstractBindHandler {
 		return super.onSuccess(name, target, context, result);
 	}
 
-	private static boolean isBare(@Nullable String text) {
+	private static boolean isUnitless(@Nullable String text) {
 		return text != null && !text.isBlank() && text.strip().chars().allMatch(Character::isDigit);
 	}
 

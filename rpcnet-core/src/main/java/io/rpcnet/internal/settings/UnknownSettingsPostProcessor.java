@@ -23,9 +23,9 @@ import org.springframework.util.ObjectUtils;
 import io.rpcnet.internal.settings.WrittenProperties.Written;
 
 /**
- * Warns of unknown settings below {@code rpcnet}. Boot ignores them, so that a typing
+ * Warns of unknown properties below {@code rpcnet}. Boot ignores them, so that a typing
  * error would go unnoticed. Runs before beans are created, because one may fail for lack
- * of the misspelt setting.
+ * of the misspelt property.
  */
 public record UnknownSettingsPostProcessor(Environment environment) implements BeanFactoryPostProcessor {
 
@@ -73,7 +73,7 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 	}
 
 	/**
-	 * Return the settings of the same section, or all if there is no such section.
+	 * Return the properties of the same section, or all if there is no such section.
 	 */
 	private static List<String> near(ConfigurationPropertyName name, List<String> known) {
 		String section = name.getParent() + ".";
@@ -92,7 +92,7 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 		}
 	}
 
-	// The keys below a setting are the items of a list or the names of a map
+	// The keys below a property are the items of a list or the names of a map
 	private static boolean isIn(Set<ConfigurationPropertyName> settings, ConfigurationPropertyName name) {
 		return settings.stream().anyMatch((setting) -> setting.equals(name) || setting.isAncestorOf(name));
 	}

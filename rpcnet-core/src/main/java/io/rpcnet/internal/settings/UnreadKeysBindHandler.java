@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /**
- * Finds keys that a type of settings does not read, by binding each without a value.
+ * Finds keys that a type of properties does not read, by binding each without a value.
  */
 final class UnreadKeysBindHandler extends AbstractBindHandler {
 

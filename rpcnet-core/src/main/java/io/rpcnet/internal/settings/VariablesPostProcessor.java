@@ -17,13 +17,14 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Keeps environment variables from setting what they are not meant to set. They would
- * hide the values in files. These are empty variables with the name of a setting, and the
- * address that Kubernetes puts into {@code RPCNET_SERVER_PORT} when there is a service
- * named {@code rpcnet-server}. The application can still read them by their own names.
+ * hide the values in files. These are empty variables with the name of a property, and
+ * the address that Kubernetes puts into {@code RPCNET_SERVER_PORT} when there is a
+ * service named {@code rpcnet-server}. The application can still read them by their own
+ * names.
  */
 final class VariablesPostProcessor implements EnvironmentPostProcessor, Ordered {
 
-	/** Spring understands the names of variables as settings only in its own source. */
+	/** Spring understands the names of variables as properties only in its own source. */
 	private static final String IDLE_SOURCE = "rpcnetIdleVariables";
 
 	private static final String SOURCE = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;

@@ -53,12 +53,12 @@ public final class WrittenProperties {
 	}
 
 	/**
-	 * Bind the current settings. The bean of the same type has those from the start.
-	 * @param prefix the prefix of the settings
+	 * Bind the current properties. The bean of the same type has those from startup.
+	 * @param prefix the prefix of the properties
 	 * @param type the record to bind to
 	 * @param environment the environment of the application
 	 * @param <T> the type of the record
-	 * @return the settings
+	 * @return the properties
 	 */
 	public static <T> T bind(String prefix, Class<T> type, Environment environment) {
 		ConfigurationPropertyName name = ConfigurationPropertyName.of(prefix);

@@ -8,7 +8,7 @@ import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
 
 /**
- * Finds errors in an SSL bundle at the start: those that would make every handshake fail,
+ * Finds errors in an SSL bundle at startup: those that would make every handshake fail,
  * or accept any peer.
  *
  * @param bundle the bundle's name
@@ -34,7 +34,7 @@ record BundleCheck(String bundle, TlsMaterial material, BundleFiles files) {
 								+ "-in <certificate>' print the same public key.");
 			}
 		}
-		// An application with its own managers knows what they trust
+		// An application with its own managers decides what they trust
 		return isOfStores() ? findInStores(clientAuth) : null;
 	}
 

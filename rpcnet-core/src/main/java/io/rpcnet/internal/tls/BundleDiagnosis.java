@@ -54,8 +54,8 @@ record BundleDiagnosis(String bundle, String property, BundleFiles files) {
 	/**
 	 * Check what the bundle holds.
 	 * @param clientAuth what the side asks of its clients, or null if it only connects
-	 * @throws FailureAnalyzedException if every handshake would fail, or anybody be let
-	 * in
+	 * @throws FailureAnalyzedException if every handshake would fail, or any peer would
+	 * be accepted
 	 */
 	void check(TlsMaterial material, @Nullable ClientAuth clientAuth) {
 		BundleProblem problem = new BundleCheck(this.bundle, material, this.files).find(clientAuth);
@@ -65,7 +65,7 @@ record BundleDiagnosis(String bundle, String property, BundleFiles files) {
 	}
 
 	/**
-	 * Explain why the TLS library has refused the bundle.
+	 * Explain why the TLS library has rejected the bundle.
 	 */
 	FailureAnalyzedException rejected(Exception cause) {
 		return unusable(cause, OPTIONS);
@@ -78,11 +78,12 @@ record BundleDiagnosis(String bundle, String property, BundleFiles files) {
 
 	private FailureAnalyzedException unusable(BundleProblem problem, @Nullable Exception cause) {
 		List<BundleProblem> found = this.files.problems(this.bundle);
-		List<BundleProblem> told = found.isEmpty() ? List.of(problem) : found;
+		List<BundleProblem> reported = found.isEmpty() ? List.of(problem) : found;
 		return new FailureAnalyzedException(
 				"The SSL bundle '%s', named by the property '%s', cannot be used: %s".formatted(this.bundle,
-						this.property, told.stream().map(BundleProblem::description).collect(Collectors.joining(" "))),
-				told.stream().map(BundleProblem::action).distinct().collect(Collectors.joining("\n")), cause);
+						this.property,
+						reported.stream().map(BundleProblem::description).collect(Collectors.joining(" "))),
+				reported.stream().map(BundleProblem::action).distinct().collect(Collectors.joining("\n")), cause);
 	}
 
 }

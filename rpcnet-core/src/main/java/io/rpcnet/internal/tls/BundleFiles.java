@@ -21,8 +21,8 @@ import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.StringUtils;
 
 /**
- * Examines the files of an SSL bundle that cannot be used, to say which one is wrong and
- * how to correct it. Files of working bundles are not read here.
+ * Examines the files of an SSL bundle that cannot be used, to report which one is wrong
+ * and how to correct it. Files of working bundles are not read here.
  */
 record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 
@@ -35,9 +35,9 @@ record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 	private static final String KEY = "PRIVATE KEY";
 
 	/**
-	 * Return the files of a key store or trust store as a text for messages.
+	 * Return the files of a key store or trust store as a string for messages.
 	 * @param store {@code keystore} or {@code truststore}
-	 * @return the locations; empty if the bundle is not defined by settings
+	 * @return the locations; empty if the bundle is not defined by properties
 	 */
 	String locations(String bundle, String store) {
 		return Stream
@@ -51,7 +51,7 @@ record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 
 	/**
 	 * Return the problems of a bundle's files; empty if there are none, or the bundle is
-	 * not defined by settings.
+	 * not defined by properties.
 	 */
 	List<BundleProblem> problems(String bundle) {
 		return Stream

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param bundle the name of the SSL bundle
  * @param chain the alias of the chain in the bundle's key store
  * @param subject the distinguished name of the certificate's owner, which may be empty
- * @param issuer the distinguished name of the authority that signed it
+ * @param issuer the distinguished name of the CA that signed it
  * @param serialNumber its serial number, in lower-case hexadecimal
  * @param notBefore when it becomes valid
  * @param notAfter when it expires

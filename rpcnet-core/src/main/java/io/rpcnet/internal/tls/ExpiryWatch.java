@@ -41,7 +41,7 @@ public final class ExpiryWatch implements CertificateFollower, AutoCloseable {
 
 	private final Consumer<CertificateExpiry> publisher;
 
-	private final Map<ChainCertificate, Instant> told = new HashMap<>();
+	private final Map<ChainCertificate, Instant> warned = new HashMap<>();
 
 	private @Nullable Disposable looking;
 
@@ -75,11 +75,11 @@ public final class ExpiryWatch implements CertificateFollower, AutoCloseable {
 	void look(List<ChainCertificate> certificates) {
 		Instant now = this.clock.instant();
 		List<ChainCertificate> expiring = expiring(certificates);
-		this.told.keySet().retainAll(expiring);
+		this.warned.keySet().retainAll(expiring);
 		for (ChainCertificate certificate : expiring) {
-			Instant last = this.told.get(certificate);
+			Instant last = this.warned.get(certificate);
 			if (last == null || Duration.between(last, now).compareTo(DAY) >= 0 || hasExpired(certificate, last, now)) {
-				this.told.put(certificate, now);
+				this.warned.put(certificate, now);
 				warn(certificate, now);
 			}
 		}

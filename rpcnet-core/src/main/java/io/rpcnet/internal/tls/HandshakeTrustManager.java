@@ -139,7 +139,7 @@ final class HandshakeTrustManager extends X509ExtendedTrustManager {
 	 * The result of a check during a handshake.
 	 *
 	 * @param chain the peer's certificates, its own first
-	 * @param rejection why the peer was refused, or null if it was accepted
+	 * @param rejection why the peer was rejected, or null if it was accepted
 	 */
 	record Result(X509Certificate[] chain, @Nullable CertificateException rejection) {
 

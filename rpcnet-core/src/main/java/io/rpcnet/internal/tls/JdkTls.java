@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslOptions;
 
 /**
- * Creates TLS handlers with the JDK, without Netty's {@code SslContext}. The classes of
- * that create certificates and open the JDK's trust store when they load, which would
- * slow down the start.
+ * Creates TLS handlers with the JDK, without Netty's {@code SslContext}. Its classes
+ * create certificates and open the JDK's trust store when they load, which would slow
+ * down startup.
  */
 final class JdkTls {
 
@@ -39,7 +39,7 @@ final class JdkTls {
 	 * Create a source of handlers.
 	 * @param protocols the TLS versions, unless the bundle names others
 	 * @throws GeneralSecurityException if the JDK cannot use the certificates or keys
-	 * @throws IllegalArgumentException if the JDK does not know a cipher suite or a
+	 * @throws IllegalArgumentException if the JDK does not support a cipher suite or a
 	 * version
 	 */
 	JdkTls(TlsMaterial material, X509TrustManager trust, List<String> protocols) throws GeneralSecurityException {

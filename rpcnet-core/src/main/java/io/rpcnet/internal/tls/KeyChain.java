@@ -68,7 +68,7 @@ record KeyChain(String name, List<X509Certificate> certificates, boolean matches
 	}
 
 	/**
-	 * Warn of certificates that peers will refuse because they have expired or are not
+	 * Warn of certificates that peers will reject because they have expired or are not
 	 * valid yet.
 	 */
 	void warnOfDates(String bundle, Instant now) {

@@ -10,10 +10,10 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
 
 /**
- * The content that a setting of an SSL bundle refers to: usually a file, but the setting
- * may contain the PEM text itself.
+ * The content that a property of an SSL bundle refers to: usually a file, but the
+ * property may contain the PEM text itself.
  *
- * @param key the setting
+ * @param key the property
  * @param name the name for messages; never the content
  * @param path the path of the file for shell commands
  * @param content the bytes of the file
@@ -25,8 +25,8 @@ record KeyFile(String key, String name, String path, byte[] content) {
 	private static final Pattern CONTENT = Pattern.compile("(?s).*-----BEGIN.*|base64:.*|[A-Za-z0-9+/=\\s]{80,}");
 
 	/**
-	 * Read the content that a setting refers to.
-	 * @param location the value of the setting
+	 * Read the content that a property refers to.
+	 * @param location the value of the property
 	 * @throws IOException if the file cannot be read
 	 */
 	static KeyFile read(String key, String location, ResourceLoader resources) throws IOException {

@@ -25,7 +25,7 @@ final class OpenBundles {
 	private @Nullable Supplier<RevokedCertificates> revoked;
 
 	/**
-	 * Refuse revoked certificates in all bundles that are opened from now on.
+	 * Reject revoked certificates in all bundles that are opened from now on.
 	 */
 	void reject(Supplier<RevokedCertificates> revoked) {
 		this.revoked = revoked;
@@ -67,7 +67,7 @@ final class OpenBundles {
 
 	/**
 	 * Read an updated bundle, which is not used yet. An expired certificate is an error
-	 * here, and only a warning at the start: now there is an older one that still works.
+	 * here, and only a warning at startup: now there is an older one that still works.
 	 * @throws IllegalArgumentException if a certificate has expired
 	 */
 	TlsMaterial readUpdate(String name, SslBundle bundle) {

@@ -4,7 +4,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 
 /**
- * An additional check of peers whose authority is trusted.
+ * An additional check of peers whose CA is trusted.
  */
 @FunctionalInterface
 interface PeerCheck {
@@ -12,7 +12,7 @@ interface PeerCheck {
 	/**
 	 * Check a peer.
 	 * @param chain the peer's certificates, its own first
-	 * @throws CertificateException if the peer is refused
+	 * @throws CertificateException if the peer is rejected
 	 */
 	void check(X509Certificate[] chain) throws CertificateException;
 

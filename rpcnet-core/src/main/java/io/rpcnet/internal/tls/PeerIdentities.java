@@ -10,8 +10,7 @@ import org.springframework.util.StringUtils;
 import io.rpcnet.internal.log.Printable;
 
 /**
- * The names of which a peer's certificate must have one, in addition to a trusted
- * authority.
+ * The names of which a peer's certificate must have one, in addition to a trusted CA.
  */
 public record PeerIdentities(String key, List<String> expected, List<CertificateNames> patterns) {
 

@@ -4,16 +4,16 @@ import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 
 /**
- * Listener for peers that are refused because their certificate is revoked, expired or
+ * Listener for peers that are rejected because their certificate is revoked, expired or
  * not trusted any more.
  */
 @FunctionalInterface
 public interface RejectedPeerListener {
 
 	/**
-	 * Record that a peer was refused. Called once an hour for each certificate and host,
-	 * on a thread that may block. The peer may not own the certificate: in a failed
-	 * handshake nobody has proved that.
+	 * Record that a peer was rejected. Called once an hour for each certificate and host,
+	 * on a thread that may block. The peer may not own the certificate: a failed
+	 * handshake does not prove that.
 	 * @param certificate the peer's own certificate
 	 * @param address the peer's address
 	 * @param reason the reason, without text of the certificate

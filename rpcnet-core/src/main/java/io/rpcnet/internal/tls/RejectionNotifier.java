@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Tells listeners of refused peers whose certificate was valid once. Each certificate is
- * reported once an hour for each host, and only for a few hosts: certificates are public,
- * and anybody can send one, although only its owner can complete the handshake.
+ * Notifies listeners of rejected peers whose certificate was valid once. Each certificate
+ * is reported once an hour for each host, and only for a few hosts: certificates are
+ * public, and any peer can send one, although only its owner can complete the handshake.
  */
 final class RejectionNotifier {
 
@@ -37,7 +37,7 @@ final class RejectionNotifier {
 
 	private final Supplier<List<RejectedPeerListener>> listeners;
 
-	private final Map<X509Certificate, Set<String>> told = new HashMap<>();
+	private final Map<X509Certificate, Set<String>> reported = new HashMap<>();
 
 	private long since = System.nanoTime();
 
@@ -45,7 +45,7 @@ final class RejectionNotifier {
 
 	/**
 	 * Create a record.
-	 * @param listeners returns the listeners; first called at the first refusal, on a
+	 * @param listeners returns the listeners; first called at the first rejection, on a
 	 * thread that may block
 	 */
 	RejectionNotifier(Supplier<List<RejectedPeerListener>> listeners) {
@@ -53,22 +53,23 @@ final class RejectionNotifier {
 	}
 
 	/**
-	 * Return whether there are no listeners. Unknown, and false, until the first refusal.
+	 * Return whether there are no listeners. Unknown, and false, until the first
+	 * rejection.
 	 */
 	boolean hasNoListeners() {
 		return this.noListeners;
 	}
 
 	/**
-	 * Record a refusal. Never blocks.
+	 * Record a rejection. Never blocks.
 	 * @param address the peer's address, or null if the connection closed before it was
 	 * known
 	 */
 	void add(X509Certificate certificate, @Nullable SocketAddress address, String reason) {
 		if (address != null && !this.noListeners && addHost(certificate, address)) {
 			// The listeners may be beans that are not created yet, and have to wait for
-			// the application's start
-			Schedulers.boundedElastic().schedule(() -> tell(certificate, address, reason));
+			// the application's startup
+			Schedulers.boundedElastic().schedule(() -> report(certificate, address, reason));
 		}
 	}
 
@@ -76,17 +77,17 @@ final class RejectionNotifier {
 		long now = System.nanoTime();
 		if (now - this.since > PERIOD) {
 			this.since = now;
-			this.told.clear();
+			this.reported.clear();
 		}
-		if (this.told.size() >= MOST_CERTIFICATES && !this.told.containsKey(certificate)) {
+		if (this.reported.size() >= MOST_CERTIFICATES && !this.reported.containsKey(certificate)) {
 			return false;
 		}
 		String host = (address instanceof InetSocketAddress named) ? named.getHostString() : address.toString();
-		Set<String> hosts = this.told.computeIfAbsent(certificate, (key) -> new HashSet<>());
+		Set<String> hosts = this.reported.computeIfAbsent(certificate, (key) -> new HashSet<>());
 		return hosts.size() < MOST_HOSTS && hosts.add(host);
 	}
 
-	private void tell(X509Certificate certificate, SocketAddress address, String reason) {
+	private void report(X509Certificate certificate, SocketAddress address, String reason) {
 		try {
 			List<RejectedPeerListener> found = this.listeners.get();
 			this.noListeners = found.isEmpty();

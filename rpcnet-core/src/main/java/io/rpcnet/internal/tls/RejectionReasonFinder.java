@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.internal.log.Causes;
 
 /**
- * Finds the reason why a peer is refused, if its certificate was valid once.
+ * Finds the reason why a peer is rejected, if its certificate was valid once.
  * <p>
- * Anybody can create a certificate with any content, but cannot sign it as a trusted
- * authority. The JDK reports an expired certificate before it checks the signature, so
- * the signature is checked here.
+ * Any peer can create a certificate with any content, but cannot sign it as a trusted CA.
+ * The JDK reports an expired certificate before it checks the signature, so the signature
+ * is checked here.
  */
 final class RejectionReasonFinder {
 
@@ -50,10 +50,10 @@ final class RejectionReasonFinder {
 	}
 
 	/**
-	 * Return the reason for a peer that is refused in a full handshake, without text of
+	 * Return the reason for a peer that is rejected in a full handshake, without text of
 	 * its certificate.
-	 * @param current the authorities that are trusted
-	 * @param former the authorities that were trusted before
+	 * @param current the CAs that are trusted
+	 * @param former the CAs that were trusted before
 	 * @return the reason, or null for a peer that would never have been accepted
 	 */
 	static @Nullable String of(X509Certificate[] chain, CertificateException rejection,

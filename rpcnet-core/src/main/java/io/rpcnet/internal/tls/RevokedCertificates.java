@@ -25,7 +25,7 @@ import io.rpcnet.tls.RpcCertificates;
 
 /**
  * The serial numbers in {@code rpcnet.certificates.revoked}. Certificates with one of
- * them are refused, whichever authority has signed them. Thread-safe.
+ * them are rejected, whichever CA has signed them. Thread-safe.
  */
 final class RevokedCertificates {
 
@@ -54,8 +54,8 @@ final class RevokedCertificates {
 	/**
 	 * Read the serial numbers.
 	 * @param settings serial numbers, and locations of files with serial numbers
-	 * @throws FailureAnalyzedException if a setting is neither, or a file cannot be read
-	 * or is too large
+	 * @throws FailureAnalyzedException if a value is neither, or a file cannot be read or
+	 * is too large
 	 */
 	RevokedCertificates(List<String> settings, ResourceLoader resources) {
 		for (String setting : settings) {
@@ -195,7 +195,7 @@ final class RevokedCertificates {
 	}
 
 	/**
-	 * Check a peer's certificates, including those of its authorities.
+	 * Check a peer's certificates, including those of its CAs.
 	 * @throws RevokedCertificateException if one is revoked
 	 */
 	void check(X509Certificate[] chain) throws RevokedCertificateException {

@@ -25,8 +25,8 @@ final class SerialNumbers {
 
 	/**
 	 * Enough for 200,000 serial numbers of the maximum length. For comparison, the
-	 * revocation list of the public authority GlobalSign had 4.7 MB after Heartbleed,
-	 * when all customers of CloudFlare got new certificates.
+	 * revocation list of the public CA GlobalSign had 4.7 MB after Heartbleed, when all
+	 * customers of CloudFlare got new certificates.
 	 */
 	static final DataSize MOST = DataSize.ofMegabytes(8);
 
@@ -42,7 +42,7 @@ final class SerialNumbers {
 
 	private final Set<BigInteger> numbers;
 
-	private long room = MOST.toBytes();
+	private long bytesLeft = MOST.toBytes();
 
 	private @Nullable FailureAnalyzedException invalidLine;
 
@@ -54,8 +54,8 @@ final class SerialNumbers {
 	}
 
 	/**
-	 * Return the serial number in a setting or a line of a file, or null if there is
-	 * none.
+	 * Return the serial number in a value of the property or a line of a file, or null if
+	 * there is none.
 	 */
 	static @Nullable BigInteger parse(String text) {
 		String stripped = text.strip();
@@ -93,10 +93,10 @@ final class SerialNumbers {
 	private String text(Resource file) throws IOException {
 		byte[] content;
 		try (InputStream in = file.getInputStream()) {
-			content = in.readNBytes((int) this.room + 1);
+			content = in.readNBytes((int) this.bytesLeft + 1);
 		}
-		this.room -= content.length;
-		if (this.room < 0) {
+		this.bytesLeft -= content.length;
+		if (this.bytesLeft < 0) {
 			throw unusable("its files are larger than %d MB in total.".formatted(MOST.toMegabytes()),
 					"Remove expired certificates, which are rejected anyway. If too many revoked "
 							+ "certificates remain, replace the certificate authority (CA) that issued them.",

@@ -27,7 +27,7 @@ final class TlsConnections {
 
 	private final Supplier<X509TrustManager> trust;
 
-	private final RejectionNotifier record;
+	private final RejectionNotifier notifier;
 
 	private final Set<SslHandler> open = ConcurrentHashMap.newKeySet();
 
@@ -38,11 +38,11 @@ final class TlsConnections {
 	/**
 	 * Create the collection, which is empty.
 	 * @param trust returns the current trust manager
-	 * @param record gets the peers that are no longer trusted
+	 * @param notifier gets the peers that are no longer trusted
 	 */
-	TlsConnections(Supplier<X509TrustManager> trust, RejectionNotifier record) {
+	TlsConnections(Supplier<X509TrustManager> trust, RejectionNotifier notifier) {
 		this.trust = trust;
-		this.record = record;
+		this.notifier = notifier;
 	}
 
 	/**
@@ -54,7 +54,7 @@ final class TlsConnections {
 	}
 
 	/**
-	 * Record the refusal if the handshake of a connection fails. Otherwise, check its
+	 * Record the rejection if the handshake of a connection fails. Otherwise, check its
 	 * peer again until the connection closes.
 	 * @param manager the trust manager of the handler
 	 * @param before the result of {@link #checks()} before the handler was created
@@ -65,23 +65,23 @@ final class TlsConnections {
 			if (handshake.isSuccess()) {
 				open(handler, result != null, before);
 			}
-			else if (result != null && result.rejection() != null && !this.record.hasNoListeners()) {
-				record(channel, result.chain(), result.rejection());
+			else if (result != null && result.rejection() != null && !this.notifier.hasNoListeners()) {
+				report(channel, result.chain(), result.rejection());
 			}
 		});
 		return handler;
 	}
 
-	private void record(Channel channel, X509Certificate[] chain, CertificateException rejection) {
+	private void report(Channel channel, X509Certificate[] chain, CertificateException rejection) {
 		String reason = RejectionReasonFinder.of(chain, rejection, TlsMaterial.authorities(this.trust.get()),
 				this.formerAuthorities);
 		if (reason != null) {
-			this.record.add(chain[0], channel.remoteAddress(), reason);
+			this.notifier.add(chain[0], channel.remoteAddress(), reason);
 		}
 	}
 
 	/**
-	 * Remember the authorities that were trusted until now and are not any more.
+	 * Remember the CAs that were trusted until now and are not any more.
 	 */
 	void rememberAuthorities(X509TrustManager before) {
 		Set<X509Certificate> current = TlsMaterial.authorities(this.trust.get());
@@ -131,7 +131,7 @@ final class TlsConnections {
 			// certificate
 			handler.engine().getSession().invalidate();
 			Channel channel = channel(handler);
-			this.record.add(chain[0], channel.remoteAddress(), RejectionReasonFinder.of(ex));
+			this.notifier.add(chain[0], channel.remoteAddress(), RejectionReasonFinder.of(ex));
 			// Directly after the handshake, the event precedes all data
 			channel.pipeline()
 				.fireUserEventTriggered(

@@ -27,7 +27,7 @@ import org.springframework.boot.ssl.SslOptions;
  * are 1.3 and 1.2 unless the bundle names others.
  * <p>
  * By default the address of a peer is not compared with its certificate: members of a
- * cluster change their addresses, but not the authority that signs their certificates.
+ * cluster change their addresses, but not the CA that signs their certificates.
  */
 public final class TlsContext {
 
@@ -39,9 +39,9 @@ public final class TlsContext {
 
 	private volatile Handlers handlers;
 
-	private TlsContext(Handlers handlers, RejectionNotifier record) {
+	private TlsContext(Handlers handlers, RejectionNotifier notifier) {
 		this.handlers = handlers;
-		this.connections = new TlsConnections(() -> this.handlers.trust(), record);
+		this.connections = new TlsConnections(() -> this.handlers.trust(), notifier);
 	}
 
 	/**
@@ -68,14 +68,15 @@ public final class TlsContext {
 	/**
 	 * Create a context.
 	 * @param clientAuth whether clients must, may or need not have a certificate
-	 * @param record gets the peers that are no longer trusted
+	 * @param notifier gets the peers that are no longer trusted
 	 * @throws GeneralSecurityException if the JDK cannot use the certificates or keys
 	 * @throws SSLException if BoringSSL cannot use them
 	 */
-	static TlsContext of(TlsMaterial material, ClientAuth clientAuth, RejectionNotifier record, SslProvider provider)
+	static TlsContext of(TlsMaterial material, ClientAuth clientAuth, RejectionNotifier notifier, SslProvider provider)
 			throws GeneralSecurityException, SSLException {
 		return new TlsContext(
-				(provider == SslProvider.JDK) ? ofJdk(material, clientAuth) : ofOpenSsl(material, clientAuth), record);
+				(provider == SslProvider.JDK) ? ofJdk(material, clientAuth) : ofOpenSsl(material, clientAuth),
+				notifier);
 	}
 
 	private static Handlers ofJdk(TlsMaterial material, ClientAuth clientAuth) throws GeneralSecurityException {

@@ -29,7 +29,7 @@ import io.rpcnet.tls.RpcCertificates;
 
 /**
  * Creates the {@link TlsContext} of each side that speaks TLS: the RPC listener, the RPC
- * client and gossip. A side uses the SSL bundle that its settings name, else the
+ * client and gossip. A side uses the SSL bundle that its properties name, else the
  * server's, else the one of development mode. Gossip finally falls back to the client's
  * bundle.
  */
@@ -73,7 +73,7 @@ public final class TlsContexts implements AutoCloseable {
 	 * @param bundles the bundles of the application
 	 * @param serverBundle the value of {@code rpcnet.server.ssl.bundle}, or null
 	 * @param development whether {@code rpcnet.dev.enabled} is set
-	 * @param settings the settings of the application, which name the files of bundles
+	 * @param settings the properties of the application, which name the files of bundles
 	 * @param resources loads these files
 	 * @param reader reads the files of a bundle again; returns null for a bundle without
 	 * files
@@ -91,8 +91,8 @@ public final class TlsContexts implements AutoCloseable {
 	/**
 	 * Create the TLS context of a listener.
 	 * @param side the name of the listener in messages, such as "The RPC listener"
-	 * @param prefix the prefix of its settings, such as {@code rpcnet.server.ssl}
-	 * @param bundle the bundle that its settings name, or null
+	 * @param prefix the prefix of its properties, such as {@code rpcnet.server.ssl}
+	 * @param bundle the bundle that its properties name, or null
 	 * @param clientAuth whether clients must, may or need not have a certificate
 	 * @return the context
 	 * @throws FailureAnalyzedException if no bundle is configured, or the bundle cannot
@@ -104,11 +104,11 @@ public final class TlsContexts implements AutoCloseable {
 
 	/**
 	 * Create the TLS context of a side that only connects. It needs no certificate. If
-	 * its bundle has no trust store, it trusts the authorities that the JDK trusts.
+	 * its bundle has no trust store, it trusts the CAs that the JDK trusts.
 	 * @param side the name of the side in messages, such as "The RPC client"
-	 * @param prefix the prefix of its settings, such as {@code rpcnet.client.ssl}
-	 * @param bundle the bundle that its settings name, or null
-	 * @param identities the value of its setting {@code peer-identities}: a server's
+	 * @param prefix the prefix of its properties, such as {@code rpcnet.client.ssl}
+	 * @param bundle the bundle that its properties name, or null
+	 * @param identities the value of its property {@code peer-identities}: a server's
 	 * certificate must have one of these names; empty for any trusted server
 	 * @return the context
 	 * @throws FailureAnalyzedException if no bundle is configured, or the bundle cannot
@@ -125,8 +125,8 @@ public final class TlsContexts implements AutoCloseable {
 	/**
 	 * Create the TLS context of a cluster member, which both listens and connects.
 	 * @param side the name of the side in messages, such as "The gossip listener"
-	 * @param prefix the prefix of its settings, such as {@code rpcnet.cluster.ssl}
-	 * @param bundle the bundle that its settings name, or null
+	 * @param prefix the prefix of its properties, such as {@code rpcnet.cluster.ssl}
+	 * @param bundle the bundle that its properties name, or null
 	 * @param identities the names of which a member's certificate must have one, as for
 	 * {@link #getForClient}
 	 * @return the context
@@ -235,11 +235,11 @@ public final class TlsContexts implements AutoCloseable {
 	}
 
 	/**
-	 * Refuse revoked certificates, whichever authority has signed them. Must be called
-	 * before any context is created.
+	 * Reject revoked certificates, whichever CA has signed them. Must be called before
+	 * any context is created.
 	 * @param settings returns the value of {@code rpcnet.certificates.revoked}; called
 	 * when the first bundle is opened
-	 * @param resources loads the files that the settings name
+	 * @param resources loads the files that the properties name
 	 * @return this
 	 */
 	public TlsContexts reject(Supplier<List<String>> settings, ResourceLoader resources) {
@@ -252,9 +252,9 @@ public final class TlsContexts implements AutoCloseable {
 	}
 
 	/**
-	 * Tell listeners of refused peers whose certificate was valid once. Must be called
+	 * Notify listeners of rejected peers whose certificate was valid once. Must be called
 	 * before any context is created.
-	 * @param listeners returns the listeners; called for each refusal, on a thread that
+	 * @param listeners returns the listeners; called for each rejection, on a thread that
 	 * may block
 	 * @return this
 	 */

@@ -107,8 +107,7 @@ public final class TlsFailures {
 	}
 
 	/**
-	 * Return whether a peer was refused because of its name, although its authority is
-	 * trusted.
+	 * Return whether a peer was rejected because of its name, although its CA is trusted.
 	 * @param failure the failure of a handshake, or of the connection after it
 	 * @return true if the peer's certificate has none of the expected names
 	 */

@@ -28,7 +28,7 @@ import org.springframework.util.Assert;
  * @param trust the trust manager of the bundle, without the additional checks
  * @param chains the chains that are in use
  * @param since when new connections began to use these chains
- * @param peers additional checks of peers whose authority is trusted
+ * @param peers additional checks of peers whose CA is trusted
  */
 record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager trust, List<KeyChain> chains,
 		Instant since, PeerCheck peers) {
@@ -43,7 +43,7 @@ record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager tr
 				bundle.getManagers().getTrustManagerFactory());
 	}
 
-	// The JDK, too, uses only the first one
+	// The JDK also uses only the first one
 	private static X509TrustManager first(TrustManagerFactory trust) {
 		return Arrays.stream(trust.getTrustManagers())
 			.filter(X509TrustManager.class::isInstance)
@@ -73,7 +73,7 @@ record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager tr
 	}
 
 	/**
-	 * Return a copy that refuses revoked certificates.
+	 * Return a copy that rejects revoked certificates.
 	 * @throws IllegalArgumentException if the bundle has its own trust manager, to which
 	 * no check can be added
 	 */
@@ -88,15 +88,15 @@ record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager tr
 	}
 
 	/**
-	 * Return whether both have the same certificates and trust the same authorities.
+	 * Return whether both have the same certificates and trust the same CAs.
 	 */
 	boolean holdsTheSameAs(TlsMaterial other) {
 		return this.chains.equals(other.chains) && authorities(this.trust).equals(authorities(other.trust));
 	}
 
 	/**
-	 * Return whether a certificate, of this node or of a trusted authority, has a key on
-	 * an Edwards curve, such as Ed25519.
+	 * Return whether a certificate, of this node or of a trusted CA, has a key on an
+	 * Edwards curve, such as Ed25519.
 	 */
 	boolean hasEdwardsKey() {
 		Stream<X509Certificate> own = this.chains.stream().flatMap((chain) -> chain.certificates().stream());

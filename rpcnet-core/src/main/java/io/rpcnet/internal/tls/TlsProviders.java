@@ -19,7 +19,7 @@ import io.rpcnet.internal.log.Printable;
 
 /**
  * Chooses the TLS library for an SSL bundle: BoringSSL if {@code netty-tcnative} is on
- * the class path and knows the bundle's kinds of keys, otherwise the JDK.
+ * the classpath and supports the bundle's kinds of keys, otherwise the JDK.
  */
 final class TlsProviders {
 
@@ -32,7 +32,7 @@ final class TlsProviders {
 
 	private final Path loaded;
 
-	private final Set<String> told = ConcurrentHashMap.newKeySet();
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
 	private final SingletonSupplier<Boolean> available = SingletonSupplier
 		.of(() -> ClassUtils.isPresent(LIBRARY, OpenSsl.class.getClassLoader()) && !isOnMusl() && hasNativeLibrary());
@@ -50,7 +50,7 @@ final class TlsProviders {
 		if (boring && !material.hasEdwardsKey()) {
 			return SslProvider.OPENSSL;
 		}
-		if (boring && this.told.add(bundle)) {
+		if (boring && this.warned.add(bundle)) {
 			logger.warn("SSL bundle '{}' has Ed25519 keys, which BoringSSL does not support, so the JDK's "
 					+ "TLS is used for it. Nodes that use BoringSSL cannot connect to this node. Use EC "
 					+ "keys, or remove netty-tcnative from all nodes", bundle);

@@ -11,7 +11,7 @@ import tools.jackson.databind.ext.javatime.deser.LocalTimeDeserializer;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * Refuses a date with a time where a date or a time alone is expected. Jackson would drop
+ * Rejects a date with a time where a date or a time alone is expected. Jackson would drop
  * the other part. {@code @JsonFormat} on a property still takes precedence.
  */
 final class ExactTimes {

@@ -25,7 +25,7 @@ import tools.jackson.databind.util.TokenBuffer;
 /**
  * Fills the collections and maps that a class has no setter for, as its own methods do.
  * <p>
- * Jackson can do this, too, but fails if a getter returns null, or a collection that
+ * Jackson can also do this, but fails if a getter returns null, or a collection that
  * cannot be changed. Many getters do, because they compute their result. What such a
  * getter wrote is skipped.
  */
@@ -115,7 +115,7 @@ public final class GetterOnlyCollections extends ValueDeserializerModifier {
 				fill(held, reader(context).deserialize(copy, context));
 			}
 			catch (InvalidDefinitionException ex) {
-				// Nobody can read the elements, which the call did not need so far
+				// No receiver can read the elements, which the call did not need so far
 			}
 		}
 
@@ -166,7 +166,7 @@ public final class GetterOnlyCollections extends ValueDeserializerModifier {
 			}
 		}
 
-		// Adds first: a view, such as the keys of a map, refuses that but can be cleared
+		// Adds first: a view, such as the keys of a map, rejects that but can be cleared
 		private static void replace(boolean empty, Runnable add, Runnable clear) {
 			try {
 				add.run();

@@ -69,7 +69,7 @@ public final class JacksonMappers {
 			.streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build());
 	}
 
-	// Jackson would read an empty text as 0 or false
+	// Jackson would read an empty string as 0 or false
 	private static void requireContent(MutableCoercionConfig scalar) {
 		scalar.setCoercion(CoercionInputShape.EmptyString, CoercionAction.Fail);
 	}

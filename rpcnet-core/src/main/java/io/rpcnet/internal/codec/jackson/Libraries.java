@@ -3,8 +3,8 @@ package io.rpcnet.internal.codec.jackson;
 import java.util.List;
 
 /**
- * Tells the classes of the JDK, Jackson and Netty, which Jackson has its own rules for,
- * from those that applications write.
+ * Distinguishes the classes of the JDK, Jackson and Netty, which Jackson has its own
+ * rules for, from those that applications write.
  */
 public final class Libraries {
 

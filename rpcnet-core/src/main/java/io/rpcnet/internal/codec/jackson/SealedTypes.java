@@ -19,7 +19,7 @@ import tools.jackson.databind.annotation.JsonSerialize;
  * name. Only classes in {@code permits} are accepted, so the other side cannot choose a
  * class.
  * <p>
- * Sealed types with {@code @JsonTypeInfo}, or with a serializer of their own, are left to
+ * Sealed types with {@code @JsonTypeInfo}, or with a custom serializer, are left to
  * Jackson.
  */
 public final class SealedTypes {

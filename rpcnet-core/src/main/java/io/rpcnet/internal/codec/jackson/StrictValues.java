@@ -148,8 +148,7 @@ public final class StrictValues extends ValueDeserializerModifier {
 	}
 
 	// Keys such as "1" and "01" are the same. The parser tracks names only in content
-	// that
-	// is not buffered. The text of a Date lacks its milliseconds
+	// that is not buffered. The text of a Date lacks its milliseconds
 	private static boolean isRepeated(@Nullable Object key, JsonParser parser) {
 		return parser.hasToken(JsonToken.PROPERTY_NAME) && parser.streamReadContext() instanceof JsonReadContext map
 				&& map.getDupDetector() != null

@@ -30,7 +30,7 @@ record TimeText(int nanos, int offset, boolean isInstant) {
 	private static final int NANOS_PER_MILLI = 1_000_000;
 
 	/**
-	 * Parse a text.
+	 * Parse a string.
 	 * @return its parts, or null if it has another format
 	 */
 	static @Nullable TimeText parse(String text) {

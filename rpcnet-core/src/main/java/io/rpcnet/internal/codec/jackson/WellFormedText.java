@@ -8,7 +8,7 @@ import tools.jackson.core.util.JsonGeneratorDelegate;
 /**
  * Replaces halves of surrogate pairs by U+FFFD when writing JSON. Such a half remains
  * when a string is cut in the middle of an emoji. Jackson would escape it, and then
- * refuse to read it in a field name. Some other libraries refuse it everywhere.
+ * reject it in a field name. Some other libraries reject it everywhere.
  *
  * @see "RFC 8259, section 8.2"
  */

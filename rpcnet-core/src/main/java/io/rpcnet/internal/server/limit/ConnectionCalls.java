@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open calls of one connection, so that a drain can count and cut them. Thread-safe.
+ * The in-flight calls of one connection, so that a drain can count and cut them.
+ * Thread-safe.
  * <p>
  * Each call occupies a place until it ends. The next place is nearly always free, so
  * calls share neither a lock nor a counter.
@@ -30,7 +31,7 @@ public final class ConnectionCalls {
 
 	private volatile boolean closed;
 
-	/** After the connection is closed, no call is open below this place. */
+	/** After the connection is closed, no call is in flight below this place. */
 	private int left;
 
 	ConnectionCalls(InFlightCalls all) {
@@ -55,10 +56,10 @@ public final class ConnectionCalls {
 			if (row(current, place).take(place, call)) {
 				return place;
 			}
-			// Each round passes over the calls that stay open. When they take more than
-			// half of the places, the number of places doubles. So a call passes over one
-			// place on average, and there are at most four times as many places as open
-			// calls
+			// Each round passes over the calls that stay in flight. When they take more
+			// than half of the places, the number of places doubles. So a call passes
+			// over one place on average, and there are at most four times as many places
+			// as in-flight calls
 			if (++this.taken > size / 2) {
 				grow(current);
 			}
@@ -102,7 +103,7 @@ public final class ConnectionCalls {
 	}
 
 	/**
-	 * Mark the connection as closed. Fire-and-forget requests go on.
+	 * Mark the connection as closed. Fire-and-forget requests continue.
 	 */
 	void close() {
 		// Set this first: a call that ends frees its place, then reads it, so one of the

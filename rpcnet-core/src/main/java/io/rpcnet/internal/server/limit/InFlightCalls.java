@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import io.rpcnet.RpcException;
 
 /**
- * The open calls of all connections, and whether new ones are accepted. Thread-safe.
+ * The in-flight calls of all connections, and whether new ones are accepted. Thread-safe.
  */
 public final class InFlightCalls {
 
@@ -30,8 +30,8 @@ public final class InFlightCalls {
 	private volatile boolean rejecting;
 
 	/**
-	 * Return how many requests with at most one response are open, including those to
-	 * built-in services.
+	 * Return how many requests with at most one response are in flight, including those
+	 * to built-in services.
 	 * @return the number
 	 */
 	public int requests() {
@@ -39,7 +39,7 @@ public final class InFlightCalls {
 	}
 
 	/**
-	 * Return how many streams and channels are open.
+	 * Return how many streams and channels are in flight.
 	 * @return the number
 	 */
 	public int streams() {
@@ -48,7 +48,7 @@ public final class InFlightCalls {
 
 	/**
 	 * Return the blocking handlers and futures that are still running although their call
-	 * has ended. A handler is added here before its call stops being open.
+	 * has ended. A handler is added here before its call stops being in flight.
 	 * @return the number of handlers, by route
 	 */
 	public Map<String, Integer> cancelledHandlers() {
@@ -80,9 +80,9 @@ public final class InFlightCalls {
 	}
 
 	/**
-	 * Refuse new calls. Built-in services still respond, and fire-and-forget requests are
-	 * still handled, because their callers would not learn of a refusal. Open calls go
-	 * on.
+	 * Reject new calls. Built-in services still respond, and fire-and-forget requests are
+	 * still handled, because their callers would not learn of a rejection. In-flight
+	 * calls continue.
 	 */
 	public void rejectNew() {
 		this.rejecting = true;
@@ -109,7 +109,7 @@ public final class InFlightCalls {
 	}
 
 	/**
-	 * Cut all open requests with at most one response.
+	 * Cut all in-flight requests with at most one response.
 	 * @param failure the failure that their callers receive
 	 * @return how many there were
 	 */
@@ -118,7 +118,7 @@ public final class InFlightCalls {
 	}
 
 	/**
-	 * Cut all open streams and channels.
+	 * Cut all in-flight streams and channels.
 	 * @param failure the failure that their callers receive
 	 * @return how many there were
 	 */

@@ -21,7 +21,7 @@ import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
- * Answers the requests of a connection that get a slot. Refuses all others before it
+ * Handles the requests of a connection that get a slot. Rejects all others before it
  * reads their payload.
  */
 public final class LimitedRSocket extends RSocketProxy {
@@ -38,7 +38,7 @@ public final class LimitedRSocket extends RSocketProxy {
 	 * Create the limited side of a connection.
 	 * @param own the slots of the connection
 	 * @param shared the slots of all connections, or null without such a limit
-	 * @param rejector creates the errors for refused requests
+	 * @param rejector creates the errors for rejected requests
 	 */
 	public LimitedRSocket(RSocket responder, Slots own, @Nullable Slots shared, ConnectionCalls calls,
 			Rejector rejector) {
@@ -119,8 +119,8 @@ public final class LimitedRSocket extends RSocketProxy {
 			return;
 		}
 		SlotSubscriber<T> call = new SlotSubscriber<>(actual, this.own, needed, this.calls, single);
-		// Check this after the call is counted. A drain first refuses, then counts, so it
-		// misses no call that is answered
+		// Check this after the call is counted. A drain first rejects, then counts, so it
+		// misses no call that is handled
 		if (this.calls.isRejecting() && (request == null || !isBuiltIn(request))) {
 			call.reject(reject(request, draining()));
 			return;
@@ -193,13 +193,13 @@ public final class LimitedRSocket extends RSocketProxy {
 	}
 
 	/**
-	 * Creates the errors for refused requests.
+	 * Creates the errors for rejected requests.
 	 */
 	@FunctionalInterface
 	public interface Rejector {
 
 		/**
-		 * Refuse a request.
+		 * Reject a request.
 		 * @param payload the request's payload, not released here, or null when it is
 		 * unknown
 		 * @param failure the reason
@@ -208,7 +208,7 @@ public final class LimitedRSocket extends RSocketProxy {
 		Throwable reject(@Nullable Payload payload, RpcException failure);
 
 		/**
-		 * Refuse a fire-and-forget request. Like any other by default.
+		 * Reject a fire-and-forget request. Like any other by default.
 		 * @param payload the request's payload, not released here
 		 * @param failure the reason
 		 */

@@ -12,8 +12,8 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 
 /**
- * Limits how many requests may be open, per connection and in total. Streams and built-in
- * services do not count towards the total.
+ * Limits how many requests may be in flight, per connection and in total. Streams and
+ * built-in services do not count towards the total.
  */
 public final class RequestLimits {
 
@@ -25,8 +25,10 @@ public final class RequestLimits {
 
 	/**
 	 * Create the limits of a listener.
-	 * @param maxPerConnection how many requests and streams a connection may have open
-	 * @param maxConcurrent how many requests may be open in total, or null for no limit
+	 * @param maxPerConnection how many requests and streams a connection may have in
+	 * flight
+	 * @param maxConcurrent how many requests may be in flight in total, or null for no
+	 * limit
 	 */
 	public RequestLimits(int maxPerConnection, @Nullable Integer maxConcurrent, InFlightCalls open) {
 		this.maxPerConnection = maxPerConnection;

@@ -58,8 +58,8 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 	}
 
 	private boolean end(int how, boolean counts) {
-		// Count first, so that a drain that sees no open call also sees all that have
-		// ended
+		// Count first, so that a drain that sees no in-flight call also sees all that
+		// have ended
 		boolean counted = counts && get() == OPEN && this.calls.all.addFinished();
 		if (!compareAndSet(OPEN, how)) {
 			if (counted) {
@@ -84,7 +84,7 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 	}
 
 	/**
-	 * Refuse the call before the responder sees it.
+	 * Reject the call before the responder sees it.
 	 */
 	void reject(Throwable failure) {
 		end(ENDED, false);

@@ -66,7 +66,7 @@ final class CarrierQueue {
 	synchronized void start(PoolTask.@Nullable Sheddable call, long arrival, long now) {
 		this.waiting--;
 		if (call != null && call.deadline() - now <= 0) {
-			// Its handler will not run, so it says nothing about the interval
+			// Its handler will not run, so it does not count for the interval
 			this.overload.begin(call.deadline() - arrival, now);
 		}
 		else {

@@ -25,7 +25,7 @@ import io.rpcnet.internal.codec.DetailsCodec;
 import io.rpcnet.internal.contract.ValidatedMethod;
 
 /**
- * Tells a caller which of its arguments violate a constraint of the called method.
+ * Reports to a caller which of its arguments violate a constraint of the called method.
  * Violations found elsewhere, such as in a result or an entity, are not the caller's
  * fault.
  */

@@ -123,7 +123,7 @@ public final class RouteTable {
 	}
 
 	/**
-	 * Add a built-in service with rules of its own. The settings and annotations of the
+	 * Add a built-in service with separate rules. The properties and annotations of the
 	 * application do not change them.
 	 * @param rules the rule of each method, by name
 	 */
