@@ -2,6 +2,7 @@ package io.rpcnet.client;
 
 import java.util.List;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,8 +34,6 @@ import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.NodeDiscovery;
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
-import io.rpcnet.internal.call.CallMonitor;
-import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.call.Side;
@@ -59,6 +58,7 @@ import io.rpcnet.internal.injection.InjectionPointScanner;
 import io.rpcnet.internal.injection.RpcClientFactoryBean;
 import io.rpcnet.internal.injection.TaggedClients;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.proxy.NodeBroadcast;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.settings.RelaxedNameSource;
@@ -152,10 +152,9 @@ public final class RpcClientAutoConfiguration {
 	@Lazy
 	NodeConnectionsFactory rpcNodeConnectionsFactory(RpcClientProperties properties, ClientSettings settings,
 			ClientTokens tokens, ObjectProvider<EventLoops> loops, OpenConnections open,
-			ObjectProvider<NodeMonitor.Source> monitors, Balancing balancing,
-			ObjectProvider<CallMonitor> callMonitors) {
+			ObjectProvider<NodeMonitor.Source> monitors, Balancing balancing, BeanFactory beans) {
 		return new NodeConnectionsFactory(properties, settings, tokens, loops, open, monitors, balancing,
-				new DroppedOneWayCalls(Side.CLIENT, CallMonitor.of(callMonitors.orderedStream().toList())));
+				new DroppedOneWayCalls(Side.CLIENT, CallObservers.monitor(beans)));
 	}
 
 	@Bean
@@ -177,14 +176,12 @@ public final class RpcClientAutoConfiguration {
 	@Lazy
 	@ConditionalOnMissingBean(RpcClientFactory.class)
 	RpcClientFactory rpcClientFactory(NodeConnections connections, ClientSettings settings,
-			ObjectProvider<PayloadCodec> codecs, ObjectProvider<RpcClientInterceptor> interceptors,
-			ObjectProvider<CallMonitor> monitors, ObjectProvider<CallTracer> tracers, ClientTokens tokens,
+			ObjectProvider<PayloadCodec> codecs, ObjectProvider<RpcClientInterceptor> interceptors, ClientTokens tokens,
 			ConfigurableApplicationContext application, ObjectProvider<Regions> regions) {
 		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections,
 				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(application)), settings,
-				interceptors.orderedStream().toList(), CallMonitor.of(monitors.orderedStream().toList()),
-				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null), tokens,
-				regions.getIfAvailable());
+				interceptors.orderedStream().toList(), CallObservers.monitor(application),
+				CallObservers.tracer(application), tokens, regions.getIfAvailable());
 		application.addApplicationListener(new Readiness(factory));
 		// The first client may be requested when the event has been published
 		if (application.isRunning()) {
@@ -197,10 +194,9 @@ public final class RpcClientAutoConfiguration {
 	@Lazy
 	@ImportRuntimeHints(ForwardingRuntimeHints.class)
 	ForwardingClient rpcForwardingClient(NodeConnections connections, ClientSettings settings, ClientTokens tokens,
-			ObjectProvider<CallMonitor> monitors, ObjectProvider<CallTracer> tracers, ObjectProvider<Regions> regions) {
-		return new ForwardingClient(connections, settings, tokens.withholding(),
-				CallMonitor.of(monitors.orderedStream().toList()),
-				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null), regions.getIfAvailable());
+			BeanFactory beans, ObjectProvider<Regions> regions) {
+		return new ForwardingClient(connections, settings, tokens.withholding(), CallObservers.monitor(beans),
+				CallObservers.tracer(beans), regions.getIfAvailable());
 	}
 
 	@Bean

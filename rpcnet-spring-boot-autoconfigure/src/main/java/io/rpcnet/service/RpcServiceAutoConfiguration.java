@@ -1,9 +1,7 @@
 package io.rpcnet.service;
 
-import java.time.Duration;
-import java.util.List;
-
 import io.micrometer.context.ContextRegistry;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -12,8 +10,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.thread.Threading;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
@@ -26,50 +24,33 @@ import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.SerializationProperties;
-import io.rpcnet.internal.call.CallMonitor;
-import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.Side;
-import io.rpcnet.internal.codec.ApplicationJackson;
-import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
-import io.rpcnet.internal.export.CatalogService;
-import io.rpcnet.internal.export.ControllerFeatures;
-import io.rpcnet.internal.export.HealthService;
-import io.rpcnet.internal.export.NonServiceBeans;
 import io.rpcnet.internal.export.RetryableContracts;
-import io.rpcnet.internal.export.ServiceBean;
-import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.export.UnannotatedExceptions;
 import io.rpcnet.internal.log.MdcAccessor;
-import io.rpcnet.internal.operations.NodeControl;
-import io.rpcnet.internal.operations.NodeReport;
+import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
-import io.rpcnet.internal.operations.NodeService;
-import io.rpcnet.internal.operations.RemoteNodeClient;
-import io.rpcnet.internal.readiness.ClusterReadiness;
-import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.FailureMapper;
+import io.rpcnet.internal.server.LabelSource;
 import io.rpcnet.internal.server.RpcConnectionAcceptor;
 import io.rpcnet.internal.server.ServerRuntime;
 import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.HandlerSchedulers;
-import io.rpcnet.internal.server.route.HandlerLimits;
-import io.rpcnet.internal.server.route.HandlerSettings;
-import io.rpcnet.internal.server.route.InterruptPolicy;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.server.route.RoutedServices;
 import io.rpcnet.internal.settings.PropertyChecks;
-import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -98,33 +79,9 @@ public final class RpcServiceAutoConfiguration {
 	}
 
 	@Bean
-	RouteTable rpcRouteTable(ConfigurableListableBeanFactory beans, ObjectProvider<PayloadCodec> codecs,
-			@Qualifier("rpcHandlerScheduler") Scheduler handlers, ObjectProvider<ClusterReadiness> readiness,
-			ApplicationContext application, ObjectProvider<TlsContexts> tlsContexts, ServerProperties server,
-			ObjectProvider<CallMonitor> monitors, ObjectProvider<RouteForwarder> forwarders,
-			ObjectProvider<NodeReport> report, ObjectProvider<NodeControl> control,
-			ObjectProvider<RemoteNodeClient> others) {
-		if (server.ssl().enabled()) {
-			tlsContexts.ifAvailable(TlsContexts::openAhead);
-		}
-		List<ServiceBean> services = ServiceBeans.in(beans);
-		NonServiceBeans.check(beans, services);
-		RouteTable routes = new RouteTable(services,
-				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(beans)), handlers,
-				CallMonitor.of(monitors.orderedStream().toList()));
-		boolean mapped = beans.getBeanNamesForType(RpcExceptionMapper.class, true, false).length > 0;
-		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
-		routes.addBuiltIn(new HealthService(application.getEnvironment().getProperty("spring.application.version"),
-				() -> Duration.ofMillis(System.currentTimeMillis() - application.getStartupDate()),
-				readiness::getObject));
-		NodeService node = new NodeService(report::getObject, control::getObject, others::getObject);
-		routes.addBuiltIn(node, NodeService.RULES);
-		routes.addBuiltIn(
-				new CatalogService(
-						routes::allContracts, (mapper, contract) -> new ContractSchemas(mapper, beans)
-							.describe(contract, routes.serviceType(contract)),
-						forwarders::stream, node::askForContract));
-		return routes;
+	RouteTable rpcRouteTable(ConfigurableApplicationContext application, ServerProperties server,
+			ObjectProvider<PayloadCodec> codecs, @Qualifier("rpcHandlerScheduler") Scheduler handlers) {
+		return new RouteTableFactory(application).create(server, codecs, handlers);
 	}
 
 	@Bean
@@ -153,25 +110,34 @@ public final class RpcServiceAutoConfiguration {
 	}
 
 	@Bean
-	ServerRuntime rpcServerRuntime(RouteTable routes, ObjectProvider<RpcServerInterceptor> interceptors,
-			ObjectProvider<RpcExceptionMapper> mappers, ObjectProvider<CallTracer> tracers,
-			ObjectProvider<ClusterMembership> membership, NodeProperties node, ObjectProvider<AccessRules> rules,
-			ObjectProvider<CallGate> gate, ObjectProvider<RejectedCallListener> refusals,
-			ObjectProvider<RouteForwarder> forwarder, Environment environment, ConfigurableListableBeanFactory beans,
-			Callers callers, ApplicationContext messages, HandlerProperties handlers,
-			@Qualifier("rpcHandlerScheduler") Scheduler scheduler) {
-		rules.ifAvailable(routes::protect);
-		routes.validateArguments(beans);
-		HandlerSettings settings = HandlerSettings.read(environment, routes);
-		routes.apply(InterruptPolicy.read(handlers, settings, beans, routes, HandlerSchedulers.isVirtual(scheduler)),
-				new HandlerLimits(settings), handlers.earlyRejection());
+	RoutePolicies rpcRoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate> gates,
+			HandlerProperties handlers, @Qualifier("rpcHandlerScheduler") Scheduler scheduler, Environment environment,
+			ConfigurableListableBeanFactory beans) {
+		return new RoutePolicies(rules, gates, handlers, HandlerSchedulers.isVirtual(scheduler), environment, beans);
+	}
+
+	@Bean
+	ServerRuntime rpcServerRuntime(RouteTable routes, RoutePolicies policies,
+			ObjectProvider<RpcServerInterceptor> interceptors, ObjectProvider<RpcExceptionMapper> mappers,
+			ObjectProvider<RejectedCallListener> rejections, NodeProperties node, Callers callers,
+			ConfigurableApplicationContext application) {
+		ConfigurableListableBeanFactory beans = application.getBeanFactory();
+		policies.applyTo(routes);
 		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
-				new FailureMapper(mappers.orderedStream().toList(), messages),
-				tracers.stream().filter(CallTracer::isActive).findFirst().orElse(null),
-				CallGateResolver.resolve(rules.getIfAvailable(), gate, environment), CallerContexts.in(beans),
-				refusals.orderedStream().toList(), forwarder.getIfAvailable(), new NodeLabel(membership, node), callers,
-				new DroppedOneWayCalls(Side.SERVER, routes.monitor()),
-				new HandlerScopeReader(beans).read(handlers, routes.contracts()));
+				new FailureMapper(mappers.orderedStream().toList(), application), CallObservers.tracer(beans),
+				policies.gate(), CallerContexts.in(beans), rejections.orderedStream().toList(),
+				beans.getBeanProvider(RouteForwarder.class).getIfAvailable(), label(node, beans), callers,
+				new DroppedOneWayCalls(Side.SERVER, routes.monitor()), policies.scope(routes));
+	}
+
+	// Membership is looked up on first use, because it depends on the listener, and only
+	// once, because each HTTP request needs the label
+	private static LabelSource label(NodeProperties node, BeanFactory beans) {
+		Lazy<LabelSource> source = new Lazy<>(() -> {
+			ClusterMembership membership = beans.getBeanProvider(ClusterMembership.class).getIfAvailable();
+			return (membership != null) ? () -> membership.self().label() : node::label;
+		});
+		return () -> source.get().label();
 	}
 
 	@Bean

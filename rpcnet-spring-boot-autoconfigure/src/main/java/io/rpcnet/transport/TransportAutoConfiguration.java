@@ -25,7 +25,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -37,12 +36,8 @@ import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.condition.OnAttachedCondition;
 import io.rpcnet.internal.condition.UnsetSettingsPostProcessor;
-import io.rpcnet.internal.connection.AttachedRpcServer;
-import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
-import io.rpcnet.internal.connection.DirectorNotices;
 import io.rpcnet.internal.connection.DrainNotices;
-import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.connection.TransportRuntimeHints;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.RequiredNetty;
@@ -156,20 +151,10 @@ public final class TransportAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean(RpcServer.class)
 		RpcServer rpcServer(EventLoops loops, ServerProperties properties, TlsContexts tlsContexts,
-				ConnectionAcceptor acceptor, ConfigurableEnvironment environment, DrainNotices notices,
-				NodeProperties node, ObjectProvider<NodeMetadataContributor> contributors,
-				ObjectProvider<Attachments> attachments, ObjectProvider<AttachedNode> attached,
-				ObjectProvider<DirectorNotices> directors) {
-			if (node.attachTo().isEmpty()) {
-				return new RSocketRpcServer(loops, ListenerSettingsReader.read(properties, environment, loops,
-						tlsContexts, attachments.getIfAvailable()), acceptor, notices, directors.getIfAvailable());
-			}
-			// An image that was built ahead of time may have been built without the
-			// property
-			AttachedNode self = attached.getIfAvailable(() -> rpcAttachedNode(node, environment, contributors));
-			return new AttachedRpcServer(
-					ListenerSettingsReader.readAttached(properties, node, environment, loops, tlsContexts), acceptor,
-					notices, new AttachedRpcServer.Description(self::start, self::encoded));
+				ConnectionAcceptor acceptor, DrainNotices notices, NodeProperties node,
+				ObjectProvider<NodeMetadataContributor> contributors, ConfigurableApplicationContext application) {
+			return new RpcServerFactory(properties, loops, tlsContexts, acceptor, notices, application).create(node,
+					() -> rpcAttachedNode(node, application.getEnvironment(), contributors));
 		}
 
 		@Bean

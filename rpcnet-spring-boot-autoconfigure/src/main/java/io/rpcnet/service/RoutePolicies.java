@@ -1,0 +1,82 @@
+package io.rpcnet.service;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.env.Environment;
+
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.security.AccessRules;
+import io.rpcnet.internal.security.CallGate;
+import io.rpcnet.internal.server.HandlerScope;
+import io.rpcnet.internal.server.route.HandlerLimits;
+import io.rpcnet.internal.server.route.HandlerSettings;
+import io.rpcnet.internal.server.route.InterruptPolicy;
+import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.settings.BoundProperties;
+
+/**
+ * Determines who may call the routes of this node, and how their handlers run.
+ *
+ * @param rules provides the access rules
+ * @param gates provides the gate that authenticates callers
+ * @param handlers the properties under {@code rpcnet.server.handlers}
+ * @param virtual whether blocking handlers run on virtual threads
+ * @param environment contains the properties of each contract
+ * @param beans the beans of the application
+ */
+record RoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate> gates, HandlerProperties handlers,
+		boolean virtual, Environment environment, ConfigurableListableBeanFactory beans) {
+
+	private static final Logger logger = LoggerFactory.getLogger(RpcServiceAutoConfiguration.class);
+
+	/** Apply the access rules, argument validation, interrupts and limits. */
+	void applyTo(RouteTable routes) {
+		this.rules.ifAvailable(routes::protect);
+		routes.validateArguments(this.beans);
+		HandlerSettings settings = HandlerSettings.read(this.environment, routes);
+		routes.apply(InterruptPolicy.read(this.handlers, settings, this.beans, routes, this.virtual),
+				new HandlerLimits(settings), this.handlers.earlyRejection());
+	}
+
+	/** Return the scope of blocking handlers, or null if they have none. */
+	@Nullable HandlerScope scope(RouteTable routes) {
+		return new HandlerScopeReader(this.beans).read(this.handlers, routes.contracts());
+	}
+
+	/**
+	 * Return the gate, or null if callers are not identified. The application fails to
+	 * start without a gate only if it has access rules or security properties. Must
+	 * follow {@link #applyTo}, which reads the rules.
+	 */
+	@Nullable CallGate gate() {
+		AccessRules access = this.rules.getIfAvailable();
+		boolean set = access != null && access.areSet();
+		CallGate gate = (set || BoundProperties.areSet("rpcnet.security", this.environment)
+				|| BoundProperties.areSet("spring.security.oauth2.resourceserver.jwt", this.environment))
+						? this.gates.getIfAvailable() : optionalGate();
+		if (gate == null && set) {
+			throw new FailureAnalyzedException("The application has access rules, but no way to authenticate callers.",
+					"Add the dependency org.springframework.security:spring-security-oauth2-jose.");
+		}
+		return gate;
+	}
+
+	// An application may have several token decoders, each for some of its web pages, so
+	// that no gate can be chosen. It still starts if no rule needs the caller's identity
+	private @Nullable CallGate optionalGate() {
+		try {
+			return this.gates.getIfAvailable();
+		}
+		catch (BeansException ex) {
+			logger.warn("The caller's identity is not available to handlers and method security, because no token "
+					+ "can be verified: {}", Printable.text(ex.getMostSpecificCause().getMessage()));
+			return null;
+		}
+	}
+
+}

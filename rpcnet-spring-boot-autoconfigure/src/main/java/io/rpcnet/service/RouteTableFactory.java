@@ -1,0 +1,74 @@
+package io.rpcnet.service;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import reactor.core.scheduler.Scheduler;
+
+import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.codec.ApplicationJackson;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.export.CatalogService;
+import io.rpcnet.internal.export.ControllerFeatures;
+import io.rpcnet.internal.export.HealthService;
+import io.rpcnet.internal.export.NonServiceBeans;
+import io.rpcnet.internal.export.ServiceBean;
+import io.rpcnet.internal.export.ServiceBeans;
+import io.rpcnet.internal.observability.CallObservers;
+import io.rpcnet.internal.operations.NodeControl;
+import io.rpcnet.internal.operations.NodeReport;
+import io.rpcnet.internal.operations.NodeService;
+import io.rpcnet.internal.operations.RemoteNodeClient;
+import io.rpcnet.internal.readiness.ClusterReadiness;
+import io.rpcnet.internal.schema.ContractSchemas;
+import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.transport.ServerProperties;
+
+/**
+ * Creates the routes of the application's services and of the built-in ones. Built-in
+ * services look up their beans on first use, because these depend on the routes.
+ *
+ * @param application contains the services
+ */
+record RouteTableFactory(ConfigurableApplicationContext application) {
+
+	/**
+	 * Create the routes, and report the features of services that would not work.
+	 * @param handlers the scheduler of blocking handlers
+	 */
+	RouteTable create(ServerProperties server, ObjectProvider<PayloadCodec> codecs, Scheduler handlers) {
+		ConfigurableListableBeanFactory beans = this.application.getBeanFactory();
+		if (server.ssl().enabled()) {
+			beans.getBeanProvider(TlsContexts.class).ifAvailable(TlsContexts::openAhead);
+		}
+		List<ServiceBean> services = ServiceBeans.in(beans);
+		NonServiceBeans.check(beans, services);
+		RouteTable routes = new RouteTable(services,
+				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(beans)), handlers,
+				CallObservers.monitor(beans));
+		boolean mapped = beans.getBeanNamesForType(RpcExceptionMapper.class, true, false).length > 0;
+		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
+		addBuiltInServices(routes, beans);
+		return routes;
+	}
+
+	private void addBuiltInServices(RouteTable routes, BeanFactory beans) {
+		routes.addBuiltIn(new HealthService(this.application.getEnvironment().getProperty("spring.application.version"),
+				() -> Duration.ofMillis(System.currentTimeMillis() - this.application.getStartupDate()),
+				() -> beans.getBean(ClusterReadiness.class)));
+		NodeService node = new NodeService(() -> beans.getBean(NodeReport.class),
+				() -> beans.getBean(NodeControl.class), () -> beans.getBean(RemoteNodeClient.class));
+		routes.addBuiltIn(node, NodeService.RULES);
+		routes.addBuiltIn(new CatalogService(routes::allContracts,
+				(mapper, contract) -> new ContractSchemas(mapper, beans).describe(contract,
+						routes.serviceType(contract)),
+				beans.getBeanProvider(RouteForwarder.class)::stream, node::askForContract));
+	}
+
+}

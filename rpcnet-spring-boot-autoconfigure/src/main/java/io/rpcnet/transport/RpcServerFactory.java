@@ -1,0 +1,53 @@
+package io.rpcnet.transport;
+
+import java.util.function.Supplier;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.internal.cluster.AttachedNode;
+import io.rpcnet.internal.connection.AttachedRpcServer;
+import io.rpcnet.internal.connection.Attachments;
+import io.rpcnet.internal.connection.ConnectionAcceptor;
+import io.rpcnet.internal.connection.DirectorNotices;
+import io.rpcnet.internal.connection.DrainNotices;
+import io.rpcnet.internal.connection.ListenerSettings;
+import io.rpcnet.internal.connection.RSocketRpcServer;
+import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.tls.TlsContexts;
+
+/**
+ * Creates the server of this node: a listener, or for an attached worker the connections
+ * to its directors.
+ *
+ * @param properties the properties under {@code rpcnet.server}
+ * @param loops the event loops
+ * @param tlsContexts provides TLS
+ * @param acceptor serves each connection
+ * @param notices announces a drain to callers
+ * @param application provides the parts that only a director has
+ */
+record RpcServerFactory(ServerProperties properties, EventLoops loops, TlsContexts tlsContexts,
+		ConnectionAcceptor acceptor, DrainNotices notices, ConfigurableApplicationContext application) {
+
+	/**
+	 * Create the server.
+	 * @param missing creates the description of an attached worker if there is no such
+	 * bean, because the application was processed ahead of time without the property
+	 */
+	RpcServer create(NodeProperties node, Supplier<AttachedNode> missing) {
+		ConfigurableEnvironment environment = this.application.getEnvironment();
+		if (node.attachTo().isEmpty()) {
+			ListenerSettings settings = ListenerSettingsReader.read(this.properties, environment, this.loops,
+					this.tlsContexts, this.application.getBeanProvider(Attachments.class).getIfAvailable());
+			return new RSocketRpcServer(this.loops, settings, this.acceptor, this.notices,
+					this.application.getBeanProvider(DirectorNotices.class).getIfAvailable());
+		}
+		AttachedNode self = this.application.getBeanProvider(AttachedNode.class).getIfAvailable(missing);
+		return new AttachedRpcServer(
+				ListenerSettingsReader.readAttached(this.properties, node, environment, this.loops, this.tlsContexts),
+				this.acceptor, this.notices, new AttachedRpcServer.Description(self::start, self::encoded));
+	}
+
+}
