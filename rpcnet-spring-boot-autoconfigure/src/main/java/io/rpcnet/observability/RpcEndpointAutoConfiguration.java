@@ -1,8 +1,6 @@
 package io.rpcnet.observability;
 
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -20,7 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -38,8 +36,6 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.balancer.ClientConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.Suspects;
@@ -48,9 +44,10 @@ import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.observability.AuditTrail;
-import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.CallsView;
+import io.rpcnet.internal.operations.CertificateReport;
+import io.rpcnet.internal.operations.ClusterReport;
 import io.rpcnet.internal.operations.ClusterSnapshot;
 import io.rpcnet.internal.operations.CrossOriginGuard;
 import io.rpcnet.internal.operations.CurrentRequest;
@@ -65,17 +62,13 @@ import io.rpcnet.internal.operations.RpcEndpoint;
 import io.rpcnet.internal.operations.RpcReactiveWebEndpoint;
 import io.rpcnet.internal.operations.RpcWebEndpoint;
 import io.rpcnet.internal.operations.SnapshotKeeper;
+import io.rpcnet.internal.operations.TrafficReport;
 import io.rpcnet.internal.page.PageRuntimeHints;
 import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.page.WebUiResponses;
-import io.rpcnet.internal.server.Callers;
-import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.settings.DevelopmentMode;
-import io.rpcnet.internal.tls.ChainCertificate;
-import io.rpcnet.internal.tls.ExpiryWatch;
-import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.service.RpcServices;
 import io.rpcnet.tls.RpcCertificates;
@@ -105,6 +98,14 @@ public final class RpcEndpointAutoConfiguration {
 		return failedWorkers;
 	}
 
+	@Bean
+	@Lazy
+	ClusterReport rpcClusterReport(ClusterProperties cluster, ObjectProvider<ClusterMembership> membership,
+			ObjectProvider<Reachability> reachability, FailedWorkers failedWorkers) {
+		return new ClusterReport(membership.getIfAvailable(), reachability.getIfAvailable(Reachability::new),
+				failedWorkers, cluster.namespace());
+	}
+
 	// Not on the class: the Javadoc tool of JDK 17 fails on internal records in
 	// annotations that it shows
 	@Bean
@@ -112,34 +113,13 @@ public final class RpcEndpointAutoConfiguration {
 	@RegisterReflectionForBinding({ NodeViews.Services.class, NodeViews.Cluster.class, NodeViews.Workers.class,
 			NodeViews.Certificates.class, ClusterSnapshot.class, CallsView.class, NodeSummary.class,
 			NodeControl.DrainChange.class, NodeControl.Reload.class, NodeControl.Written.class })
-	NodeReport rpcNodeReport(ApplicationContext application, NodeProperties properties, ClusterProperties cluster,
-			ObjectProvider<ClusterMembership> membership, ObjectProvider<Reachability> reachability,
-			ObjectProvider<RpcServer> server, ObjectProvider<RpcServices> services,
-			ObjectProvider<InFlightCalls> openCalls, ObjectProvider<RpcDrain> drain,
-			ObjectProvider<OpenConnections> open, ObjectProvider<TlsContexts> tlsContexts,
-			ObjectProvider<RpcCertificates> updates, FailedWorkers failedWorkers, ObjectProvider<CountedCalls> counted,
-			ObjectProvider<Callers> callers, ObjectProvider<ExpiryWatch> expiry, ConfigurableListableBeanFactory beans,
-			ObjectProvider<NodeDescription> description) {
-		Supplier<List<ChainCertificate>> certificates = () -> tlsContexts.stream()
-			.flatMap((contexts) -> contexts.certificates().stream())
-			.toList();
-		return new NodeReport(application.getEnvironment(), Instant.ofEpochMilli(application.getStartupDate()),
-				properties, membership.getIfAvailable(), reachability.getIfAvailable(Reachability::new), failedWorkers,
-				cluster.namespace(), server.getIfAvailable(), services.getIfAvailable(), openCalls.getIfAvailable(),
-				drain.getIfAvailable(), certificates,
-				() -> updates.stream().flatMap((known) -> known.updates().stream()).toList(),
-				() -> open.stream().mapToInt(OpenConnections::count).sum(), () -> connections(beans),
-				counted.getIfAvailable(), () -> callers.stream().flatMap((all) -> all.all().stream()).toList(),
-				() -> expiry.stream().flatMap((watch) -> watch.expiring(certificates.get()).stream()).toList(),
-				description.getIfAvailable());
-	}
-
-	// Looking at the endpoint must not create the connections: the first client does
-	private static List<ClientConnections.Connection> connections(ConfigurableListableBeanFactory beans) {
-		return Arrays.stream(beans.getBeanNamesForType(ClientConnections.class, true, false))
-			.filter(beans::containsSingleton)
-			.flatMap((name) -> beans.getBean(name, ClientConnections.class).all().stream())
-			.toList();
+	NodeReport rpcNodeReport(ConfigurableApplicationContext application, NodeProperties properties,
+			ObjectProvider<NodeDescription> description, ObjectProvider<RpcServer> server,
+			ObjectProvider<RpcServices> services, ObjectProvider<RpcDrain> drain, ClusterReport cluster) {
+		ConfigurableListableBeanFactory beans = application.getBeanFactory();
+		return new NodeReport(application, properties, description.getIfAvailable(), server.getIfAvailable(),
+				services.getIfAvailable(), drain.getIfAvailable(), cluster, new TrafficReport(beans),
+				CertificateReport.of(beans));
 	}
 
 	@Bean

@@ -1,9 +1,9 @@
 package io.rpcnet.transport;
 
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,10 +19,10 @@ import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.operations.CertificateReport;
 import io.rpcnet.internal.operations.HealthGroupPostProcessor;
 import io.rpcnet.internal.operations.TransportHealthIndicator;
 import io.rpcnet.internal.tls.ExpiryWatch;
-import io.rpcnet.internal.tls.TlsContexts;
 
 /**
  * Auto-configuration of the RPC listener's health indicator, which is part of the
@@ -40,15 +40,13 @@ public final class TransportHealthAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = "rpcnetHealthIndicator")
 	TransportHealthIndicator rpcnetHealthIndicator(RpcServer server, ObjectProvider<EventLoops> loops,
-			ObjectProvider<TlsContexts> tls, ObjectProvider<ExpiryWatch> expiry) {
+			BeanFactory beans) {
 		// An application's own listener may use other event loops: do not create ours
 		EventLoops used = (server instanceof RSocketRpcServer) ? loops.getIfAvailable() : null;
-		TlsContexts contexts = tls.getIfAvailable();
-		ExpiryWatch watch = expiry.getIfAvailable();
+		// Invalid properties must fail the startup, not the first liveness probe
+		beans.getBeanProvider(ExpiryWatch.class).getIfAvailable();
 		return new TransportHealthIndicator(server, () -> (used != null) ? used.running() : Map.of(),
-				() -> (contexts != null) ? contexts.certificates() : List.of(),
-				(certificates) -> (watch != null) ? watch.expiring(certificates) : List.of(),
-				() -> (contexts != null) ? contexts.updates().updates() : List.of(), InstantSource.system());
+				CertificateReport.of(beans), InstantSource.system());
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -14,6 +14,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -270,6 +272,17 @@ class ArchitectureTests {
 			.beRecords()
 			.andShould(ArchCondition.from(areIn(API)))
 			.because("the warning about unknown properties reads the configuration metadata of that jar only")
+			.check(classes);
+	}
+
+	@Test
+	void beanMethodsHaveAtMostEightParameters() {
+		ArchRuleDefinition.methods()
+			.that()
+			.areAnnotatedWith(Bean.class)
+			.should(ArchCondition.from(DescribedPredicate.<JavaMethod>describe("have at most eight parameters",
+					(method) -> method.getParameters().size() <= 8)))
+			.because("a method that needs more does more than wire")
 			.check(classes);
 	}
 

@@ -42,7 +42,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	Mono<List<Answer>> views(String view, @Nullable Caller caller) {
 		return Mono.fromCallable(() -> new Answer(this.report.get().self(), this.report.get().find(view), null, null))
 			.subscribeOn(Schedulers.boundedElastic())
-			.flatMapMany((own) -> Flux.concat(Mono.just(own), ask(this.report.get().others(), view, caller)))
+			.flatMapMany((own) -> Flux.concat(Mono.just(own), ask(this.report.get().cluster().others(), view, caller)))
 			.collectSortedList(Comparator.comparing((Answer answer) -> answer.node().label())
 				.thenComparing((answer) -> String.valueOf(answer.node().id())));
 	}

@@ -17,9 +17,9 @@ import io.rpcnet.internal.server.Callers;
 public record CallsView(Instant time, List<CountedCalls.Received> received, List<CountedCalls.Sent> sent,
 		List<Callers.Caller> callers) {
 
-	static CallsView of(NodeReport report) {
+	static CallsView of(TrafficReport report) {
 		CountedCalls.Calls calls = report.calls();
-		return new CallsView(calls.time(), calls.received(), calls.sent(), report.callers().get());
+		return new CallsView(calls.time(), calls.received(), calls.sent(), report.callers());
 	}
 
 }

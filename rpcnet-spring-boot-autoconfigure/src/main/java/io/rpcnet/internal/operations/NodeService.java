@@ -91,7 +91,8 @@ public final class NodeService implements NodeOperations {
 	public byte @Nullable [] askForContract(String contract, RpcContext context) {
 		Caller caller = (CallIdentity.of(context) instanceof Caller known) ? known : Caller.NOBODY;
 		byte[] name = json.get().writeValueAsBytes(contract);
-		return Flux.fromIterable(this.report.get().others())
+		ClusterReport cluster = this.report.get().cluster();
+		return Flux.fromIterable(cluster.others())
 			.filter((node) -> node.isCallable()
 					&& node.contracts().stream().anyMatch((exported) -> exported.name().equals(contract)))
 			// The next one is asked if a node does not answer
@@ -99,7 +100,7 @@ public final class NodeService implements NodeOperations {
 					(node) -> new CatalogRequests((route, data) -> this.others.get().ask(node, route, data, caller))
 						.contract(name, CATALOG_TIMEOUT))
 			.next()
-			.switchIfEmpty(Mono.defer(() -> new RegionCatalogs(this.report.get().reachability().regions(), json.get())
+			.switchIfEmpty(Mono.defer(() -> new RegionCatalogs(cluster.reachability().regions(), json.get())
 				.describe(contract, caller, context)))
 			.block();
 	}
@@ -129,6 +130,7 @@ public final class NodeService implements NodeOperations {
 			return null;
 		}
 		List<Node> named = this.report.get()
+			.cluster()
 			.others()
 			.stream()
 			.filter((node) -> node.id().equals(name) || node.label().equals(name))

@@ -15,7 +15,6 @@ import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.lifecycle.RpcDrain;
-import io.rpcnet.tls.RpcCertificates;
 
 /**
  * What the page of the cluster shows of a node, which is little, because it comes from
@@ -44,25 +43,19 @@ public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullabl
 		List<Failed> failed, @Nullable String notJoined) {
 
 	static NodeSummary of(NodeReport report) {
-		CountedCalls.Calls calls = report.calls();
-		return new NodeSummary(calls.time(), report.drainState(),
-				(report.drain() != null) ? report.drain().since() : null, Received.of(calls.received()),
+		CountedCalls.Calls calls = report.traffic().calls();
+		CertificateReport certificates = report.certificates();
+		ClusterReport cluster = report.cluster();
+		return new NodeSummary(calls.time(), report.drainState(), report.drainSince(), Received.of(calls.received()),
 				calls.methods(), calls.sent().stream().filter((node) -> node.requests() > 0).map(Sent::of).toList(),
-				report.callers().get(),
-				report.expiring()
-					.get()
-					.stream()
-					.map((certificate) -> new Expiring(certificate.bundle(), certificate.notAfter()))
+				report.traffic().callers(),
+				certificates.expiring().stream().map((each) -> new Expiring(each.bundle(), each.notAfter())).toList(),
+				certificates.rejected()
+					.map((each) -> new Refused(each.bundle(), String.valueOf(each.problem())))
 					.toList(),
-				report.updates()
-					.get()
-					.stream()
-					.filter((update) -> update.result() == RpcCertificates.Result.REFUSED)
-					.map((update) -> new Refused(update.bundle(), String.valueOf(update.problem())))
-					.toList(),
-				report.reachability().regions().all().stream().filter((region) -> !region.connected()).toList(),
-				report.unreachable(), report.failedWorkers().all().stream().map(Failed::of).toList(),
-				(report.membership() instanceof Joining joining) ? joining.obstacle() : null);
+				cluster.reachability().regions().all().stream().filter((region) -> !region.connected()).toList(),
+				cluster.unreachable(), cluster.failedWorkers().all().stream().map(Failed::of).toList(),
+				(cluster.membership() instanceof Joining joining) ? joining.obstacle() : null);
 	}
 
 	/**

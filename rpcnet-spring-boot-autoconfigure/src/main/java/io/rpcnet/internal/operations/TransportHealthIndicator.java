@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -17,7 +16,6 @@ import org.springframework.util.ObjectUtils;
 
 import io.rpcnet.internal.net.EventLoopCheck;
 import io.rpcnet.internal.tls.ChainCertificate;
-import io.rpcnet.tls.RpcCertificates;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -37,11 +35,7 @@ public final class TransportHealthIndicator implements HealthIndicator, SmartLif
 
 	private final Supplier<Map<String, Executor>> loops;
 
-	private final Supplier<List<ChainCertificate>> certificates;
-
-	private final UnaryOperator<List<ChainCertificate>> expiring;
-
-	private final Supplier<List<RpcCertificates.Update>> updates;
+	private final CertificateReport certificates;
 
 	private final InstantSource clock;
 
@@ -53,19 +47,15 @@ public final class TransportHealthIndicator implements HealthIndicator, SmartLif
 	 * Create the indicator.
 	 * @param server the listener
 	 * @param loops returns the running event loops by name
-	 * @param certificates returns the certificates in use
-	 * @param expiring returns those of the given certificates that expire soon
-	 * @param updates returns the results of the last updates of SSL bundles
+	 * @param certificates describes the certificates in use
 	 * @param clock the clock for the expiry of certificates
 	 */
 	public TransportHealthIndicator(RpcServer server, Supplier<Map<String, Executor>> loops,
-			Supplier<List<ChainCertificate>> certificates, UnaryOperator<List<ChainCertificate>> expiring,
-			Supplier<List<RpcCertificates.Update>> updates, InstantSource clock) {
+			CertificateReport certificates, InstantSource clock) {
 		this.server = server;
 		this.loops = loops;
 		this.certificates = certificates;
-		this.expiring = expiring;
-		this.updates = updates;
+
 		this.clock = clock;
 	}
 
@@ -128,21 +118,19 @@ public final class TransportHealthIndicator implements HealthIndicator, SmartLif
 	private void addCertificates(Health.Builder health) {
 		Map<String, String> expiry = new TreeMap<>();
 		Instant now = this.clock.instant();
-		List<ChainCertificate> used = this.certificates.get();
+		List<ChainCertificate> used = this.certificates.used().get();
 		used.forEach((certificate) -> expiry.put(name(certificate),
 				(now.isAfter(certificate.notAfter()) ? "expired on " : "valid until ") + certificate.notAfter()));
 		addIfAny(health, "certificates", expiry);
 		addIfAny(health, "expiringCertificates",
-				this.expiring.apply(used).stream().map(TransportHealthIndicator::name).toList());
+				this.certificates.expiring().stream().map(TransportHealthIndicator::name).toList());
 		addIfAny(health, "expiredCertificates",
 				used.stream()
 					.filter((certificate) -> now.isAfter(certificate.notAfter()))
 					.map(TransportHealthIndicator::name)
 					.toList());
 		Map<String, String> refused = new TreeMap<>();
-		this.updates.get()
-			.stream()
-			.filter((update) -> update.result() == RpcCertificates.Result.REFUSED)
+		this.certificates.rejected()
 			.forEach((update) -> refused.put(update.bundle(), update.time() + ": " + update.problem()));
 		addIfAny(health, "refusedCertificates", refused);
 	}

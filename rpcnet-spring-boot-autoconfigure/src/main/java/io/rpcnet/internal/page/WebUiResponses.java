@@ -96,7 +96,7 @@ public final class WebUiResponses {
 		NodeReport node = this.report.get();
 		Member self = node.members().get(0);
 		boolean mayCall = this.form != null && who.isHere();
-		return Json.EMPTY.with("namespace", node.namespace())
+		return Json.EMPTY.with("namespace", node.cluster().namespace())
 			.with("self", (self.id() != null) ? self.id() : self.label())
 			.with("control", Json.of(this.control.get() != null))
 			.with("contracts", mayCall ? this.catalog.describe().at("contracts") : Json.of(List.of()));

@@ -1,10 +1,5 @@
 package io.rpcnet.observability;
 
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
-
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -13,18 +8,11 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.core.env.StandardEnvironment;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
-import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.cluster.NodeRole;
-import io.rpcnet.internal.cluster.Reachability;
-import io.rpcnet.internal.operations.FailedWorkers;
-import io.rpcnet.internal.operations.NodeControl;
-import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.RpcEndpoint;
 import io.rpcnet.internal.operations.RpcWebEndpoint;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
@@ -88,12 +76,7 @@ class RpcEndpointAutoConfigurationTests {
 
 	@Test
 	void whenUserDefinesTheEndpointThenOursStepsBack() {
-		RpcEndpoint own = new RpcEndpoint(
-				new NodeReport(new StandardEnvironment(), Instant.EPOCH,
-						new NodeProperties("own", NodeRole.PEER, null, null, 100, Map.of()), null, new Reachability(),
-						new FailedWorkers(InstantSource.system(), List::of), "rpcnet", null, null, null, null, List::of,
-						List::of, () -> 0, List::of, null, List::of, List::of, null),
-				new NodeControl(null, null, null, null, null));
+		RpcEndpoint own = new RpcEndpoint(null, null);
 		this.contextRunner.withBean(Greeter.class)
 			.withBean("ownEndpoint", RpcEndpoint.class, () -> own)
 			.run((context) -> assertThat(context).getBean(RpcEndpoint.class).isSameAs(own));

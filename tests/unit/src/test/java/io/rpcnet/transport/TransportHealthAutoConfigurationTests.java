@@ -29,10 +29,12 @@ import io.rpcnet.Gate;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.operations.CertificateReport;
 import io.rpcnet.internal.operations.TransportHealthIndicator;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
+import io.rpcnet.tls.CertificatesAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
@@ -58,6 +60,16 @@ class TransportHealthAutoConfigurationTests {
 	@BeforeAll
 	static void writeCertificate() {
 		certificate = new TestCertificates().write(directory, "node");
+	}
+
+	@Test
+	void whenACertificatePropertyIsInvalidThenStartupFailsEvenWithoutTls() {
+		this.contextRunner.withConfiguration(AutoConfigurations.of(CertificatesAutoConfiguration.class))
+			.withPropertyValues("rpcnet.server.ssl.bundle=", "rpcnet.server.ssl.enabled=false",
+					"rpcnet.certificates.check-interval=0")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("rpcnet.certificates.check-interval"));
 	}
 
 	@Test
@@ -88,8 +100,9 @@ class TransportHealthAutoConfigurationTests {
 		Instant expiry = Instant.parse("2026-01-02T03:04:05Z");
 		ChainCertificate expired = new ChainCertificate("node", "ssl", "CN=a", "CN=b", "1", expiry.minusSeconds(9),
 				expiry, List.of(), expiry);
-		Health health = new TransportHealthIndicator(server, Map::of, () -> List.of(expired), UnaryOperator.identity(),
-				List::of, InstantSource.fixed(expiry.plusSeconds(1)))
+		Health health = new TransportHealthIndicator(server, Map::of,
+				new CertificateReport(() -> List.of(expired), UnaryOperator.identity(), List::of),
+				InstantSource.fixed(expiry.plusSeconds(1)))
 			.health();
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails())

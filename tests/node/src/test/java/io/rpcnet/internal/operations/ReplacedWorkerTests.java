@@ -37,7 +37,7 @@ class ReplacedWorkerTests {
 			two.kill();
 			Awaitility.await()
 				.atMost(SOON)
-				.until(report::cluster, (cluster) -> cluster.members().size() - cluster.suspected().size() == 2);
+				.until(report.cluster()::view, (cluster) -> cluster.members().size() - cluster.suspected().size() == 2);
 			try (TestMember three = TestMember.start("three", null, seed)) {
 				awaitFailed(report, three, 3, 1);
 				try (TestMember four = TestMember.start("four", null, seed)) {
@@ -51,7 +51,7 @@ class ReplacedWorkerTests {
 		Awaitility.await().atMost(SOON).untilAsserted(() -> {
 			List<String> addresses = report.members().stream().map(Member::gossipAddress).toList();
 			assertThat(addresses).hasSize(members).contains(joined.address());
-			assertThat(report.cluster().failed()).hasSize(failed);
+			assertThat(report.cluster().view().failed()).hasSize(failed);
 		});
 	}
 

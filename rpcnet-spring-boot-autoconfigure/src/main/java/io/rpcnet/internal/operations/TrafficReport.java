@@ -1,0 +1,51 @@
+package io.rpcnet.internal.operations;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+import io.rpcnet.internal.balancer.ClientConnections;
+import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.observability.CountedCalls;
+import io.rpcnet.internal.operations.NodeViews.InFlight;
+import io.rpcnet.internal.server.Callers;
+import io.rpcnet.internal.server.limit.InFlightCalls;
+
+/**
+ * Describes the calls and connections of this node.
+ *
+ * @param beans provides the counters and connections, each of which may be missing
+ */
+public record TrafficReport(ConfigurableListableBeanFactory beans) {
+
+	int openConnections() {
+		return this.beans.getBeanProvider(OpenConnections.class).stream().mapToInt(OpenConnections::count).sum();
+	}
+
+	// Reading a view must not create the connections: the first client does
+	Stream<ClientConnections.Connection> connections() {
+		return Stream.of(this.beans.getBeanNamesForType(ClientConnections.class, true, false))
+			.filter(this.beans::containsSingleton)
+			.flatMap((name) -> this.beans.getBean(name, ClientConnections.class).all().stream());
+	}
+
+	InFlight inFlight() {
+		InFlightCalls calls = this.beans.getBeanProvider(InFlightCalls.class).getIfAvailable();
+		return new InFlight((calls != null) ? calls.requests() : 0, (calls != null) ? calls.streams() : 0,
+				connections().mapToInt(ClientConnections.Connection::inFlight).sum());
+	}
+
+	CountedCalls.Calls calls() {
+		CountedCalls counted = this.beans.getBeanProvider(CountedCalls.class).getIfAvailable();
+		return (counted != null) ? counted.count()
+				: new CountedCalls.Calls(Instant.now().truncatedTo(ChronoUnit.MILLIS), List.of(), List.of(), List.of());
+	}
+
+	List<Callers.Caller> callers() {
+		return this.beans.getBeanProvider(Callers.class).stream().flatMap((callers) -> callers.all().stream()).toList();
+	}
+
+}
