@@ -47,7 +47,6 @@ import io.rpcnet.internal.http.openapi.OpenApiDocuments;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.page.WebControl;
-import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.FilterChainCallers;
 import io.rpcnet.internal.server.HttpAcceptor;
@@ -105,7 +104,7 @@ public final class RpcHttpAutoConfiguration {
 	static class Gateway {
 
 		@Bean
-		OfferedContracts rpcOfferedContracts(HttpSettings settings, ServerRuntime runtime, BeanFactory beans,
+		OfferedContracts rpcOfferedContracts(HttpSettings settings, ServerRuntime runtime,
 				ObjectProvider<ForwardingClient> client, ObjectProvider<Regions> regions,
 				ObjectProvider<ClusterMembership> membership) {
 			ObjectMapper json = PayloadCodecs.jsonMapper();
@@ -113,7 +112,7 @@ public final class RpcHttpAutoConfiguration {
 			ForwardedContracts forwarded = (forwarder != null) ? new ForwardedContracts(settings, forwarder,
 					client.getObject(), new RegionCatalogs(regions.getObject(), json), membership.getObject().nodes())
 					: null;
-			return new OfferedContracts(settings, runtime.routes(), new ContractSchemas(json, beans), forwarded);
+			return new OfferedContracts(settings, runtime.routes(), json, forwarded);
 		}
 
 		@Bean

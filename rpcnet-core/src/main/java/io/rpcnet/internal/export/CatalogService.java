@@ -88,7 +88,8 @@ public final class CatalogService implements Catalog {
 		return contracts.stream().filter((contract) -> contract.name().equals(name)).toList();
 	}
 
-	private ContractEntry describe(Contract contract) {
+	/** Return the description of a contract of this node, which must not be changed. */
+	public ContractEntry describe(Contract contract) {
 		return this.described.computeIfAbsent(contract.type(),
 				(type) -> entry(contract, this.schemas.apply(this.json.get(), contract)));
 	}

@@ -11,13 +11,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.export.CatalogService;
-import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.server.route.RouteTable;
 
 /**
@@ -37,17 +37,17 @@ public final class OfferedContracts {
 	 * Describe the contracts of this node, and log which methods are not offered.
 	 * @param forwarded the contracts of other nodes, or null if this is not a director
 	 */
-	public OfferedContracts(HttpSettings settings, RouteTable routes, ContractSchemas schemas,
+	public OfferedContracts(HttpSettings settings, RouteTable routes, ObjectMapper json,
 			@Nullable ForwardedContracts forwarded) {
 		this.settings = settings;
 		this.forwarded = forwarded;
+		CatalogService catalog = (CatalogService) routes.service(Contract.of(Catalog.class));
 		for (Contract contract : routes.allContracts()) {
 			List<OfferedContract> versions = this.own.computeIfAbsent(contract.name(), (name) -> new ArrayList<>());
 			if (settings.offers(contract.name())) {
-				Catalog.ContractEntry entry = CatalogService.entry(contract,
-						schemas.describe(contract, routes.serviceType(contract)));
+				Catalog.ContractEntry entry = catalog.describe(contract);
 				OfferedContract.logOmitted(entry);
-				versions.add(OfferedContract.of(entry, schemas.mapper()));
+				versions.add(OfferedContract.of(entry, json));
 				routes.prepareFormat(contract,
 						settings.properties().lenient() ? PayloadCodecs.JSON : PayloadCodecs.STRICT_JSON);
 			}
