@@ -21,6 +21,7 @@ import io.rpcnet.internal.client.CallSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.http.catalog.CallPath;
+import io.rpcnet.internal.http.catalog.ForwardedContracts;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
@@ -53,6 +54,9 @@ final class HttpCall {
 
 	private final Parts parts;
 
+	/** Null unless the call goes to another node. */
+	private final @Nullable ForwardedContracts forwarding;
+
 	private final long started = System.nanoTime();
 
 	/** Null if the worker, or the access rule of the method, checks the token. */
@@ -70,6 +74,7 @@ final class HttpCall {
 		this.token = this.head.token();
 		this.responder = responder;
 		this.parts = parts;
+		this.forwarding = parts.contracts().forwarding(path.contract());
 	}
 
 	Mono<Void> run() {
@@ -81,7 +86,7 @@ final class HttpCall {
 
 	private Mono<?> authenticate() {
 		HttpAuthenticator authenticator = this.parts.authenticator();
-		boolean forwarded = this.parts.contracts().isForwarded(this.path.contract());
+		boolean forwarded = this.forwarding != null;
 		Mono<Caller> identified;
 		if (this.parts.settings().isAnonymous(this.path.contract())) {
 			// A user who lacks a factor is anonymous, even with a token
@@ -131,11 +136,11 @@ final class HttpCall {
 
 	// A worker that has just joined may have added a parameter
 	private Mono<Request> parseAsLatest(OfferedMethod rejecting, byte[] body) {
-		return this.parts.contracts()
-			.findLatest(this.path, remaining())
-			.onErrorComplete(RpcException.class)
-			.filter((latest) -> latest != rejecting)
-			.flatMap((latest) -> parse(latest, body));
+		return (this.forwarding == null) ? Mono.empty()
+				: this.forwarding.findLatest(this.path, remaining())
+					.onErrorComplete(RpcException.class)
+					.filter((latest) -> latest != rejecting)
+					.flatMap((latest) -> parse(latest, body));
 	}
 
 	private Mono<Request> parse(OfferedMethod method, byte[] body) {
@@ -164,7 +169,7 @@ final class HttpCall {
 		OfferedMethod method = request.method();
 		HttpAcceptor acceptor = this.parts.acceptor();
 		CallFailures decoder = new CallFailures(this.responder.requestId(), method.isIdempotent());
-		boolean forwarded = this.parts.contracts().isForwarded(this.path.contract());
+		boolean forwarded = this.forwarding != null;
 		// A local call puts its own entries over those of the web filters. A forwarded
 		// call would take its deadline and its token from them
 		UnaryOperator<Context> context = (ofFilters) -> forwarded ? Context.empty() : ofFilters;
@@ -173,8 +178,8 @@ final class HttpCall {
 				.map(method::result)
 				.transform(Operators.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
 				.contextWrite(context);
-			return this.responder.sendEvents(items, this.parts.contracts().lacksWorker(this.path.contract()), forwarded,
-					decoder);
+			boolean lacksWorker = this.forwarding != null && !this.forwarding.isServed(this.path.contract());
+			return this.responder.sendEvents(items, lacksWorker, forwarded, decoder);
 		}
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
 				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())

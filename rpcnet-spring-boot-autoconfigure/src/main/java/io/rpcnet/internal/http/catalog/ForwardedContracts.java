@@ -58,7 +58,7 @@ public final class ForwardedContracts {
 	}
 
 	/** Return whether a responsive worker of this region has a contract. */
-	boolean isServed(String contract) {
+	public boolean isServed(String contract) {
 		LoadBalancingSelector workers = this.client.workers(contract);
 		return workers != null && workers.isServed();
 	}
@@ -78,7 +78,7 @@ public final class ForwardedContracts {
 	}
 
 	/** Like {@link #find}, but first wait for the catalogs of new workers. */
-	Mono<OfferedMethod> findLatest(CallPath path, Duration timeout) {
+	public Mono<OfferedMethod> findLatest(CallPath path, Duration timeout) {
 		return findIn(describe(path.contract(), null), path, timeout);
 	}
 

@@ -80,15 +80,9 @@ public final class OfferedContracts {
 	}
 
 	/** Return the forwarded contracts if a contract belongs to them, or else null. */
-	private @Nullable ForwardedContracts forwarding(String contract) {
+	public @Nullable ForwardedContracts forwarding(String contract) {
 		return (this.forwarded != null && !this.own.containsKey(contract) && this.settings.offers(contract)
 				&& this.forwarded.covers(contract)) ? this.forwarded : null;
-	}
-
-	/** Return whether calls to a contract must wait for a worker, or fail over. */
-	public boolean lacksWorker(String contract) {
-		ForwardedContracts others = forwarding(contract);
-		return others != null && !others.isServed(contract);
 	}
 
 	/**
@@ -102,16 +96,6 @@ public final class OfferedContracts {
 			return others.find(path, timeout);
 		}
 		return Mono.fromSupplier(() -> OfferedContract.find(this.own.getOrDefault(path.contract(), List.of()), path));
-	}
-
-	/**
-	 * Find a forwarded method once the catalogs of new workers are read.
-	 * @return the method or an {@link RpcException}; none if the contract is not
-	 * forwarded
-	 */
-	public Mono<OfferedMethod> findLatest(CallPath path, Duration timeout) {
-		ForwardedContracts others = forwarding(path.contract());
-		return (others != null) ? others.findLatest(path, timeout) : Mono.empty();
 	}
 
 	/**
