@@ -18,7 +18,6 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
-import io.rpcnet.InternalRpcException;
 import io.rpcnet.InternalRpcException.EncodedDetails;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -119,9 +118,7 @@ public final class MethodErrors {
 	}
 
 	private RpcException encode(DeclaredError error, Throwable thrown) {
-		return InternalRpcException.with(
-				new RpcException(error.status(), message(thrown, error.type()), error.type(), false, null, thrown),
-				details(error, thrown), true);
+		return error.toFailure(thrown, details(error, thrown), null);
 	}
 
 	private EncodedDetails details(DeclaredError error, Throwable thrown) {
@@ -174,16 +171,6 @@ public final class MethodErrors {
 						.equals(this.details.write(property.type(), values.get(property.name()))))
 			.map(ErrorProperty::name)
 			.toList();
-	}
-
-	/**
-	 * Return the message that a business error discloses. The type stands for none.
-	 */
-	public static String message(Throwable thrown, String type) {
-		String message = thrown.getMessage();
-		Throwable cause = thrown.getCause();
-		// Throwable(cause) makes the class and the message of the cause its own message
-		return (message == null || (cause != null && message.equals(cause.toString()))) ? type : message;
 	}
 
 	// The name of a property is a Java identifier, which needs no escaping

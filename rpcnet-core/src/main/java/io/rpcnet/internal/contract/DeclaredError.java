@@ -18,7 +18,9 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
+import io.rpcnet.InternalRpcException;
 import io.rpcnet.RpcError;
+import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 
 /**
@@ -100,20 +102,27 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 	 * @throws IllegalArgumentException if it cannot be sent
 	 */
 	public static DeclaredError withoutConstructors(Class<?> exception) {
-		RpcError annotation = Objects.requireNonNull(annotatedClass(exception)).getAnnotation(RpcError.class);
-		Assert.isTrue(TYPE.matcher(annotation.type()).matches(),
+		DeclaredError error = read(exception);
+		Assert.isTrue(TYPE.matcher(error.type).matches(),
 				() -> ("its type is '%s'. Use 1 to 128 letters, digits, '.', '_', '-' or '/', such as "
 						+ "'shop/out-of-stock', without the prefix 'rpcnet/'")
-					.formatted(annotation.type()));
-		Assert.isTrue(annotation.status() == RpcStatus.INVALID_ARGUMENT || annotation.status() == RpcStatus.NOT_FOUND,
-				() -> "its status is %s. Use INVALID_ARGUMENT or NOT_FOUND".formatted(annotation.status()));
-		List<ErrorProperty> properties = ErrorProperty.of(exception);
+					.formatted(error.type));
+		Assert.isTrue(error.status == RpcStatus.INVALID_ARGUMENT || error.status == RpcStatus.NOT_FOUND,
+				() -> "its status is %s. Use INVALID_ARGUMENT or NOT_FOUND".formatted(error.status));
+
 		// A Class would let the server load any class in the caller
-		properties.forEach((property) -> Assert.isTrue(property.rawType() != Class.class,
+		error.properties.forEach((property) -> Assert.isTrue(property.rawType() != Class.class,
 				() -> ("its property '%s' is a Class or has a raw generic type. Use a concrete type, or make the "
 						+ "field transient")
 					.formatted(property.name())));
-		return new DeclaredError(exception, annotation.type(), annotation.status(), properties, List.of());
+		return error;
+	}
+
+	/** Read an error without checking that it can be sent to a typed client. */
+	public static DeclaredError read(Class<?> exception) {
+		RpcError annotation = Objects.requireNonNull(annotatedClass(exception)).getAnnotation(RpcError.class);
+		return new DeclaredError(exception, annotation.type(), annotation.status(), ErrorProperty.of(exception),
+				List.of());
 	}
 
 	/**
@@ -136,6 +145,22 @@ public record DeclaredError(Class<?> exception, String type, RpcStatus status, L
 			.filter((type) -> type.isAnnotationPresent(RpcError.class))
 			.findFirst()
 			.orElse(null);
+	}
+
+	/**
+	 * Convert an exception of this class to the failure that carries it. If the exception
+	 * has no message to disclose, the type stands in for it.
+	 * @param details the values of the properties
+	 * @param requestId the id of the failed call, or null
+	 */
+	public RpcException toFailure(Throwable thrown, Object details, @Nullable String requestId) {
+		String message = thrown.getMessage();
+		Throwable cause = thrown.getCause();
+		// Throwable(cause) makes the class and the message of the cause its own message
+		String disclosed = (message == null || (cause != null && message.equals(cause.toString()))) ? this.type
+				: message;
+		return InternalRpcException.with(new RpcException(this.status, disclosed, this.type, false, requestId, thrown),
+				details, true);
 	}
 
 	/**

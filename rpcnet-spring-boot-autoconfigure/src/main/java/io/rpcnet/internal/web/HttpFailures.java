@@ -16,16 +16,13 @@ import org.slf4j.event.Level;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
+import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.web.util.UriUtils;
 
-import io.rpcnet.InternalRpcException;
-import io.rpcnet.RpcError;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.WrappedFailures;
-import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.contract.DeclaredError;
-import io.rpcnet.internal.contract.ErrorProperty;
 import io.rpcnet.internal.log.Printable;
 
 /**
@@ -39,6 +36,8 @@ public record HttpFailures(boolean relaying) {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcException.class);
 
+	private static final Map<Class<?>, DeclaredError> errors = new ConcurrentReferenceHashMap<>();
+
 	/**
 	 * Return the failed call that is the reason for a failed request.
 	 * @return the exception, or null if there is another reason
@@ -47,24 +46,21 @@ public record HttpFailures(boolean relaying) {
 		Throwable reason = WrappedFailures.unwrap(failure);
 		Class<?> annotated = DeclaredError.annotatedClass(reason.getClass());
 		if (annotated != null) {
-			return ofBusinessError(reason, annotated);
+			return ofBusinessError(reason, errors.computeIfAbsent(annotated, DeclaredError::read));
 		}
 		return (reason instanceof RpcException call) ? call : null;
 	}
 
-	private static RpcException ofBusinessError(Throwable error, Class<?> annotated) {
-		RpcError annotation = annotated.getAnnotation(RpcError.class);
+	private static RpcException ofBusinessError(Throwable error, DeclaredError declared) {
 		Map<String, @Nullable Object> details = new LinkedHashMap<>();
-		ErrorProperty.of(annotated).forEach((property) -> details.put(property.name(), property.get(error)));
+		declared.properties().forEach((property) -> details.put(property.name(), property.get(error)));
 		// A typed client adds the failure of the call to the exception that it rebuilds
 		String requestId = Arrays.stream(error.getSuppressed())
 			.flatMap((suppressed) -> Stream
 				.ofNullable((suppressed instanceof RpcException call) ? call.requestId() : null))
 			.findFirst()
 			.orElse(null);
-		return InternalRpcException.with(new RpcException(annotation.status(),
-				MethodErrors.message(error, annotation.type()), annotation.type(), false, requestId, error), details,
-				true);
+		return declared.toFailure(error, details, requestId);
 	}
 
 	/**
