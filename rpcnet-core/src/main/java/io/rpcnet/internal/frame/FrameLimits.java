@@ -39,10 +39,13 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 
 	private static final int PARALLEL_PAYLOADS = 4;
 
+	private static final String MAX_PAYLOAD = ".max-payload-size";
+
 	/** The prefix of the properties of servers. */
 	public static final String SERVER = "rpcnet.server";
 
-	static final String CLIENT = "rpcnet.client";
+	/** The prefix of the properties of clients. */
+	public static final String CLIENT = "rpcnet.client";
 
 	public static FrameLimits ofClient(int maxFrame, int maxPayload, int maxStreams) {
 		return new FrameLimits(maxFrame, maxPayload, Math.min(maxPayload, maxFrame), maxStreams, CLIENT);
@@ -66,11 +69,11 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 	}
 
 	String payloadKey() {
-		return this.prefix + ".max-payload-size";
+		return this.prefix + MAX_PAYLOAD;
 	}
 
 	String metadataKey() {
-		return this.prefix + (areOfClient() ? ".max-payload-size" : ".max-metadata-size");
+		return this.prefix + (areOfClient() ? MAX_PAYLOAD : ".max-metadata-size");
 	}
 
 	String streamsAdvice() {
@@ -127,6 +130,17 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 				.formatted(this.maxPayload, payloadKey()), false);
 		}
 		return null;
+	}
+
+	/**
+	 * Return whether a failure reports a payload that was too large for its receiver.
+	 * Released nodes send it with the general status and type, so only the name of the
+	 * property in the message of {@link #excess} identifies it.
+	 * @param prefix {@link #SERVER} for a request, or {@link #CLIENT} for a response
+	 */
+	public static boolean isExcess(RpcException failure, String prefix) {
+		return !failure.isRetryable()
+				&& String.valueOf(failure.getMessage()).contains("'" + prefix + MAX_PAYLOAD + "'");
 	}
 
 	RpcException tooMuchMetadata(String subject) {

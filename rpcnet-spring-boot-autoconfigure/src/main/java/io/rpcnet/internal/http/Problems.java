@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
@@ -116,14 +117,12 @@ final class Problems {
 		};
 	}
 
-	// Only its message tells that a payload was too large for a worker or a director,
-	// in which case a 429 would invite retries that cannot succeed
+	// For a payload that is too large, a 429 would invite retries that cannot succeed
 	private static HttpStatus exhausted(RpcException failure) {
-		String message = failure.isRetryable() ? "" : String.valueOf(failure.getMessage());
-		if (message.contains("'rpcnet.server.max-payload-size'")) {
+		if (FrameLimits.isExcess(failure, FrameLimits.SERVER)) {
 			return HttpStatus.CONTENT_TOO_LARGE;
 		}
-		return message.contains("'rpcnet.client.max-payload-size'") ? HttpStatus.INTERNAL_SERVER_ERROR
+		return FrameLimits.isExcess(failure, FrameLimits.CLIENT) ? HttpStatus.INTERNAL_SERVER_ERROR
 				: HttpStatus.TOO_MANY_REQUESTS;
 	}
 
