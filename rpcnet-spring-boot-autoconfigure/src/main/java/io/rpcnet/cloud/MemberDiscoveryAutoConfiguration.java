@@ -1,5 +1,6 @@
 package io.rpcnet.cloud;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -8,6 +9,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -95,11 +97,7 @@ public final class MemberDiscoveryAutoConfiguration {
 		}
 
 		private static void clear(CacheManager manager) {
-			manager.getCacheNames().stream().map(manager::getCache).forEach((cache) -> {
-				if (cache != null) {
-					cache.clear();
-				}
-			});
+			manager.getCacheNames().stream().map(manager::getCache).filter(Objects::nonNull).forEach(Cache::clear);
 		}
 
 	}

@@ -53,7 +53,15 @@ final class RpcClientAotProcessor implements BeanRegistrationAotProcessor {
 		@Override
 		public BeanRegistrationCodeFragments customizeBeanRegistrationCodeFragments(GenerationContext context,
 				BeanRegistrationCodeFragments fragments) {
-			return new InPackageOf(this.type, fragments);
+			// The contract may not be public, so the code goes into its package
+			return new BeanRegistrationCodeFragmentsDecorator(fragments) {
+
+				@Override
+				public ClassName getTarget(RegisteredBean bean) {
+					return ClassName.get(type());
+				}
+
+			};
 		}
 
 		@Override
@@ -74,25 +82,6 @@ final class RpcClientAotProcessor implements BeanRegistrationAotProcessor {
 					hints.registerMethod(method, ExecutableMode.INVOKE);
 				}
 			}
-		}
-
-	}
-
-	/**
-	 * Places the generated code in the package of the contract, which may not be public.
-	 */
-	private static final class InPackageOf extends BeanRegistrationCodeFragmentsDecorator {
-
-		private final Class<?> type;
-
-		private InPackageOf(Class<?> type, BeanRegistrationCodeFragments fragments) {
-			super(fragments);
-			this.type = type;
-		}
-
-		@Override
-		public ClassName getTarget(RegisteredBean bean) {
-			return ClassName.get(this.type);
 		}
 
 	}

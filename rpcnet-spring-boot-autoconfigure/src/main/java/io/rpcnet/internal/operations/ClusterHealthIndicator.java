@@ -2,7 +2,6 @@ package io.rpcnet.internal.operations;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -31,7 +30,7 @@ public record ClusterHealthIndicator(ClusterReadiness readiness,
 	public Health health() {
 		Judgement now = this.readiness.judge();
 		Health.Builder health = now.ready() ? Health.up() : Health.outOfService();
-		health.withDetail("state", name(now.state()));
+		health.withDetail("state", NodeViews.name(now.state()));
 		Map<String, Long> members = countByState();
 		if (!members.isEmpty()) {
 			health.withDetail("members", members);
@@ -66,20 +65,17 @@ public record ClusterHealthIndicator(ClusterReadiness readiness,
 	private Map<String, Long> countByState() {
 		return this.members.get()
 			.stream()
-			.collect(Collectors.groupingBy((node) -> name(node.state()), TreeMap::new, Collectors.counting()));
+			.collect(
+					Collectors.groupingBy((node) -> NodeViews.name(node.state()), TreeMap::new, Collectors.counting()));
 	}
 
 	private static void explain(Health.Builder health, Judgement now) {
 		if (now.state() != NodeState.UP) {
-			health.withDetail("reason", List.of("This node is " + name(now.state())));
+			health.withDetail("reason", List.of("This node is " + NodeViews.name(now.state())));
 		}
 		else if (!now.lacking().isEmpty()) {
 			health.withDetail(now.ready() ? "stillReady" : "reason", now.lacking());
 		}
-	}
-
-	private static String name(NodeState state) {
-		return state.name().toLowerCase(Locale.ROOT);
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.operations;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -61,8 +60,8 @@ public record Member(@Nullable String id, String label, String role, @Nullable N
 	}
 
 	private static Member of(Node node, @Nullable NodeState state, @Nullable List<NodeContract> contracts) {
-		return new Member(node.id(), node.label(), node.role().name().toLowerCase(Locale.ROOT), state, node.zone(),
-				node.region(), node.application(), node.applicationVersion(), node.rpcAddress(),
+		return new Member(node.id(), node.label(), NodeViews.name(node.role()), state, node.zone(), node.region(),
+				node.application(), node.applicationVersion(), node.rpcAddress(),
 				node.gossipAddress().isEmpty() ? null : node.gossipAddress(), node.weight(), new TreeMap<>(node.tags()),
 				contracts);
 	}

@@ -31,8 +31,14 @@ public record RpcEndpoint(NodeReport report, NodeControl control) {
 
 	@WriteOperation
 	Object describe(@Selector String part, @Nullable Integer weight, @Nullable String tags) {
-		return require(change(part, weight, tags, Requester.UNKNOWN),
-				"There is no action '%s' on this node.".formatted(part), "No such action");
+		try {
+			return require(this.control.change(part, weight, tags, Requester.UNKNOWN),
+					"There is no action '%s' on this node.".formatted(part), "No such action");
+		}
+		catch (IllegalArgumentException | IllegalStateException ex) {
+			String reason = String.valueOf(ex.getMessage());
+			throw new InvalidEndpointRequestException(reason, reason);
+		}
 	}
 
 	private static Object require(@Nullable Object found, String message, String reason) {
@@ -40,25 +46,6 @@ public record RpcEndpoint(NodeReport report, NodeControl control) {
 			throw new InvalidEndpointRequestException(message, reason);
 		}
 		return found;
-	}
-
-	/**
-	 * Run an action, or change what other nodes are told about this one.
-	 * @param action the name of the action or of the changed value
-	 * @param weight the new weight, if that is changed
-	 * @param tags the changed tags: {@code name=value}, separated by commas
-	 * @param who the requester
-	 * @return the result, or null if there is no such action
-	 * @throws InvalidEndpointRequestException if a value is missing or invalid
-	 */
-	@Nullable Object change(String action, @Nullable Integer weight, @Nullable String tags, Requester who) {
-		try {
-			return this.control.change(action, weight, tags, who);
-		}
-		catch (IllegalArgumentException | IllegalStateException ex) {
-			String reason = String.valueOf(ex.getMessage());
-			throw new InvalidEndpointRequestException(reason, reason);
-		}
 	}
 
 }

@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -46,11 +45,11 @@ public record RpcWebEndpoint(RpcEndpoint endpoint, Supplier<Requester> requester
 			return new WebEndpointResponse<>(Map.of("message", who.refusal()), FORBIDDEN);
 		}
 		try {
-			return response(endpoint.change(action, weight, tags, who));
+			return response(endpoint.control().change(action, weight, tags, who));
 		}
-		catch (InvalidEndpointRequestException ex) {
-			// Boot would send the status without the reason
-			return new WebEndpointResponse<>(Map.of("message", String.valueOf(ex.getReason())),
+		catch (IllegalArgumentException | IllegalStateException ex) {
+			// For an exception, Boot would send the status without the reason
+			return new WebEndpointResponse<>(Map.of("message", String.valueOf(ex.getMessage())),
 					WebEndpointResponse.STATUS_BAD_REQUEST);
 		}
 	}
