@@ -24,14 +24,14 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.security.access.expression.method.MethodSecurityExpressionHandler;
 
+import io.rpcnet.internal.condition.OnDevelopmentBundleCondition;
 import io.rpcnet.internal.condition.OnDevelopmentModeCondition;
+import io.rpcnet.internal.condition.OnExpressionHandlerCondition;
 import io.rpcnet.internal.dev.DevCertificates;
 import io.rpcnet.internal.dev.DevNodes;
 import io.rpcnet.internal.dev.DevStores;
 import io.rpcnet.internal.dev.ExpressionHandlers;
 import io.rpcnet.internal.dev.IssuerKey;
-import io.rpcnet.internal.dev.OnDevelopmentBundleCondition;
-import io.rpcnet.internal.dev.OnExpressionHandlerCondition;
 import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.security.PermittingExpressionHandler;
 import io.rpcnet.internal.tls.TlsContexts;

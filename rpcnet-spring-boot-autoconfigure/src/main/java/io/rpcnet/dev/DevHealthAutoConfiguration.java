@@ -9,9 +9,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
+import io.rpcnet.internal.condition.OnDevelopmentBundleCondition;
 import io.rpcnet.internal.condition.OnDevelopmentModeCondition;
 import io.rpcnet.internal.dev.DevCertificates;
-import io.rpcnet.internal.dev.OnDevelopmentBundleCondition;
 
 /**
  * Auto-configuration of the health indicator of development mode, which shows that the

@@ -8,8 +8,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Primary;
 
+import io.rpcnet.internal.condition.OnDefaultClockCondition;
 import io.rpcnet.internal.observability.EventLoopClock;
-import io.rpcnet.internal.observability.OnDefaultClockCondition;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**

@@ -30,7 +30,7 @@ public record ExpressionHandlers(ConfigurableListableBeanFactory beans) {
 	 * Return whether a primary handler can be added: the application has at most one, and
 	 * that is not primary.
 	 */
-	boolean canAddPrimary() {
+	public boolean canAddPrimary() {
 		List<String> declared = named(false);
 		return declared.isEmpty()
 				|| (declared.size() == 1 && !this.beans.getMergedBeanDefinition(declared.get(0)).isPrimary());

@@ -1,7 +1,6 @@
-package io.rpcnet.internal.dev;
+package io.rpcnet.internal.condition;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
@@ -9,9 +8,14 @@ import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if a primary handler of security expressions can be added.
+ * Matches if the meter registries use Boot's default clock. An application's own clock
+ * stays in use.
  */
-public final class OnExpressionHandlerCondition extends SpringBootCondition implements ConfigurationCondition {
+public final class OnDefaultClockCondition extends SpringBootCondition implements ConfigurationCondition {
+
+	public static final String METRICS = "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration";
+
+	private static final String CLOCK = "micrometerClock";
 
 	@Override
 	public ConfigurationPhase getConfigurationPhase() {
@@ -20,9 +24,12 @@ public final class OnExpressionHandlerCondition extends SpringBootCondition impl
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+
 		ConfigurableListableBeanFactory beans = context.getBeanFactory();
-		return new ConditionOutcome(beans == null || new ExpressionHandlers(beans).canAddPrimary(),
-				ConditionMessage.of("at most one security expression handler, and no primary handler"));
+		boolean match = beans != null && beans.containsBeanDefinition(CLOCK)
+				&& METRICS.equals(beans.getBeanDefinition(CLOCK).getFactoryBeanName());
+		return new ConditionOutcome(match,
+				"Spring Boot's default clock is " + (match ? "in use" : "missing or replaced"));
 	}
 
 }

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.dev;
+package io.rpcnet.internal.condition;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
