@@ -2,10 +2,8 @@ package io.rpcnet.internal.condition;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
-import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -17,16 +15,11 @@ import io.rpcnet.transport.RpcServer;
  * Matches when this node is a member of a cluster: {@code rpcnet.cluster.enabled} is
  * true, or it is not set and there is an RPC listener or a seed.
  */
-public final class OnClusterCondition extends SpringBootCondition implements ConfigurationCondition {
+public final class OnClusterCondition extends BeanDefinitionsCondition {
 
 	private static final String ENABLED = "rpcnet.cluster.enabled";
 
 	private static final String SEEDS = "rpcnet.cluster.seeds";
-
-	@Override
-	public ConfigurationPhase getConfigurationPhase() {
-		return ConfigurationPhase.REGISTER_BEAN;
-	}
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {

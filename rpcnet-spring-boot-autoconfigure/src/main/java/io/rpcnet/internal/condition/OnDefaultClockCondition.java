@@ -2,25 +2,18 @@ package io.rpcnet.internal.condition;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
-import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Matches if the meter registries use Boot's default clock. An application's own clock
  * stays in use.
  */
-public final class OnDefaultClockCondition extends SpringBootCondition implements ConfigurationCondition {
+public final class OnDefaultClockCondition extends BeanDefinitionsCondition {
 
 	public static final String METRICS = "org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration";
 
 	private static final String CLOCK = "micrometerClock";
-
-	@Override
-	public ConfigurationPhase getConfigurationPhase() {
-		return ConfigurationPhase.REGISTER_BEAN;
-	}
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {

@@ -3,9 +3,7 @@ package io.rpcnet.internal.condition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
-import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.internal.dev.ExpressionHandlers;
@@ -13,12 +11,7 @@ import io.rpcnet.internal.dev.ExpressionHandlers;
 /**
  * Matches if a primary handler of security expressions can be added.
  */
-public final class OnExpressionHandlerCondition extends SpringBootCondition implements ConfigurationCondition {
-
-	@Override
-	public ConfigurationPhase getConfigurationPhase() {
-		return ConfigurationPhase.REGISTER_BEAN;
-	}
+public final class OnExpressionHandlerCondition extends BeanDefinitionsCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {

@@ -4,9 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
-import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.cluster.ClusterMembership;
@@ -15,12 +13,7 @@ import io.rpcnet.transport.RpcServer;
 /**
  * The condition of {@link ConditionalOnRpcNode}.
  */
-final class OnRpcNodeCondition extends SpringBootCondition implements ConfigurationCondition {
-
-	@Override
-	public ConfigurationPhase getConfigurationPhase() {
-		return ConfigurationPhase.REGISTER_BEAN;
-	}
+final class OnRpcNodeCondition extends BeanDefinitionsCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
