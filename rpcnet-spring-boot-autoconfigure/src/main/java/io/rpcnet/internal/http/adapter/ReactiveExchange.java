@@ -7,11 +7,13 @@ import java.security.Principal;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -25,7 +27,13 @@ import io.rpcnet.internal.http.RequestHead;
  */
 final class ReactiveExchange implements HttpExchange {
 
+	private static final boolean REACTOR_NETTY_PRESENT = ClassUtils.isPresent("reactor.netty.Connection",
+			ReactiveExchange.class.getClassLoader());
+
 	private final ServerWebExchange exchange;
+
+	/** Null on other servers. */
+	private final @Nullable ReactorNettyExchange netty;
 
 	private final RequestHead head;
 
@@ -33,6 +41,7 @@ final class ReactiveExchange implements HttpExchange {
 
 	ReactiveExchange(ServerWebExchange exchange, RequestHead head) {
 		this.exchange = exchange;
+		this.netty = REACTOR_NETTY_PRESENT ? ReactorNettyExchange.of(exchange.getResponse()) : null;
 		this.head = head;
 	}
 
@@ -43,7 +52,7 @@ final class ReactiveExchange implements HttpExchange {
 
 	@Override
 	public boolean isMultiplexed() {
-		return ReactorNettyExchanges.isMultiplexed(this.exchange.getResponse());
+		return this.netty != null && this.netty.sharedSocket() != null;
 	}
 
 	@Override
@@ -115,16 +124,18 @@ final class ReactiveExchange implements HttpExchange {
 
 	@Override
 	public long progress() {
-		return this.steps.get() + ReactorNettyExchanges.unsentBytes(this.exchange.getResponse());
+		return this.steps.get() + ((this.netty != null) ? this.netty.unsentBytes() : 0);
 	}
 
 	@Override
 	public void abort() {
-		ReactorNettyExchanges.abort(this.exchange.getResponse());
+		if (this.netty != null) {
+			this.netty.abort();
+		}
 	}
 
 	private boolean hasEnded() {
-		return ReactorNettyExchanges.hasEnded(this.exchange.getResponse());
+		return this.netty != null && this.netty.hasEnded();
 	}
 
 }
