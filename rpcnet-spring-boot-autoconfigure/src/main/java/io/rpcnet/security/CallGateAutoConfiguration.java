@@ -27,6 +27,7 @@ import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.jwt.TokenRuntimeHints;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.operations.CertificateReport;
 import io.rpcnet.internal.security.AccessReport;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CertificateCallers;
@@ -40,7 +41,6 @@ import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.TokenReader;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.settings.WrittenProperties;
-import io.rpcnet.internal.tls.TlsContexts;
 
 /**
  * Auto-configuration of the gate that authenticates callers by their tokens and
@@ -106,13 +106,12 @@ public final class CallGateAutoConfiguration {
 
 	@Bean
 	AccessReport rpcAccessReport(SecurityProperties properties, AccessRules rules, ApplicationContext application,
-			ConfigurableListableBeanFactory beans, ObjectProvider<LocalIssuer> localIssuer,
-			ObjectProvider<TlsContexts> tls) {
+			ConfigurableListableBeanFactory beans, ObjectProvider<LocalIssuer> localIssuer) {
 		return new AccessReport(properties, rules, () -> {
 			TokenDecoders.Accepted accepted = decoders(application, beans)
 				.find(JwtProperties.of(application.getEnvironment()), localIssuer.getIfAvailable());
 			return (accepted != null) ? accepted.issuer() : null;
-		}, () -> tls.stream().flatMap((contexts) -> contexts.certificates().stream()).toList(), beans);
+		}, CertificateReport.of(beans).used(), beans);
 	}
 
 	@Bean

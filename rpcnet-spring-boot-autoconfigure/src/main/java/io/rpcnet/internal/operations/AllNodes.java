@@ -48,29 +48,22 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	}
 
 	private Flux<Answer> ask(List<Node> nodes, String view, @Nullable Caller caller) {
-		Flux<Answer> silent = Flux.fromIterable(nodes)
-			.filter((node) -> node.rpcAddress() == null)
-			.map((node) -> new Answer(Member.of(node), null, null, null));
-		return silent.concatWith(this.others.get()
-			.ask(nodes.stream().filter((node) -> node.rpcAddress() != null).toList(), NodeService.VIEW,
-					this.json.get().writeValueAsBytes(view), caller)
-			.publishOn(Schedulers.boundedElastic())
-			.map(this::read));
+		byte[] name = this.json.get().writeValueAsBytes(view);
+		return this.others.get().queryAll(nodes, (node) -> ask(node, name, caller));
 	}
 
-	private Answer read(RemoteNodeClient.Answer given) {
-		Member node = Member.of(given.node());
-		if (given.content() != null) {
-			try {
-				return new Answer(node, this.json.get().readTree(given.content()), null, null);
-			}
-			catch (RuntimeException ex) {
-				return new Answer(node, null, RpcStatus.INTERNAL, "The response of the node is not JSON.");
-			}
+	private Mono<Answer> ask(Node node, byte[] view, @Nullable Caller caller) {
+		Member member = Member.of(node);
+		if (node.rpcAddress() == null) {
+			return Mono.just(new Answer(member, null, null, null));
 		}
-		RpcException failure = given.failure();
-		return (failure != null) ? new Answer(node, null, failure.status(), failure.getMessage())
-				: new Answer(node, null, null, null);
+		return this.others.get()
+			.ask(node, NodeService.VIEW, view, caller)
+			.publishOn(Schedulers.boundedElastic())
+			.map((content) -> new Answer(member, this.json.get().readTree(content), null, null))
+			.onErrorResume(RpcException.class,
+					(failure) -> Mono.just(new Answer(member, null, failure.status(), failure.getMessage())))
+			.onErrorReturn(new Answer(member, null, RpcStatus.INTERNAL, "The response of the node is not JSON."));
 	}
 
 }

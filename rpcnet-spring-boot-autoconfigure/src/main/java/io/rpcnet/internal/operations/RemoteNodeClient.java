@@ -63,19 +63,14 @@ public final class RemoteNodeClient {
 	}
 
 	/**
-	 * Ask several nodes: all that are connected at once, and the others a few at a time.
-	 * @param route the route to call
-	 * @param argument the payload, as JSON
-	 * @param caller on whose behalf to ask, or null for this node itself
-	 * @return the answers in the order in which they come, one of each node. Never fails
+	 * Query several nodes: all connected ones at once, and the others a few at a time.
+	 * @param query queries one node
+	 * @return the results in the order of their arrival
 	 */
-	Flux<Answer> ask(List<Node> nodes, String route, byte[] argument, @Nullable Caller caller) {
-		Function<Node, Mono<Answer>> question = (node) -> ask(node, route, argument, caller)
-			.map((content) -> new Answer(node, content, null))
-			.onErrorResume(RpcException.class, (failure) -> Mono.just(new Answer(node, null, failure)));
+	<T> Flux<T> queryAll(List<Node> nodes, Function<Node, Mono<T>> query) {
 		return Flux.fromIterable(nodes.stream().collect(Collectors.partitioningBy(this::isConnected)).entrySet())
 			.flatMap((group) -> Flux.fromIterable(group.getValue())
-				.flatMap(question, group.getKey() ? Integer.MAX_VALUE : AT_ONCE));
+				.flatMap(query, group.getKey() ? Integer.MAX_VALUE : AT_ONCE));
 	}
 
 	private boolean isConnected(Node node) {
@@ -166,16 +161,6 @@ public final class RemoteNodeClient {
 		}
 		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument, requestId, PATIENCE,
 				entries, token);
-	}
-
-	/**
-	 * The answer of a node.
-	 *
-	 * @param content the answer as JSON, or null if it failed
-	 * @param failure the failure, or null
-	 */
-	record Answer(Node node, byte @Nullable [] content, @Nullable RpcException failure) {
-
 	}
 
 }
