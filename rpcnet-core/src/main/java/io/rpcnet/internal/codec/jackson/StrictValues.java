@@ -123,7 +123,7 @@ public final class StrictValues extends ValueDeserializerModifier {
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier description,
 			ValueDeserializer<?> deserializer) {
 		Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(description.getBeanClass());
-		return isChecked(type) ? checked(deserializer, type) : deserializer;
+		return isChecked(type) ? checked(deserializer, type) : RepeatedAliases.addTo(deserializer, config);
 	}
 
 	@Override
