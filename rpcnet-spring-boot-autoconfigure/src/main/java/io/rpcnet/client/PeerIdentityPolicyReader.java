@@ -3,9 +3,10 @@ package io.rpcnet.client;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,7 +102,9 @@ final class PeerIdentityPolicyReader {
 
 	private static void requireForwarded(String name, String path, List<String> forward) {
 		String[] patterns = forward.stream()
-			.map((pattern) -> pattern.replaceAll("[^A-Za-z0-9*]", "").toLowerCase(Locale.ROOT))
+			.map((pattern) -> Stream.of(pattern.split("\\*", -1))
+				.map((part) -> RelaxedName.of(part).letters())
+				.collect(Collectors.joining("*")))
 			.toArray(String[]::new);
 		if (name.contains("*") || !PatternMatchUtils.simpleMatch(patterns, RelaxedName.of(name).letters())) {
 			throw new FailureAnalyzedException(
