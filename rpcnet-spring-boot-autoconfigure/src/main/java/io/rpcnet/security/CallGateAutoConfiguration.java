@@ -93,11 +93,11 @@ public final class CallGateAutoConfiguration {
 	@ConditionalOnMissingBean(name = "rpcCallGate")
 	TokenGate rpcCallGate(SecurityProperties properties, NodeProperties node, AccessRules rules,
 			ObjectProvider<TokenCallers> verifiers, ObjectProvider<LocalIssuer> localIssuer,
-			ObjectProvider<RejectedCallListener> refused) {
+			ObjectProvider<RejectedCallListener> rejected) {
 		TokenCallers verifier = verifiers.getIfAvailable();
 		CertificateCallers certificates = CertificateCallers.of(properties, localIssuer.getIfAvailable());
 		TokenGate gate = new TokenGate(verifier, certificates, properties.enforce(), !node.attachTo().isEmpty(),
-				refused.orderedStream().toList());
+				rejected.orderedStream().toList());
 		if (!gate.acceptsAnyPermission(properties)) {
 			rules.requireReachable(rules.now(), certificates.granted());
 		}

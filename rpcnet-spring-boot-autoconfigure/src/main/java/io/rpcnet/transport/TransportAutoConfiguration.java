@@ -63,13 +63,13 @@ public final class TransportAutoConfiguration {
 
 	@Bean
 	TlsContexts rpcTlsContexts(SslBundles bundles, Environment environment, ObjectProvider<SslProperties> ssl,
-			ObjectProvider<CertificateFollower> followers, ObjectProvider<RejectedPeerListener> refused) {
+			ObjectProvider<CertificateFollower> followers, ObjectProvider<RejectedPeerListener> rejected) {
 		String bundle = environment.getProperty("rpcnet.server.ssl.bundle");
 		TlsContexts contexts = new TlsContexts(bundles, StringUtils.hasText(bundle) ? bundle : null,
 				DevelopmentMode.isEnabled(environment), environment, ApplicationResourceLoader.get(),
 				(name) -> read(ssl.getIfAvailable(), name))
 			.reject(() -> revoked(environment), ApplicationResourceLoader.get())
-			.reportTo(() -> refused.orderedStream().toList());
+			.reportTo(() -> rejected.orderedStream().toList());
 		contexts.onUse((name) -> followers.forEach((follower) -> follower.follow(contexts)));
 		return contexts;
 	}

@@ -34,7 +34,7 @@ record CertificateSet(X509Certificate authority, List<X509Certificate> chain, Pr
 	private static final String KEY_FILE = "node-key.pem";
 
 	/**
-	 * The files of a set. The key must be the last, see {@link PrivateFolder#replace}.
+	 * The files of a set. The key must be the last, see {@link PrivateDirectory#replace}.
 	 */
 	static final List<String> FILES = List.of(AUTHORITY_FILE, CHAIN_FILE, KEY_FILE);
 
@@ -49,11 +49,11 @@ record CertificateSet(X509Certificate authority, List<X509Certificate> chain, Pr
 		return new CertificateSet(chain.get(chain.size() - 1), chain, (PrivateKey) store.getKey(alias, password));
 	}
 
-	static @Nullable CertificateSet read(Path folder) {
+	static @Nullable CertificateSet read(Path directory) {
 		try {
-			X509Certificate authority = PemContent.load(folder.resolve(AUTHORITY_FILE)).getCertificates().get(0);
-			PemContent chain = PemContent.load(folder.resolve(CHAIN_FILE));
-			PrivateKey key = PemContent.load(folder.resolve(KEY_FILE)).getPrivateKey();
+			X509Certificate authority = PemContent.load(directory.resolve(AUTHORITY_FILE)).getCertificates().get(0);
+			PemContent chain = PemContent.load(directory.resolve(CHAIN_FILE));
+			PrivateKey key = PemContent.load(directory.resolve(KEY_FILE)).getPrivateKey();
 			return (key != null) ? new CertificateSet(authority, chain.getCertificates(), key) : null;
 		}
 		catch (IOException | RuntimeException ex) {
@@ -62,15 +62,15 @@ record CertificateSet(X509Certificate authority, List<X509Certificate> chain, Pr
 		}
 	}
 
-	void write(PrivateFolder folder) throws IOException {
+	void write(PrivateDirectory directory) throws IOException {
 		try {
 			StringBuilder certificates = new StringBuilder();
 			for (X509Certificate certificate : this.chain) {
 				certificates.append(pem("CERTIFICATE", certificate.getEncoded()));
 			}
-			folder.write(AUTHORITY_FILE, pem("CERTIFICATE", this.authority.getEncoded()));
-			folder.write(CHAIN_FILE, certificates.toString());
-			folder.write(KEY_FILE, pem("PRIVATE KEY", this.key.getEncoded()));
+			directory.write(AUTHORITY_FILE, pem("CERTIFICATE", this.authority.getEncoded()));
+			directory.write(CHAIN_FILE, certificates.toString());
+			directory.write(KEY_FILE, pem("PRIVATE KEY", this.key.getEncoded()));
 		}
 		catch (CertificateEncodingException ex) {
 			throw new IOException(ex);

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
- * Stores the certificates of development mode in a folder, and creates them if they are
- * missing, damaged or about to expire.
+ * Stores the certificates of development mode in a directory, and creates them if they
+ * are missing, damaged or about to expire.
  * <p>
  * They are valid for a year, and are replaced in its last week. The new certificates have
  * a new authority: processes that still use the old ones must be restarted.
@@ -33,8 +33,8 @@ public record DevCertificates(@Nullable Path configured, Keytool keytool, Clock 
 	}
 
 	/**
-	 * Return the absolute path of the configured or default folder.
-	 * @throws FailureAnalyzedException if no folder is configured and this user has no
+	 * Return the absolute path of the configured or default directory.
+	 * @throws FailureAnalyzedException if no directory is configured and this user has no
 	 * home
 	 */
 	public Path directory() {
@@ -43,7 +43,7 @@ public record DevCertificates(@Nullable Path configured, Keytool keytool, Clock 
 		}
 		Path home = Path.of(System.getProperty("user.home", ""));
 		// In a container the user may have no name, and '?' as its home. That would be a
-		// folder in the working directory, which may be a source tree.
+		// directory in the working directory, which may be a source tree.
 		if (!home.isAbsolute()) {
 			throw new FailureAnalyzedException(
 					"There is no directory for development certificates: the "
@@ -56,38 +56,38 @@ public record DevCertificates(@Nullable Path configured, Keytool keytool, Clock 
 	/**
 	 * Return the certificates, which are valid for at least another week. Creates them if
 	 * necessary, which blocks for about two seconds.
-	 * @throws FailureAnalyzedException if the folder or {@code keytool} cannot be used
+	 * @throws FailureAnalyzedException if the directory or {@code keytool} cannot be used
 	 */
 	public CertificateSet get() {
-		Path directory = directory();
+		Path path = directory();
 		try {
-			PrivateFolder folder = PrivateFolder.open(directory);
-			return folder.alone(() -> logger
-				.info("Waiting for another process that is creating development certificates in {}", folder.path()),
+			PrivateDirectory directory = PrivateDirectory.open(path);
+			return directory.alone(() -> logger
+				.info("Waiting for another process that is creating development certificates in {}", directory.path()),
 					this::readOrMake);
 		}
 		catch (IOException ex) {
 			throw new FailureAnalyzedException(
-					"Development certificates cannot be stored in '%s': %s".formatted(directory, ex),
+					"Development certificates cannot be stored in '%s': %s".formatted(path, ex),
 					"Set 'rpcnet.dev.directory' to a directory that this user can write to or create.", ex);
 		}
 	}
 
-	private CertificateSet readOrMake(PrivateFolder folder) throws IOException {
-		CertificateSet kept = CertificateSet.read(folder.path());
+	private CertificateSet readOrMake(PrivateDirectory directory) throws IOException {
+		CertificateSet kept = CertificateSet.read(directory.path());
 		if (kept != null && kept.isUsable(this.clock.instant(), RENEW_BEFORE)) {
 			return kept;
 		}
-		CertificateSet made = folder.replace(CertificateSet.FILES, this::make);
+		CertificateSet made = directory.replace(CertificateSet.FILES, this::make);
 		logger.info((kept != null)
 				? "Replaced the development certificates in {}. Restart the processes that still use the old ones"
-				: "Created development certificates in {}", folder.path());
+				: "Created development certificates in {}", directory.path());
 		return made;
 	}
 
-	private CertificateSet make(PrivateFolder folder) throws IOException {
-		CertificateSet made = this.keytool.make(folder.path(), VALIDITY);
-		made.write(folder);
+	private CertificateSet make(PrivateDirectory directory) throws IOException {
+		CertificateSet made = this.keytool.make(directory.path(), VALIDITY);
+		made.write(directory);
 		return made;
 	}
 

@@ -57,22 +57,22 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 	 * @param namespace the cluster of this node
 	 * @param bound the address of its listener for gossip
 	 * @param rpcAddress its address for calls, or null without one
-	 * @return the addresses of the others in the same cluster; empty if the folder cannot
-	 * be used
+	 * @return the addresses of the others in the same cluster; empty if the directory
+	 * cannot be used
 	 */
 	public synchronized List<HostAndPort> meet(String namespace, InetSocketAddress bound, @Nullable String rpcAddress) {
 		String host = bound.getAddress().isAnyLocalAddress() ? "127.0.0.1" : bound.getAddress().getHostAddress();
 		HostAndPort address = new HostAndPort(host, bound.getPort());
 		try {
-			PrivateFolder folder = PrivateFolder.open(this.certificates.directory().resolve("nodes"));
+			PrivateDirectory directory = PrivateDirectory.open(this.certificates.directory().resolve("nodes"));
 			// Whoever comes second finds the first
-			return folder.alone(() -> {
+			return directory.alone(() -> {
 			}, (locked) -> {
 				close();
-				List<HostAndPort> others = others(namespace, folder);
+				List<HostAndPort> others = others(namespace, directory);
 				// Nodes with other addresses may have the same port
 				write(namespace + "\n" + address + "\n" + ((rpcAddress != null) ? rpcAddress + "\n" : ""),
-						folder.path().resolve(UUID.randomUUID() + ".node"), folder);
+						directory.path().resolve(UUID.randomUUID() + ".node"), directory);
 				return others;
 			});
 		}
@@ -82,9 +82,9 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 		}
 	}
 
-	private static List<HostAndPort> others(String namespace, PrivateFolder folder) throws IOException {
+	private static List<HostAndPort> others(String namespace, PrivateDirectory directory) throws IOException {
 		List<HostAndPort> others = new ArrayList<>();
-		try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.path(), "*.node")) {
+		try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.path(), "*.node")) {
 			for (Path file : files) {
 				if (!isLocked(file)) {
 					Files.delete(file);
@@ -110,8 +110,8 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 		}
 	}
 
-	private void write(String content, Path file, PrivateFolder folder) throws IOException {
-		FileChannel channel = folder.openForWriting(file.getFileName().toString());
+	private void write(String content, Path file, PrivateDirectory directory) throws IOException {
+		FileChannel channel = directory.openForWriting(file.getFileName().toString());
 		this.file = file;
 		this.channel = channel;
 		channel.lock(LOCKED, 1, false);

@@ -25,9 +25,9 @@ public final class IssuerKey {
 	/**
 	 * Return the public key, or null if it does not exist or cannot be read.
 	 */
-	public static @Nullable PublicKey read(Path folder) {
+	public static @Nullable PublicKey read(Path directory) {
 		try {
-			if (PemContent.load(folder.resolve(FILE)).getPrivateKey() instanceof RSAPrivateCrtKey key) {
+			if (PemContent.load(directory.resolve(FILE)).getPrivateKey() instanceof RSAPrivateCrtKey key) {
 				return KeyFactory.getInstance("RSA")
 					.generatePublic(new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent()));
 			}

@@ -56,14 +56,14 @@ final class Keytool {
 
 	/**
 	 * Create an authority, and a certificate for this machine that it has signed.
-	 * @param folder a private folder for temporary files. The caller must delete it, and
-	 * with it the authority's private key
+	 * @param directory a private directory for temporary files. The caller must delete
+	 * it, and with it the authority's private key
 	 * @param validity how long both are valid, in whole days
-	 * @throws IOException if the folder cannot be written
+	 * @throws IOException if the directory cannot be written
 	 * @throws FailureAnalyzedException if keytool is missing, fails or hangs
 	 */
-	CertificateSet make(Path folder, Duration validity) throws IOException {
-		Path store = folder.resolve("keys.p12");
+	CertificateSet make(Path directory, Duration validity) throws IOException {
+		Path store = directory.resolve("keys.p12");
 		String password = randomPassword();
 		generate(store, password, validity, "ca", "CN=RpcNet development authority", "-ext", "bc:c=ca:true,pathlen:0",
 				"-ext", "ku:c=keyCertSign,cRLSign");

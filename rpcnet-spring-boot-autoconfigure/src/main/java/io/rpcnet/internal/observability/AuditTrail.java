@@ -23,7 +23,7 @@ import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.tls.RejectedPeerListener;
 
 /**
- * Records refused calls, peers and actions, and the actions of operators. Writes them to
+ * Records rejected calls, peers and actions, and the actions of operators. Writes them to
  * the logger {@value #LOGGER} and publishes them as audit events. Thread-safe, and never
  * blocks a caller.
  * <p>
@@ -110,11 +110,11 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 	}
 
 	/**
-	 * Record that an operator was refused an action on this node.
+	 * Record that an operator was rejected an action on this node.
 	 * @param who the operator, or null if unknown
 	 * @param address the address that the request came from, or null if unknown
 	 * @param action the requested action
-	 * @param reason why it was refused
+	 * @param reason why it was rejected
 	 */
 	public void rejected(@Nullable Principal who, @Nullable SocketAddress address, String action, String reason) {
 		this.actions.add((others) -> record(name(who), address, action, reason, others));

@@ -79,10 +79,10 @@ public record MeterCounts(MeterRegistry registry) implements CountedCalls {
 
 	private List<Sent> sent() {
 		Map<String, Long> failures = countByNode("rpc.node.failures");
-		Map<String, Long> refusals = countByNode("rpc.node.refusals");
+		Map<String, Long> rejections = countByNode("rpc.node.refusals");
 		return this.registry.find("rpc.node.latency").timers().stream().map((timer) -> {
 			String node = tag(timer, "node");
-			return new Sent(node, timer.count(), failures.getOrDefault(node, 0L), refusals.getOrDefault(node, 0L),
+			return new Sent(node, timer.count(), failures.getOrDefault(node, 0L), rejections.getOrDefault(node, 0L),
 					(long) timer.totalTime(TimeUnit.MICROSECONDS), within(List.of(timer)));
 		}).sorted((one, other) -> one.node().compareTo(other.node())).toList();
 	}

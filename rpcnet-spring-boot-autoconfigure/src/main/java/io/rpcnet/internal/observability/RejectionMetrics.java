@@ -9,7 +9,7 @@ import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.security.RejectedCallListener;
 
 /**
- * Counts calls that were refused, or would have been if rules were enforced.
+ * Counts calls that were rejected, or would have been if rules were enforced.
  *
  * @param registry the registry for the meter
  */

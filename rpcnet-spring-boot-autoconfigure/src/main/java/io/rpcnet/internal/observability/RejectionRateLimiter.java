@@ -8,7 +8,7 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many refusals of one kind are recorded: up to ten a second, so that refused
+ * Limits how many refusals of one kind are recorded: up to ten a second, so that rejected
  * callers cannot fill the log. Further ones are counted. Thread-safe, and never blocks.
  */
 final class RejectionRateLimiter {
@@ -24,16 +24,16 @@ final class RejectionRateLimiter {
 	private volatile @Nullable IntConsumer last;
 
 	/**
-	 * Record a refusal, or count it if the limit is reached.
-	 * @param refusal records the refusal, and the number of others since the last
+	 * Record a rejection, or count it if the limit is reached.
+	 * @param rejection records the rejection, and the number of others since the last
 	 * recorded one
 	 */
-	void add(IntConsumer refusal) {
+	void add(IntConsumer rejection) {
 		if (tryAcquire()) {
-			refusal.accept(this.others.getAndSet(0));
+			rejection.accept(this.others.getAndSet(0));
 		}
 		else {
-			this.last = refusal;
+			this.last = rejection;
 			this.others.incrementAndGet();
 		}
 	}
@@ -48,13 +48,13 @@ final class RejectionRateLimiter {
 	}
 
 	/**
-	 * Record the last refusal that was only counted, with the number of the others.
+	 * Record the last rejection that was only counted, with the number of the others.
 	 */
 	void recordRest() {
 		int counted = this.others.getAndSet(0);
-		IntConsumer refusal = this.last;
-		if (counted > 0 && refusal != null) {
-			refusal.accept(counted - 1);
+		IntConsumer rejection = this.last;
+		if (counted > 0 && rejection != null) {
+			rejection.accept(counted - 1);
 		}
 	}
 

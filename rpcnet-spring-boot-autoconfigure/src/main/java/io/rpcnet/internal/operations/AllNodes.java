@@ -13,7 +13,7 @@ import tools.jackson.databind.ObjectMapper;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.internal.operations.NodeOperations.Answer;
+import io.rpcnet.internal.operations.NodeOperations.NodeResponse;
 import io.rpcnet.internal.security.Caller;
 
 /**
@@ -27,43 +27,44 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 
 	/**
 	 * Ask all nodes how they are, for this node itself.
-	 * @return the answers as JSON
+	 * @return the responses as JSON
 	 */
 	public Mono<byte[]> summaries() {
-		return views("summary", null).map((answers) -> this.json.get().writeValueAsBytes(answers));
+		return views("summary", null).map((responses) -> this.json.get().writeValueAsBytes(responses));
 	}
 
 	/**
 	 * Ask all nodes, including this one and those that drain.
 	 * @param view the name of the view
 	 * @param caller on whose behalf to ask, or null for this node itself
-	 * @return an answer for each node, sorted by label
+	 * @return an response for each node, sorted by label
 	 */
-	Mono<List<Answer>> views(String view, @Nullable Caller caller) {
-		return Mono.fromCallable(() -> new Answer(this.report.get().self(), this.report.get().find(view), null, null))
+	Mono<List<NodeResponse>> views(String view, @Nullable Caller caller) {
+		return Mono
+			.fromCallable(() -> new NodeResponse(this.report.get().self(), this.report.get().find(view), null, null))
 			.subscribeOn(Schedulers.boundedElastic())
 			.flatMapMany((own) -> Flux.concat(Mono.just(own), ask(this.report.get().cluster().others(), view, caller)))
-			.collectSortedList(Comparator.comparing((Answer answer) -> answer.node().label())
-				.thenComparing((answer) -> String.valueOf(answer.node().id())));
+			.collectSortedList(Comparator.comparing((NodeResponse response) -> response.node().label())
+				.thenComparing((response) -> String.valueOf(response.node().id())));
 	}
 
-	private Flux<Answer> ask(List<Node> nodes, String view, @Nullable Caller caller) {
+	private Flux<NodeResponse> ask(List<Node> nodes, String view, @Nullable Caller caller) {
 		byte[] name = this.json.get().writeValueAsBytes(view);
 		return this.others.get().queryAll(nodes, (node) -> ask(node, name, caller));
 	}
 
-	private Mono<Answer> ask(Node node, byte[] view, @Nullable Caller caller) {
+	private Mono<NodeResponse> ask(Node node, byte[] view, @Nullable Caller caller) {
 		Member member = Member.of(node);
 		if (node.rpcAddress() == null) {
-			return Mono.just(new Answer(member, null, null, null));
+			return Mono.just(new NodeResponse(member, null, null, null));
 		}
 		return this.others.get()
 			.ask(node, NodeService.VIEW, view, caller)
 			.publishOn(Schedulers.boundedElastic())
-			.map((content) -> new Answer(member, this.json.get().readTree(content), null, null))
+			.map((content) -> new NodeResponse(member, this.json.get().readTree(content), null, null))
 			.onErrorResume(RpcException.class,
-					(failure) -> Mono.just(new Answer(member, null, failure.status(), failure.getMessage())))
-			.onErrorReturn(new Answer(member, null, RpcStatus.INTERNAL, "The response of the node is not JSON."));
+					(failure) -> Mono.just(new NodeResponse(member, null, failure.status(), failure.getMessage())))
+			.onErrorReturn(new NodeResponse(member, null, RpcStatus.INTERNAL, "The response of the node is not JSON."));
 	}
 
 }

@@ -42,7 +42,7 @@ public record CrossOriginGuard(@Nullable CorsConfiguration cors) {
 	 * @param request the request
 	 * @return the reason, written for the operator, or null if the request is allowed
 	 */
-	@Nullable String refusal(HttpRequest request) {
+	@Nullable String rejection(HttpRequest request) {
 		HttpHeaders headers = request.getHeaders();
 		String site = headers.getFirst("Sec-Fetch-Site");
 		String origin = headers.getOrigin();

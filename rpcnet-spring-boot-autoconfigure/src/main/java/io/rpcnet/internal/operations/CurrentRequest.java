@@ -65,7 +65,7 @@ public record CurrentRequest(CrossOriginGuard guard) {
 	}
 
 	private Requester requester(@Nullable Principal user, HttpRequest request, @Nullable SocketAddress address) {
-		return new Requester(user, address, this.guard.refusal(request), this.guard.concealment(request),
+		return new Requester(user, address, this.guard.rejection(request), this.guard.concealment(request),
 				isHere(request, address));
 	}
 

@@ -113,9 +113,9 @@ public record NodeControl(@Nullable RpcDrain drain, @Nullable RpcCertificates ce
 	}
 
 	/**
-	 * Record a refused action.
+	 * Record a rejected action.
 	 */
-	void refuse(String action, Requester who, String reason) {
+	void reject(String action, Requester who, String reason) {
 		if (this.audit != null) {
 			this.audit.rejected(who.user(), who.address(), action, reason);
 		}

@@ -31,10 +31,10 @@ interface NodeOperations {
 	 * Return a view of each node of the cluster, including this one and those that drain.
 	 * @param view the name of the view
 	 * @param context the caller, on whose behalf this node asks the others
-	 * @return an answer for each node, sorted by label
+	 * @return an response for each node, sorted by label
 	 */
 	@RpcMethod(idempotent = true)
-	Mono<List<Answer>> views(String view, RpcContext context);
+	Mono<List<NodeResponse>> views(String view, RpcContext context);
 
 	/**
 	 * Run an action, or change what other nodes are told about a node.
@@ -45,7 +45,7 @@ interface NodeOperations {
 	Mono<Object> change(Change change, RpcContext context);
 
 	/**
-	 * The answer of a node. A node without a listener gives none.
+	 * The response of a node. A node without a listener gives none.
 	 *
 	 * @param node the node, as this one knows it
 	 * @param view its view
@@ -53,7 +53,7 @@ interface NodeOperations {
 	 * @param failure the same in words
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Answer(Member node, @Nullable Object view, @Nullable RpcStatus status, @Nullable String failure) {
+	record NodeResponse(Member node, @Nullable Object view, @Nullable RpcStatus status, @Nullable String failure) {
 
 	}
 

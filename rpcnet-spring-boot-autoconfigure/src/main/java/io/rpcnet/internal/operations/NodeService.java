@@ -25,8 +25,8 @@ import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.Caller;
 
 /**
- * Answers operators, for this node or for the whole cluster. Works on threads of its own,
- * so that it also answers while all threads for handlers are busy.
+ * Serves operators, for this node or for the whole cluster. Works on threads of its own,
+ * so that it also responses while all threads for handlers are busy.
  */
 public final class NodeService implements NodeOperations {
 
@@ -76,7 +76,7 @@ public final class NodeService implements NodeOperations {
 	}
 
 	@Override
-	public Mono<List<Answer>> views(String view, RpcContext context) {
+	public Mono<List<NodeResponse>> views(String view, RpcContext context) {
 		return this.nodes.views(view, OperatorRule.READ.require(context, VIEWS));
 	}
 
@@ -85,7 +85,7 @@ public final class NodeService implements NodeOperations {
 	 * such a node, ask the regions to which its calls fail over. Blocks.
 	 * @param contract the name of the contract
 	 * @param context the call to this node
-	 * @return the answer of {@code rpcnet.Catalog}, or null if no node exports the
+	 * @return the response of {@code rpcnet.Catalog}, or null if no node exports the
 	 * contract
 	 */
 	public byte @Nullable [] askForContract(String contract, RpcContext context) {
@@ -95,7 +95,7 @@ public final class NodeService implements NodeOperations {
 		return Flux.fromIterable(cluster.others())
 			.filter((node) -> node.isCallable()
 					&& node.contracts().stream().anyMatch((exported) -> exported.name().equals(contract)))
-			// The next one is asked if a node does not answer
+			// The next one is asked if a node does not response
 			.concatMapDelayError(
 					(node) -> new CatalogRequests((route, data) -> this.others.get().ask(node, route, data, caller))
 						.contract(name, CATALOG_TIMEOUT))

@@ -39,7 +39,7 @@ import io.rpcnet.lifecycle.RpcDrain;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullable Instant drainSince, Received received,
 		List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers, List<Expiring> expiring,
-		List<Refused> refused, List<OtherRegions.Region> regions, List<NodeViews.Unreachable> unreachable,
+		List<Rejected> refused, List<OtherRegions.Region> regions, List<NodeViews.Unreachable> unreachable,
 		List<Failed> failed, @Nullable String notJoined) {
 
 	static NodeSummary of(NodeReport report) {
@@ -51,7 +51,7 @@ public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullabl
 				report.traffic().callers(),
 				certificates.expiring().stream().map((each) -> new Expiring(each.bundle(), each.notAfter())).toList(),
 				certificates.rejected()
-					.map((each) -> new Refused(each.bundle(), String.valueOf(each.problem())))
+					.map((each) -> new Rejected(each.bundle(), String.valueOf(each.problem())))
 					.toList(),
 				cluster.reachability().regions().all().stream().filter((region) -> !region.connected()).toList(),
 				cluster.unreachable(), cluster.failedWorkers().all().stream().map(Failed::of).toList(),
@@ -116,7 +116,7 @@ public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullabl
 	 * @param bundle the name of the bundle
 	 * @param problem why they cannot be used
 	 */
-	record Refused(String bundle, String problem) {
+	record Rejected(String bundle, String problem) {
 
 	}
 

@@ -14,7 +14,7 @@ import io.rpcnet.internal.security.Caller;
  * development certificates.
  * <p>
  * These are no rules of the application: with them, callers without a token would be
- * refused everywhere, and the application would not start if nobody has the permissions.
+ * rejected everywhere, and the application would not start if nobody has the permissions.
  * They also hold while {@code rpcnet.security.enforce} is off.
  */
 public enum OperatorRule {
@@ -52,9 +52,9 @@ public enum OperatorRule {
 			throw new RpcException(RpcStatus.PERMISSION_DENIED, "This node cannot identify callers. Add "
 					+ "org.springframework.security:spring-security-oauth2-jose to its " + "dependencies.");
 		}
-		RpcException refusal = this.rule.rejection(caller, route);
-		if (refusal != null) {
-			throw refusal;
+		RpcException rejection = this.rule.rejection(caller, route);
+		if (rejection != null) {
+			throw rejection;
 		}
 		return caller;
 	}

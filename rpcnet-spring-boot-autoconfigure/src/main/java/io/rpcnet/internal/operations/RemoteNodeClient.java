@@ -84,7 +84,7 @@ public final class RemoteNodeClient {
 	 * @param route the route to call
 	 * @param argument the payload, as JSON
 	 * @param caller on whose behalf to ask, or null for this node itself
-	 * @return the answer as JSON, or an {@link RpcException}
+	 * @return the response as JSON, or an {@link RpcException}
 	 */
 	public Mono<byte[]> ask(Node node, String route, byte[] argument, @Nullable Caller caller) {
 		String address = node.rpcAddress();
@@ -94,9 +94,9 @@ public final class RemoteNodeClient {
 		}
 		String requestId = CallMetadata.newRequestId();
 		InternalRequest request = request(node, route, argument, requestId, caller);
-		Mono<byte[]> answer = send(node.id(), node.label(), address, request::send).singleOrEmpty();
+		Mono<byte[]> response = send(node.id(), node.label(), address, request::send).singleOrEmpty();
 		// The connection may be one that the node has just closed
-		return answer.onErrorResume(WireErrors::isInterrupted, (lost) -> answer)
+		return response.onErrorResume(WireErrors::isInterrupted, (lost) -> response)
 			.timeout(PATIENCE)
 			.onErrorMap(TimeoutException.class,
 					(ex) -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
@@ -112,7 +112,7 @@ public final class RemoteNodeClient {
 	 * @param stream whether the method returns a stream
 	 * @param check receives the names in the node's certificate, and throws to prevent
 	 * the call
-	 * @return the answers as JSON, or an {@link RpcException}
+	 * @return the responses as JSON, or an {@link RpcException}
 	 */
 	public Flux<byte[]> call(Member node, RouteMetadata route, byte[] arguments, boolean stream,
 			Consumer<List<String>> check) {

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user the user, or null if unknown
  * @param address the remote address, or null for this machine
- * @param refusal why the request must not change anything, or null if it may
+ * @param rejection why the request must not change anything, or null if it may
  * @param concealment why it must not see a page of this node, or null if it may
  * @param isHere whether it is on this machine, and no proxy speaks for it
  */
-public record Requester(@Nullable Principal user, @Nullable SocketAddress address, @Nullable String refusal,
+public record Requester(@Nullable Principal user, @Nullable SocketAddress address, @Nullable String rejection,
 		@Nullable String concealment, boolean isHere) {
 
 	/** A request over JMX. */
@@ -23,8 +23,8 @@ public record Requester(@Nullable Principal user, @Nullable SocketAddress addres
 	/**
 	 * Create a requester that uses no browser.
 	 */
-	Requester(@Nullable Principal user, @Nullable SocketAddress address, @Nullable String refusal) {
-		this(user, address, refusal, "Pages are served only by Spring MVC and Spring WebFlux.", false);
+	Requester(@Nullable Principal user, @Nullable SocketAddress address, @Nullable String rejection) {
+		this(user, address, rejection, "Pages are served only by Spring MVC and Spring WebFlux.", false);
 	}
 
 }

@@ -40,9 +40,9 @@ public record RpcWebEndpoint(RpcEndpoint endpoint, Supplier<Requester> requester
 
 	static WebEndpointResponse<?> change(RpcEndpoint endpoint, String action, @Nullable Integer weight,
 			@Nullable String tags, Requester who) {
-		if (who.refusal() != null) {
-			endpoint.control().refuse(action, who, who.refusal());
-			return new WebEndpointResponse<>(Map.of("message", who.refusal()), FORBIDDEN);
+		if (who.rejection() != null) {
+			endpoint.control().reject(action, who, who.rejection());
+			return new WebEndpointResponse<>(Map.of("message", who.rejection()), FORBIDDEN);
 		}
 		try {
 			return response(endpoint.control().change(action, weight, tags, who));

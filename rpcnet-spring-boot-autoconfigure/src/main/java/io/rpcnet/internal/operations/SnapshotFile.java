@@ -34,9 +34,9 @@ record SnapshotFile(Path path) {
 	 * @throws IOException if it cannot be written; the old file is then unchanged
 	 */
 	void write(ClusterSnapshot snapshot) throws IOException {
-		Path folder = this.path.toAbsolutePath().getParent();
-		Files.createDirectories(folder);
-		Path next = Files.createTempFile(folder, this.path.getFileName() + ".", ".new");
+		Path directory = this.path.toAbsolutePath().getParent();
+		Files.createDirectories(directory);
+		Path next = Files.createTempFile(directory, this.path.getFileName() + ".", ".new");
 		try {
 			try (FileOutputStream file = new FileOutputStream(next.toFile())) {
 				file.write(json.writeValueAsBytes(snapshot));

@@ -129,10 +129,10 @@ public final class TransportHealthIndicator implements HealthIndicator, SmartLif
 					.filter((certificate) -> now.isAfter(certificate.notAfter()))
 					.map(TransportHealthIndicator::name)
 					.toList());
-		Map<String, String> refused = new TreeMap<>();
+		Map<String, String> rejected = new TreeMap<>();
 		this.certificates.rejected()
-			.forEach((update) -> refused.put(update.bundle(), update.time() + ": " + update.problem()));
-		addIfAny(health, "refusedCertificates", refused);
+			.forEach((update) -> rejected.put(update.bundle(), update.time() + ": " + update.problem()));
+		addIfAny(health, "refusedCertificates", rejected);
 	}
 
 	private static void addIfAny(Health.Builder health, String name, Object details) {

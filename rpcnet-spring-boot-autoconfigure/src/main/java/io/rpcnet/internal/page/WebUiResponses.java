@@ -109,7 +109,7 @@ public final class WebUiResponses {
 	}
 
 	WebEndpointResponse<?> act(String action, @Nullable MethodCall call, Requester who) {
-		String reason = (who.refusal() != null) ? who.refusal() : who.concealment();
+		String reason = (who.rejection() != null) ? who.rejection() : who.concealment();
 		if (reason != null) {
 			return failure(FORBIDDEN, reason);
 		}

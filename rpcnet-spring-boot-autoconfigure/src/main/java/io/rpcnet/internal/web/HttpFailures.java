@@ -26,11 +26,11 @@ import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.log.Printable;
 
 /**
- * Finds the answer to an HTTP request that fails with an {@link RpcException} or a
+ * Finds the response to an HTTP request that fails with an {@link RpcException} or a
  * business error.
  *
- * @param relaying whether calls are made with the token of the request, so that a refused
- * call means a refused user
+ * @param relaying whether calls are made with the token of the request, so that a
+ * rejected call means a rejected user
  */
 public record HttpFailures(boolean relaying) {
 
@@ -64,10 +64,10 @@ public record HttpFailures(boolean relaying) {
 	}
 
 	/**
-	 * Return the answer to a failed request, and log what it does not say.
+	 * Return the response to a failed request, and log what it does not say.
 	 * @param request the method and path of the request
 	 */
-	Answer answer(RpcException failure, String request) {
+	Response response(RpcException failure, String request) {
 		HttpStatus status = status(failure);
 		ProblemDetail problem = ProblemDetail.forStatus(status);
 		// A 4xx is the client's mistake, and any client could fill the log with it
@@ -80,7 +80,7 @@ public record HttpFailures(boolean relaying) {
 		if (failure.requestId() != null) {
 			problem.setProperty("requestId", failure.requestId());
 		}
-		return new Answer(problem, headers(status, failure));
+		return new Response(problem, headers(status, failure));
 	}
 
 	private static void describe(RpcException failure, ProblemDetail problem) {
@@ -117,7 +117,7 @@ public record HttpFailures(boolean relaying) {
 	}
 
 	private HttpStatus status(RpcException failure) {
-		// A handler of this application may refuse the user itself
+		// A handler of this application may reject the user itself
 		boolean ofUser = this.relaying || failure.requestId() == null;
 		return switch (failure.status()) {
 			case INVALID_ARGUMENT -> ofInvalidArgument(failure);
@@ -148,12 +148,12 @@ public record HttpFailures(boolean relaying) {
 	}
 
 	/**
-	 * The answer to a failed request.
+	 * The response to a failed request.
 	 *
 	 * @param problem the status, and the body for programs
 	 * @param headers the headers to send, unless the application has set them
 	 */
-	record Answer(ProblemDetail problem, Map<String, String> headers) {
+	record Response(ProblemDetail problem, Map<String, String> headers) {
 
 	}
 

@@ -18,11 +18,11 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcException;
 
 /**
- * Answers requests to Spring WebFlux whose handler has let an {@link RpcException} pass.
- * Comes after the handlers of the application: right before Spring Boot's handler, which
- * responds to every failure, or last if the application has replaced that handler.
+ * Responds to requests to Spring WebFlux whose handler has let an {@link RpcException}
+ * pass. Comes after the handlers of the application: right before Spring Boot's handler,
+ * which responds to every failure, or last if the application has replaced that handler.
  *
- * @param failures finds the answers
+ * @param failures creates the responses
  * @param writers write the body
  * @param beforeBoot whether Spring Boot's handler follows, which renders the error page
  */
@@ -57,20 +57,20 @@ public record ReactiveFailures(HttpFailures failures, List<HttpMessageWriter<?>>
 			return Mono.error(thrown);
 		}
 		ServerHttpRequest request = exchange.getRequest();
-		HttpFailures.Answer answer = this.failures.answer(failure,
+		HttpFailures.Response mapped = this.failures.response(failure,
 				request.getMethod() + " " + request.getURI().getRawPath());
 		HttpHeaders headers = exchange.getResponse().getHeaders();
-		answer.headers().forEach((name, value) -> {
+		mapped.headers().forEach((name, value) -> {
 			if (!headers.containsHeader(name)) {
 				headers.set(name, value);
 			}
 		});
 		if (this.beforeBoot && AcceptHeader.prefersPage(request.getHeaders().getOrEmpty(HttpHeaders.ACCEPT))) {
-			return Mono.error(new ResponseStatusException(answer.problem().getStatus(), null, null));
+			return Mono.error(new ResponseStatusException(mapped.problem().getStatus(), null, null));
 		}
-		return ServerResponse.status(answer.problem().getStatus())
+		return ServerResponse.status(mapped.problem().getStatus())
 			.contentType(MediaType.APPLICATION_PROBLEM_JSON)
-			.bodyValue(answer.problem())
+			.bodyValue(mapped.problem())
 			.flatMap((response) -> response.writeTo(exchange, new Writers(this.writers)));
 	}
 

@@ -22,10 +22,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 import io.rpcnet.RpcException;
 
 /**
- * Answers requests to Spring MVC whose handler has let an {@link RpcException} pass.
+ * Responds to requests to Spring MVC whose handler has let an {@link RpcException} pass.
  * Comes after all other resolvers.
  *
- * @param failures finds the answers
+ * @param failures creates the responses
  * @param converters write the body
  */
 public record ServletFailures(HttpFailures failures,
@@ -45,21 +45,22 @@ public record ServletFailures(HttpFailures failures,
 		if (failure == null || response.isCommitted()) {
 			return null;
 		}
-		HttpFailures.Answer answer = this.failures.answer(failure, request.getMethod() + " " + request.getRequestURI());
-		answer.headers().forEach((name, value) -> {
+		HttpFailures.Response mapped = this.failures.response(failure,
+				request.getMethod() + " " + request.getRequestURI());
+		mapped.headers().forEach((name, value) -> {
 			if (!response.containsHeader(name)) {
 				response.setHeader(name, value);
 			}
 		});
 		try {
 			if (AcceptHeader.prefersPage(Collections.list(request.getHeaders(HttpHeaders.ACCEPT)))) {
-				response.sendError(answer.problem().getStatus());
+				response.sendError(mapped.problem().getStatus());
 			}
 			else {
 				releaseWriter(response);
-				ServerResponse.status(answer.problem().getStatus())
+				ServerResponse.status(mapped.problem().getStatus())
 					.contentType(MediaType.APPLICATION_PROBLEM_JSON)
-					.body(answer.problem())
+					.body(mapped.problem())
 					.writeTo(request, response, this.converters::get);
 			}
 		}

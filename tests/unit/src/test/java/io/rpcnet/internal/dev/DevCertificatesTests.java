@@ -66,7 +66,7 @@ class DevCertificatesTests {
 	}
 
 	private CertificateSet copyPrepared() throws IOException {
-		prepared.write(PrivateFolder.open(this.directory));
+		prepared.write(PrivateDirectory.open(this.directory));
 		return prepared;
 	}
 

@@ -35,7 +35,7 @@ class CrossOriginGuardTests {
 			"http://node:9090,,true", "http://other:9090,same-origin,true", "http://node:9090,cross-site,false",
 			"http://other:9090,,false", "null,,false", "'',,false", "http://[,,false" })
 	void browserSaysWhereAPageIsFromElseItsOriginDoes(String origin, String site, boolean allowed) {
-		assertThat(new CrossOriginGuard(null).refusal(request(ADDRESS, origin, site)) == null).isEqualTo(allowed);
+		assertThat(new CrossOriginGuard(null).rejection(request(ADDRESS, origin, site)) == null).isEqualTo(allowed);
 	}
 
 	@ParameterizedTest
@@ -48,7 +48,7 @@ class CrossOriginGuardTests {
 			"http://node:9090,http://node.example.com:9090,false" })
 	void originIsComparedWithTheAddressOfTheRequest(String address, String origin, boolean same) {
 		assertThat(
-				new CrossOriginGuard(null).refusal(request(address + "/actuator/rpcnet/drain", origin, null)) == null)
+				new CrossOriginGuard(null).rejection(request(address + "/actuator/rpcnet/drain", origin, null)) == null)
 			.isEqualTo(same);
 	}
 
@@ -59,8 +59,9 @@ class CrossOriginGuardTests {
 		CorsConfiguration cors = new CorsConfiguration();
 		cors.setAllowedOrigins(List.of("https://ops.example.com"));
 		for (String site : new String[] { "same-origin", null }) {
-			String refusal = new CrossOriginGuard(cors).refusal(request(page + "/actuator/rpcnet/drain", page, site));
-			assertThat(refusal == null).isEqualTo(allowed);
+			String rejection = new CrossOriginGuard(cors)
+				.rejection(request(page + "/actuator/rpcnet/drain", page, site));
+			assertThat(rejection == null).isEqualTo(allowed);
 		}
 	}
 
@@ -69,11 +70,11 @@ class CrossOriginGuardTests {
 		CorsConfiguration cors = new CorsConfiguration();
 		cors.setAllowedOrigins(List.of("https://ops.example.com"));
 		CrossOriginGuard guard = new CrossOriginGuard(cors);
-		assertThat(guard.refusal(request(ADDRESS, "https://ops.example.com", "cross-site"))).as("GET alone")
+		assertThat(guard.rejection(request(ADDRESS, "https://ops.example.com", "cross-site"))).as("GET alone")
 			.isNotNull();
 		cors.setAllowedMethods(List.of("GET", "POST"));
-		assertThat(guard.refusal(request(ADDRESS, "https://ops.example.com", "cross-site"))).isNull();
-		assertThat(guard.refusal(request(ADDRESS, "https://page.example.com", "cross-site")))
+		assertThat(guard.rejection(request(ADDRESS, "https://ops.example.com", "cross-site"))).isNull();
+		assertThat(guard.rejection(request(ADDRESS, "https://page.example.com", "cross-site")))
 			.contains("'https://page.example.com'", "management.endpoints.web.cors.allowed-origins");
 	}
 
@@ -81,8 +82,8 @@ class CrossOriginGuardTests {
 	void consoleOfCloudFoundryMayPostWithAToken() {
 		String address = "https://shop.example.com/cloudfoundryapplication/rpcnet/drain";
 		CrossOriginGuard guard = new CrossOriginGuard(null);
-		assertThat(guard.refusal(request(address, "https://apps.example.com", "same-site"))).isNotNull();
-		assertThat(guard.refusal(MockServerHttpRequest.post(address)
+		assertThat(guard.rejection(request(address, "https://apps.example.com", "same-site"))).isNotNull();
+		assertThat(guard.rejection(MockServerHttpRequest.post(address)
 			.header(HttpHeaders.ORIGIN, "https://apps.example.com")
 			.header(HttpHeaders.AUTHORIZATION, "bearer token")
 			.build())).isNull();

@@ -24,14 +24,14 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * A folder that only the current user can access, from its creation on.
+ * A directory that only the current user can access, from its creation on.
  * <p>
  * On file systems without POSIX permissions, as on Windows, it has the permissions of its
- * parent folder. A user's profile is private by default.
+ * parent directory. A user's profile is private by default.
  */
-record PrivateFolder(Path path) {
+record PrivateDirectory(Path path) {
 
-	private static final Set<PosixFilePermission> FOLDER = PosixFilePermissions.fromString("rwx------");
+	private static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
 	private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
 
@@ -40,39 +40,40 @@ record PrivateFolder(Path path) {
 	private static final String WORKPLACE_PREFIX = ".new";
 
 	/**
-	 * Open a folder, and create it if it is missing.
+	 * Open a directory, and create it if it is missing.
 	 * @throws IOException if it cannot be created or written
 	 * @throws FailureAnalyzedException if other users can access it or own it
 	 */
-	static PrivateFolder open(Path path) throws IOException {
+	static PrivateDirectory open(Path path) throws IOException {
 		boolean missing = Files.notExists(path);
-		Files.createDirectories(path, attributes(path, FOLDER));
+		Files.createDirectories(path, attributes(path, DIRECTORY));
 		if (missing) {
-			setPermissions(path, FOLDER);
-			// Keeps the private key out of version control if the folder is in a source
+			setPermissions(path, DIRECTORY);
+			// Keeps the private key out of version control if the directory is in a
+			// source
 			// tree
 			Files.writeString(path.resolve(".gitignore"), "*\n");
 		}
 		if (isPosix(path)) {
 			checkAccess(path);
 		}
-		return new PrivateFolder(path.toRealPath());
+		return new PrivateDirectory(path.toRealPath());
 	}
 
 	private static void checkAccess(Path path) throws IOException {
 		PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
 		if (!Collections.disjoint(attributes.permissions(), OTHERS)) {
-			throw refuse(path, "is accessible to other users (%s)"
+			throw reject(path, "is accessible to other users (%s)"
 				.formatted(PosixFilePermissions.toString(attributes.permissions())));
 		}
 		UserPrincipal self = self(path, attributes);
 		if (!self.equals(attributes.owner())) {
-			throw refuse(path, "belongs to '%s', but this process runs as '%s'".formatted(attributes.owner().getName(),
+			throw reject(path, "belongs to '%s', but this process runs as '%s'".formatted(attributes.owner().getName(),
 					self.getName()));
 		}
 	}
 
-	private static FailureAnalyzedException refuse(Path path, String reason) {
+	private static FailureAnalyzedException reject(Path path, String reason) {
 		return new FailureAnalyzedException(
 				"The development certificate directory '%s' %s. It must be private to the user of this process."
 					.formatted(path, reason),
@@ -89,7 +90,7 @@ record PrivateFolder(Path path) {
 			probe = Files.createTempFile(path, ".owner", null, attributes(path, FILE));
 		}
 		catch (AccessDeniedException ex) {
-			throw refuse(path, "belongs to '%s', and this process cannot write to it (%s)"
+			throw reject(path, "belongs to '%s', and this process cannot write to it (%s)"
 				.formatted(attributes.owner().getName(), PosixFilePermissions.toString(attributes.permissions())));
 		}
 		try {
@@ -121,7 +122,7 @@ record PrivateFolder(Path path) {
 	}
 
 	/**
-	 * Do something while no other thread or process does the same with this folder.
+	 * Do something while no other thread or process does the same with this directory.
 	 * @param waiting called if another process has to finish first
 	 */
 	<T> T alone(Runnable waiting, Action<T> action) throws IOException {
@@ -166,10 +167,10 @@ record PrivateFolder(Path path) {
 				FileSystemUtils.deleteRecursively(workplace);
 			}
 		}
-		Path workplace = Files.createTempDirectory(this.path, WORKPLACE_PREFIX, attributes(this.path, FOLDER));
+		Path workplace = Files.createTempDirectory(this.path, WORKPLACE_PREFIX, attributes(this.path, DIRECTORY));
 		try {
-			setPermissions(workplace, FOLDER);
-			T written = writer.run(new PrivateFolder(workplace));
+			setPermissions(workplace, DIRECTORY);
+			T written = writer.run(new PrivateDirectory(workplace));
 			for (int i = names.size() - 1; i >= 0; i--) {
 				Files.deleteIfExists(this.path.resolve(names.get(i)));
 			}
@@ -184,12 +185,12 @@ record PrivateFolder(Path path) {
 	}
 
 	/**
-	 * Something that reads or writes the folder.
+	 * Something that reads or writes the directory.
 	 */
 	@FunctionalInterface
 	interface Action<T> {
 
-		T run(PrivateFolder folder) throws IOException;
+		T run(PrivateDirectory directory) throws IOException;
 
 	}
 
