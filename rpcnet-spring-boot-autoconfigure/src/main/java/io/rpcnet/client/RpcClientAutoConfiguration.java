@@ -77,7 +77,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @EnableConfigurationProperties({ RpcClientProperties.class, NodeProperties.class, SerializationProperties.class })
 public final class RpcClientAutoConfiguration {
 
-	// Not lazy, so that settings of unknown contracts fail at startup, even where the
+	// Not lazy, so that properties of unknown contracts fail at startup, even where the
 	// application creates its beans lazily
 	@Bean
 	@Lazy(false)

@@ -59,7 +59,7 @@ public final class DevAutoConfiguration {
 		String serverBundle = environment.getProperty("rpcnet.server.ssl.bundle");
 		return (registry) -> {
 			// With ahead-of-time processing, the conditions were evaluated with the
-			// settings of the build
+			// properties of the build
 			if (properties.enabled() && isWanted(serverBundle, registry)) {
 				registry.registerBundle(TlsContexts.DEVELOPMENT_BUNDLE,
 						SslBundle.of(new DevStores(DevCertificates.in(properties.directory()),

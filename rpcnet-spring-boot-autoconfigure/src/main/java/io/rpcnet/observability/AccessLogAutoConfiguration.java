@@ -33,7 +33,7 @@ public final class AccessLogAutoConfiguration {
 		return new AccessLog(properties.info(), properties.slow());
 	}
 
-	// ECS has an object "service" of its own, and drops lines that have the key twice
+	// ECS defines a "service" object, and drops lines that have the key twice
 	private static boolean isEcs(Environment environment) {
 		return environment.getProperty("logging.structured.json.context.prefix") == null
 				&& ("ecs".equalsIgnoreCase(environment.getProperty("logging.structured.format.console"))

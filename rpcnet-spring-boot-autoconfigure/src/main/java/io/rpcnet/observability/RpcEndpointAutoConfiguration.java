@@ -88,7 +88,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @EnableConfigurationProperties({ ClusterProperties.class, NodeProperties.class })
 public final class RpcEndpointAutoConfiguration {
 
-	// Not lazy: it listens from the start
+	// Not lazy: it must receive all membership events
 	@Bean
 	FailedWorkers rpcFailedWorkers(ObjectProvider<ClusterMembership> membership) {
 		ClusterMembership members = membership.getIfAvailable();
@@ -140,7 +140,7 @@ public final class RpcEndpointAutoConfiguration {
 	}
 
 	/**
-	 * The page of the cluster, if it is available.
+	 * The web UI, if it is available.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class, ClusterPage.class })

@@ -4,7 +4,7 @@ import io.micrometer.common.docs.KeyName;
 
 /**
  * The successor of {@code rpc.system} in OpenTelemetry's conventions. Observations have
- * both keys. This one has an enum of its own because the public enums must not get new
+ * both keys. This one has a separate enum because the public enums must not get new
  * constants.
  *
  * @see "https://opentelemetry.io/docs/specs/semconv/rpc/rpc-spans/"

@@ -20,7 +20,7 @@ import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.BoundProperties;
 
 /**
- * Determines who may call the routes of this node, and how their handlers run.
+ * Determines how calls to this node are authorized, and how their handlers run.
  *
  * @param rules provides the access rules
  * @param gates provides the gate that authenticates callers

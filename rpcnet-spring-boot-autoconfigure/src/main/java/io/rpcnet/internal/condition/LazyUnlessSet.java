@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes the beans of an auto-configuration lazy if no setting with a prefix is set. They
- * are created at the start only to detect wrong settings.
+ * Makes the beans of an auto-configuration lazy if no property with a prefix is set. They
+ * are created at startup only to detect invalid properties.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
 public @interface LazyUnlessSet {
 
 	/**
-	 * The prefix of the settings.
+	 * The prefix of the properties.
 	 * @return the prefix, without a dot at its end
 	 */
 	String value();

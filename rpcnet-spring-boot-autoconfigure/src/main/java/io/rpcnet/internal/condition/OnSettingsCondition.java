@@ -11,8 +11,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import io.rpcnet.internal.settings.BoundProperties;
 
 /**
- * Matches when any setting below {@code rpcnet} exists. Always matches during
- * ahead-of-time processing, as settings may be added at runtime.
+ * Matches when any property below {@code rpcnet} exists. Always matches during
+ * ahead-of-time processing, as properties may be added at runtime.
  */
 public final class OnSettingsCondition extends SpringBootCondition {
 

@@ -23,7 +23,7 @@ public record UnsetSettingsPostProcessor(Environment environment) implements Bea
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		// Settings that are missing at build time may be present at run time
+		// Properties that are missing at build time may be present at runtime
 		if (SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)) {
 			return;
 		}

@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.pem.PemContent;
 
 /**
- * The certificates of development mode: an authority, and a node with its private key.
+ * The certificates of development mode: a certificate authority (CA), and a node with its
+ * private key.
  *
- * @param authority the authority's certificate, whose private key was deleted
- * @param chain the node's certificate, then the authority's
+ * @param authority the CA's certificate, whose private key was deleted
+ * @param chain the node's certificate, then the CA's
  * @param key the node's private key
  */
 record CertificateSet(X509Certificate authority, List<X509Certificate> chain, PrivateKey key) {
@@ -97,7 +98,7 @@ record CertificateSet(X509Certificate authority, List<X509Certificate> chain, Pr
 			return isKeyOf(node) && this.chain.get(this.chain.size() - 1).equals(this.authority);
 		}
 		catch (GeneralSecurityException ex) {
-			// Expired, or signed by another authority, or with an unknown algorithm
+			// Expired, or signed by another CA, or with an unknown algorithm
 			return false;
 		}
 	}

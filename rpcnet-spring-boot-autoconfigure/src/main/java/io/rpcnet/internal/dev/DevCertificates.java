@@ -15,7 +15,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
  * are missing, damaged or about to expire.
  * <p>
  * They are valid for a year, and are replaced in its last week. The new certificates have
- * a new authority: processes that still use the old ones must be restarted.
+ * a new certificate authority: processes that still use the old ones must be restarted.
  * <p>
  * Any number of threads, class loaders and processes may ask for certificates at the same
  * time. One creates them, and all get the same.

@@ -26,7 +26,7 @@ import io.rpcnet.internal.net.Suspendable;
  * The nodes of this user that run in development mode on this machine, so that they find
  * each other without seeds. Each has a file beside the development certificates, with its
  * namespace, its address for gossip and, if it listens for calls, that address. The
- * command {@code rpcnet} reads them, too.
+ * command {@code rpcnet} also reads them.
  * <p>
  * A node locks its file for as long as it runs. The operating system releases the lock of
  * a process that has crashed.
@@ -65,7 +65,7 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 		HostAndPort address = new HostAndPort(host, bound.getPort());
 		try {
 			PrivateDirectory directory = PrivateDirectory.open(this.certificates.directory().resolve("nodes"));
-			// Whoever comes second finds the first
+			// Of two nodes that start at the same time, the second finds the first
 			return directory.alone(() -> {
 			}, (locked) -> {
 				close();

@@ -55,9 +55,10 @@ final class Keytool {
 	}
 
 	/**
-	 * Create an authority, and a certificate for this machine that it has signed.
+	 * Create a certificate authority (CA), and a certificate for this machine that it has
+	 * signed.
 	 * @param directory a private directory for temporary files. The caller must delete
-	 * it, and with it the authority's private key
+	 * it, and with it the CA's private key
 	 * @param validity how long both are valid, in whole days
 	 * @throws IOException if the directory cannot be written
 	 * @throws FailureAnalyzedException if keytool is missing, fails or hangs

@@ -49,9 +49,7 @@ record PrivateDirectory(Path path) {
 		Files.createDirectories(path, attributes(path, DIRECTORY));
 		if (missing) {
 			setPermissions(path, DIRECTORY);
-			// Keeps the private key out of version control if the directory is in a
-			// source
-			// tree
+			// Keeps the private key out of version control
 			Files.writeString(path.resolve(".gitignore"), "*\n");
 		}
 		if (isPosix(path)) {
@@ -85,8 +83,7 @@ record PrivateDirectory(Path path) {
 	private static UserPrincipal self(Path path, PosixFileAttributes attributes) throws IOException {
 		Path probe;
 		try {
-			// The owner of a new file is the current user on this file system. The JVM
-			// only knows a name
+			// The JVM has only the user's name, but the owner of a new file is the user
 			probe = Files.createTempFile(path, ".owner", null, attributes(path, FILE));
 		}
 		catch (AccessDeniedException ex) {

@@ -79,7 +79,7 @@ final class HttpResponder {
 
 	/**
 	 * Count a response toward the memory for payloads, until it has been sent.
-	 * @throws RpcException if there is no room for it
+	 * @throws RpcException if that memory is exhausted
 	 */
 	HttpReply hold(HttpReply reply) {
 		if (reply.body().length > RequestBody.SMALL && !this.unread.tryAdd(reply.body().length)) {

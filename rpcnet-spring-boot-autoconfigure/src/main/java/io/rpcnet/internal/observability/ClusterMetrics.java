@@ -14,11 +14,11 @@ import io.rpcnet.internal.cluster.Reachability;
 
 /**
  * The gauges of the cluster, as this node sees it. Each pair of role and state has a
- * gauge from the start, so that no nodes show as 0 instead of a missing value.
+ * gauge from startup, so that no nodes show as 0 instead of a missing value.
  *
  * @param nodes the nodes of the cluster
  * @param workers the workers of the cluster
- * @param reachability knows which members cannot be called
+ * @param reachability tracks which members cannot be called
  */
 public record ClusterMetrics(NodeRegistry nodes, WorkerRegistry workers,
 		Reachability reachability) implements MeterBinder {

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 public interface CountedCalls {
 
 	/**
-	 * Return all calls since the start. The difference of two results is what happened
+	 * Return all calls since startup. The difference of two results is what happened
 	 * between them.
 	 * @return the calls
 	 */
@@ -64,9 +64,9 @@ public interface CountedCalls {
 	 * The calls to a node.
 	 *
 	 * @param node the label of the node
-	 * @param requests the calls that it has answered
+	 * @param requests the calls that it has responded to
 	 * @param failures those that failed through no fault of the caller
-	 * @param refusals those that it refused because of who made them
+	 * @param refusals those that it rejected because of the caller's identity
 	 * @param micros how long callers waited in all, in microseconds
 	 * @param within how many took at most so many milliseconds
 	 */

@@ -27,7 +27,7 @@ final class LoggedNodePostProcessor implements EnvironmentPostProcessor {
 	private static final String FORMAT = "logging.structured.format.";
 
 	/**
-	 * For formats without a setting for the node: the field that ECS calls {@code
+	 * For formats without a property for the node: the field that ECS calls {@code
 	 * service.node.name}.
 	 */
 	private static final Map<String, String> FIELDS = Map.of("gelf", "_service_node_name", "logstash",

@@ -14,7 +14,7 @@ import io.rpcnet.internal.cluster.Suspects;
  * The meters that show whether members reach each other.
  *
  * @param partitioned returns whether this node is in the minority
- * @param suspects counts suspicions, or null if nobody does
+ * @param suspects counts suspicions, or null if the membership does not count them
  */
 public record MembershipMetrics(BooleanSupplier partitioned, @Nullable Suspects suspects) implements MeterBinder {
 

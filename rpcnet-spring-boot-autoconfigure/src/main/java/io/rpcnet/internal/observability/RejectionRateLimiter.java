@@ -8,8 +8,9 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many refusals of one kind are recorded: up to ten a second, so that rejected
- * callers cannot fill the log. Further ones are counted. Thread-safe, and never blocks.
+ * Limits how many rejections of one kind are recorded: up to ten a second, so that
+ * rejected callers cannot fill the log. Further ones are counted. Thread-safe, and never
+ * blocks.
  */
 final class RejectionRateLimiter {
 

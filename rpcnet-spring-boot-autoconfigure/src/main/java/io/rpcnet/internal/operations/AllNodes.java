@@ -20,13 +20,13 @@ import io.rpcnet.internal.security.Caller;
  * Collects a view of each node of the cluster.
  *
  * @param report returns the views of this node
- * @param others returns what asks the other nodes
+ * @param others returns the client for other nodes
  * @param json reads and writes JSON
  */
 public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> others, Supplier<ObjectMapper> json) {
 
 	/**
-	 * Ask all nodes how they are, for this node itself.
+	 * Request the summary of each node, with the identity of this node.
 	 * @return the responses as JSON
 	 */
 	public Mono<byte[]> summaries() {
@@ -37,7 +37,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	 * Ask all nodes, including this one and those that drain.
 	 * @param view the name of the view
 	 * @param caller on whose behalf to ask, or null for this node itself
-	 * @return an response for each node, sorted by label
+	 * @return a response for each node, sorted by label
 	 */
 	Mono<List<NodeResponse>> views(String view, @Nullable Caller caller) {
 		return Mono

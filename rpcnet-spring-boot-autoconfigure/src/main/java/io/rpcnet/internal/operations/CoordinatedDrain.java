@@ -22,8 +22,8 @@ import io.rpcnet.lifecycle.RpcDrain;
 
 /**
  * Drains a node in three steps. First it announces that it drains, and reports that it is
- * not ready. When all others have heard, it refuses new calls. It is drained when the
- * running calls have ended or were cut off at their time limit, and their blocking
+ * not ready. Once the announcement has spread, it rejects new calls. It is drained when
+ * the running calls have ended or were cut off at their time limit, and their blocking
  * handlers have returned. When the application stops, membership and the listener stop in
  * later phases.
  * <p>
@@ -37,7 +37,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
 	/**
-	 * Assumed at the start, when others may still join. A cluster of ten takes this long.
+	 * Assumed at startup, when others may still join. A cluster of ten takes this long.
 	 */
 	private static final Duration USUAL_HEARING_TIME = Duration.ofMillis(1100);
 

@@ -65,9 +65,8 @@ public record CrossOriginGuard(@Nullable CorsConfiguration cors) {
 	}
 
 	/**
-	 * Return why a page of this node must not be shown. Who owns a name that leads to
-	 * this machine could read it, and who shows it in a frame could make people click on
-	 * it.
+	 * Return why a page of this node must not be shown. This check prevents DNS rebinding
+	 * and clickjacking attacks.
 	 * @param request the request for the page, or for what it shows
 	 * @return the reason, or null if it may be shown
 	 */
@@ -82,8 +81,8 @@ public record CrossOriginGuard(@Nullable CorsConfiguration cors) {
 				|| isKnown("https://" + headers.getFirst(HttpHeaders.HOST))) ? null : UNKNOWN_NAME.formatted(host);
 	}
 
-	// Whoever owns a name can make it lead to this machine, after a browser has loaded a
-	// page from it. Nobody owns an address, or a name without a dot
+	// DNS rebinding needs a name that the attacker controls, which excludes addresses and
+	// names without a dot
 	private static boolean isOwnName(@Nullable String host) {
 		return host == null || host.indexOf('.') < 0 || host.startsWith("[") || NetUtil.isValidIpV4Address(host)
 				|| host.equalsIgnoreCase(MachineName.VALUE);

@@ -33,7 +33,7 @@ public record CurrentRequest(CrossOriginGuard guard) {
 
 	/**
 	 * Return the sender of the servlet request that this thread handles.
-	 * @return the requester, without an address if Spring does not know the request
+	 * @return the requester, without an address if Spring does not expose the request
 	 */
 	public Requester ofThisThread() {
 		Principal user = securityPresent ? Security.user() : null;

@@ -30,7 +30,7 @@ import org.springframework.core.annotation.Order;
  *
  * @param group the name of the group, {@code liveness} or {@code readiness}
  * @param component the name of the component
- * @param properties the application's settings of groups
+ * @param properties the application's configuration of groups
  */
 @Order(Ordered.LOWEST_PRECEDENCE)
 public record HealthGroupPostProcessor(String group, String component,

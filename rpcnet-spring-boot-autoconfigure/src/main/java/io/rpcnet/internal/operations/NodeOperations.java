@@ -13,7 +13,7 @@ import io.rpcnet.RpcStatus;
 
 /**
  * Shows a node and its cluster to operators, and runs their actions. Every node with an
- * RPC listener has this service. {@link OperatorRule} decides who may call it.
+ * RPC listener has this service. {@link OperatorRule} authorizes its calls.
  */
 @RpcContract(name = "rpcnet.Node")
 interface NodeOperations {
@@ -31,7 +31,7 @@ interface NodeOperations {
 	 * Return a view of each node of the cluster, including this one and those that drain.
 	 * @param view the name of the view
 	 * @param context the caller, on whose behalf this node asks the others
-	 * @return an response for each node, sorted by label
+	 * @return a response for each node, sorted by label
 	 */
 	@RpcMethod(idempotent = true)
 	Mono<List<NodeResponse>> views(String view, RpcContext context);
@@ -47,10 +47,10 @@ interface NodeOperations {
 	/**
 	 * The response of a node. A node without a listener gives none.
 	 *
-	 * @param node the node, as this one knows it
+	 * @param node the node, as this node sees it
 	 * @param view its view
 	 * @param status why it shows none: UNIMPLEMENTED for a node of an earlier version
-	 * @param failure the same in words
+	 * @param failure the message of that failure
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record NodeResponse(Member node, @Nullable Object view, @Nullable RpcStatus status, @Nullable String failure) {

@@ -25,8 +25,8 @@ import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.Caller;
 
 /**
- * Serves operators, for this node or for the whole cluster. Works on threads of its own,
- * so that it also responses while all threads for handlers are busy.
+ * Serves the requests of operators, for this node or for the whole cluster. Uses separate
+ * threads, so that it also responds while all handler threads are busy.
  */
 public final class NodeService implements NodeOperations {
 
@@ -56,7 +56,7 @@ public final class NodeService implements NodeOperations {
 	 * Create the service.
 	 * @param report returns the views of this node
 	 * @param control returns its actions
-	 * @param others returns what asks the other nodes
+	 * @param others returns the client for other nodes
 	 */
 	public NodeService(Supplier<NodeReport> report, Supplier<NodeControl> control, Supplier<RemoteNodeClient> others) {
 		this.report = report;
@@ -95,7 +95,7 @@ public final class NodeService implements NodeOperations {
 		return Flux.fromIterable(cluster.others())
 			.filter((node) -> node.isCallable()
 					&& node.contracts().stream().anyMatch((exported) -> exported.name().equals(contract)))
-			// The next one is asked if a node does not response
+			// The next one is asked if a node does not respond
 			.concatMapDelayError(
 					(node) -> new CatalogRequests((route, data) -> this.others.get().ask(node, route, data, caller))
 						.contract(name, CATALOG_TIMEOUT))

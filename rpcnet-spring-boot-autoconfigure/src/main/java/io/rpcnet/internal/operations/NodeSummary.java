@@ -17,9 +17,9 @@ import io.rpcnet.internal.server.Callers;
 import io.rpcnet.lifecycle.RpcDrain;
 
 /**
- * What the page of the cluster shows of a node, which is little, because it comes from
- * all nodes every two seconds. Calls are counted since the start: the difference of two
- * summaries is what happened between them.
+ * What the web UI shows of a node, which is little, because it comes from all nodes every
+ * two seconds. Calls are counted since startup: the difference of two summaries is what
+ * happened between them.
  *
  * @param time when this was
  * @param drain whether the node drains
@@ -86,8 +86,9 @@ public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullabl
 	 * The calls to a node.
 	 *
 	 * @param node the label of the node
-	 * @param requests the calls that it has answered
-	 * @param failures those that failed, or that it refused because of who made them
+	 * @param requests the calls that it has responded to
+	 * @param failures those that failed, or that it rejected because of the caller's
+	 * identity
 	 * @param refusals the failures that were denied access
 	 * @param micros how long callers waited in all, in microseconds
 	 */

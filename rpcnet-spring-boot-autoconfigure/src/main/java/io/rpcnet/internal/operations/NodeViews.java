@@ -63,7 +63,7 @@ public final class NodeViews {
 	 * @param workersAvailable the number of workers that can be called
 	 * @param members all members, including this node
 	 * @param unreachable nodes that this node needs but has no connection to
-	 * @param suspected members that did not answer in time, and are removed unless they
+	 * @param suspected members that did not respond in time, and are removed unless they
 	 * do so soon
 	 * @param failed workers that failed in the last ten minutes and have neither come
 	 * back nor been replaced

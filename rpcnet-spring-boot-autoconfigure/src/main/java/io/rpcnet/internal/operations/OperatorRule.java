@@ -10,16 +10,16 @@ import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.Caller;
 
 /**
- * Who may look at nodes, and who may change them. Nobody by default, except with
- * development certificates.
+ * The permissions to inspect and to change nodes. By default, only development
+ * certificates have them.
  * <p>
- * These are no rules of the application: with them, callers without a token would be
- * rejected everywhere, and the application would not start if nobody has the permissions.
- * They also hold while {@code rpcnet.security.enforce} is off.
+ * They are separate from the application's access rules. Otherwise, all calls would need
+ * a token, and the application would fail to start if no caller had the permissions. They
+ * also apply while {@code rpcnet.security.enforce} is false.
  */
 public enum OperatorRule {
 
-	/** To see how nodes are. */
+	/** To read the state of nodes. */
 	READ("rpcnet:read"),
 
 	/** To drain and change nodes. */

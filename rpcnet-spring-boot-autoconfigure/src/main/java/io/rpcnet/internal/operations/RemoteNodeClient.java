@@ -32,12 +32,12 @@ import io.rpcnet.internal.wire.Voucher;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
- * Asks other nodes of the cluster on behalf of a caller. Like a director, it passes on
- * who that is: the nodes decide by the permissions of the caller, never by those of this
- * node.
+ * Queries other nodes of the cluster on behalf of a caller. Like a director, it forwards
+ * the caller's identity, so that the nodes check the permissions of the caller and never
+ * those of this node.
  * <p>
- * The connections are not those for calls, and are closed soon after the last question.
- * So looking at a cluster does not change which nodes this one is connected to.
+ * It uses separate connections, and closes them soon after the last request. Inspecting a
+ * cluster therefore does not change the connections that calls use.
  */
 public final class RemoteNodeClient {
 
@@ -53,7 +53,7 @@ public final class RemoteNodeClient {
 	private final Function<String, Mono<RSocket>> attached;
 
 	/**
-	 * Create the questioner. It connects to no node before it is asked.
+	 * Create the client. It opens connections on demand.
 	 * @param connections connects to the address of a member
 	 * @param attached leases the connection of an attached worker, by its id
 	 */
@@ -149,8 +149,7 @@ public final class RemoteNodeClient {
 	private static InternalRequest request(Node node, String route, byte[] argument, String requestId,
 			@Nullable Caller caller) {
 		String names = (caller != null) ? caller.certificateNames() : null;
-		// Without a token of the request, that of the connection or its certificate
-		// counts
+		// Without a token, the identity of the connection would apply
 		BearerToken token = (caller != null) ? Objects.requireNonNullElse(caller.token(), BearerToken.NOBODY) : null;
 		Map<String, String> entries = (names != null) ? Map.of(CallMetadata.CALLER_MIME_TYPE, names) : Map.of();
 		// An attached worker could use the token to call any node

@@ -24,7 +24,7 @@ import io.rpcnet.transport.RpcServer;
  * DOWN, because a restart of the process would repair neither.
  * <p>
  * Stays UP while the application stops. The listener stops before the web server has
- * answered its last requests, and a failed probe would cut these off.
+ * responded to its last requests, and a failed probe would cut these off.
  */
 public final class TransportHealthIndicator implements HealthIndicator, SmartLifecycle {
 

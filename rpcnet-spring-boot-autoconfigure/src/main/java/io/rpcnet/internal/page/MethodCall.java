@@ -3,7 +3,7 @@ package io.rpcnet.internal.page;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that somebody has filled in.
+ * A call from the form of the web UI.
  *
  * @param route the contract and the method, with a dot between them
  * @param version the version of the contract

@@ -10,9 +10,8 @@ import org.springframework.core.env.MapPropertySource;
 import io.rpcnet.internal.settings.DevelopmentMode;
 
 /**
- * Gives access to the page of the cluster in development mode. Whether it is exposed
- * remains a setting of the application, and so does the access if the application sets
- * it.
+ * Allows access to the web UI in development mode, unless the application configures the
+ * access. The application still decides whether the endpoint is exposed.
  */
 final class PageAccessPostProcessor implements EnvironmentPostProcessor {
 

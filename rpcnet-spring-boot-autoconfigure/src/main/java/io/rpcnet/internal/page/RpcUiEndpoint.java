@@ -14,8 +14,8 @@ import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.internal.operations.Requester;
 
 /**
- * Actuator endpoint with the page that shows the running cluster. Nobody has access by
- * default, because it shows what other nodes tell this one.
+ * Actuator endpoint of the web UI. Access is disabled by default, because it shows the
+ * data of other nodes.
  *
  * @param responses the page and its parts
  * @param requester finds the sender of the current thread's request

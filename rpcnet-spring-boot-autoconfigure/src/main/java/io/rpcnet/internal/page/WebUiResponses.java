@@ -28,7 +28,9 @@ import io.rpcnet.internal.operations.Requester;
  */
 public final class WebUiResponses {
 
-	/** Less than the time after which a page asks again, so that one page sees news. */
+	/**
+	 * Less than the polling interval of a page, so that each of its polls gets new data.
+	 */
 	private static final Duration FRESH = Duration.ofMillis(1900);
 
 	private static final MimeType HTML = MimeType.valueOf(ClusterPage.CONTENT_TYPE);
@@ -50,8 +52,8 @@ public final class WebUiResponses {
 	/**
 	 * Create the responses.
 	 * @param nodes asks the nodes
-	 * @param control returns the actions of this node, or null if nobody may run them by
-	 * HTTP
+	 * @param control returns the actions of this node, or null if they are not exposed
+	 * over HTTP
 	 * @param development whether browsers on this machine may call methods
 	 */
 	public WebUiResponses(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development,

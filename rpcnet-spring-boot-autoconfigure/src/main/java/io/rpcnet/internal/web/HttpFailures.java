@@ -26,7 +26,7 @@ import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.log.Printable;
 
 /**
- * Finds the response to an HTTP request that fails with an {@link RpcException} or a
+ * Creates the response to an HTTP request that fails with an {@link RpcException} or a
  * business error.
  *
  * @param relaying whether calls are made with the token of the request, so that a
@@ -64,7 +64,7 @@ public record HttpFailures(boolean relaying) {
 	}
 
 	/**
-	 * Return the response to a failed request, and log what it does not say.
+	 * Return the response to a failed request, and log what it omits.
 	 * @param request the method and path of the request
 	 */
 	Response response(RpcException failure, String request) {

@@ -71,8 +71,7 @@ public record ServletFailures(HttpFailures failures,
 	}
 
 	// Converters need the output stream. If the handler has taken the writer, only a
-	// reset
-	// makes the stream available, and it also removes the headers, such as those for CORS
+	// reset makes the stream available, and it also removes headers such as those of CORS
 	private static void releaseWriter(HttpServletResponse response) throws IOException {
 		try {
 			response.getOutputStream();

@@ -1,5 +1,5 @@
 /**
- * Answers HTTP requests whose handler has let an {@code RpcException} pass.
+ * Responds to HTTP requests whose handler has let an {@code RpcException} pass.
  */
 @NullMarked
 package io.rpcnet.internal.web;

@@ -89,7 +89,7 @@ public final class ReactiveGatewayMapping extends AbstractHandlerMapping {
 			.mapNotNull(RouterFunctionMapping::getRouterFunction)
 			.concatMap((routes) -> routes.route(ServerRequest.create(exchange, List.of())))
 			.hasElements()
-			// The route needs more of its own mapping, such as the API version
+			// The route needs more from its mapping, such as the API version
 			.onErrorReturn(true);
 	}
 

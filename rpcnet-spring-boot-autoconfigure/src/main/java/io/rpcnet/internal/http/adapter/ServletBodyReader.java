@@ -11,8 +11,8 @@ import reactor.core.publisher.FluxSink;
 import io.rpcnet.internal.server.pool.LentThread;
 
 /**
- * Reads a request body on the request thread. Each chunk is a task of its own, so that
- * the thread can send a rejection in between.
+ * Reads a request body on the request thread. Each chunk is a separate task, so that the
+ * thread can send a rejection in between.
  */
 final class ServletBodyReader {
 
@@ -81,7 +81,7 @@ final class ServletBodyReader {
 		this.thread.offer(() -> read(input, sink));
 	}
 
-	/** End the reading of a body that nobody waits for any more. */
+	/** End the reading of a body that is no longer needed. */
 	void stop() {
 		if (this.started && !this.finished) {
 			this.reads.abort();

@@ -174,7 +174,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 			security.keepUser(current.request(), current.response());
 		}
 		AsyncWebRequest request = WebAsyncUtils.createAsyncWebRequest(current.request(), target(current.response()));
-		// Calls have deadlines of their own, and streams may have none
+		// Calls have their own deadlines, and streams may have none
 		DeferredResult<Object> result = new DeferredResult<>(-1L);
 		result.onError((failure) -> close());
 		result.onCompletion(this::close);

@@ -143,7 +143,7 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 				.anyMatch((routes) -> routes.route(ServerRequest.create(request, List.of())).isPresent());
 		}
 		catch (RuntimeException ex) {
-			// The route needs more of its own mapping, such as the API version
+			// The route needs more from its mapping, such as the API version
 			return true;
 		}
 	}
