@@ -221,7 +221,7 @@ public final class RpcHttpAutoConfiguration {
 				if (ManagementPortType.get(environment) == ManagementPortType.SAME
 						&& WebControl.isWritable(endpoints)) {
 					logger.warn("{} shares its port with the 'rpcnet' Actuator endpoint, which drains this node and "
-							+ "has no authentication of its own. Set 'management.server.port' to a port that callers "
+							+ "does not authenticate callers itself. Set 'management.server.port' to a port that callers "
 							+ "cannot reach", settings.path());
 				}
 			};
