@@ -7,14 +7,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.balancer.Balancing;
 import io.rpcnet.internal.balancer.DirectorNodes;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnections;
+import io.rpcnet.internal.balancer.NodeDirectory;
+import io.rpcnet.internal.balancer.NodeIdentities;
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
+import io.rpcnet.internal.balancer.SelectionRules;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.client.ClientSettings;
@@ -55,22 +57,22 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 	NodeConnections forClients(NodeSource source, ObjectProvider<RpcConnectionFactory> factory,
 			ObjectProvider<AttachedWorkers> attached, ObjectProvider<Reachability> reachability,
 			PeerIdentityPolicy servers) {
-		ClusterMembership nodes = source.open();
-		if (nodes == null && !this.settings.hasAddresses()) {
+		NodeDirectory nodes = source.open();
+		if (nodes.membership() == null && !this.settings.hasAddresses()) {
 			// There is nothing to connect to, so TLS need not be configured
-			NodeConnections none = new NodeConnections(null,
-					(address, mimeType) -> Mono.error(new IllegalStateException("Not a member of a cluster")),
-					this.loops::getObject, this.open);
-			none.discoveryDisabledBy(source.disabledBy());
-			return none;
+			return new NodeConnections(nodes,
+					(address, fixed, trusted) -> Mono.error(new IllegalStateException("Not a member of a cluster")),
+					this.loops::getObject, this.open, (label) -> NodeMonitor.NONE,
+					SelectionRules.unrestricted(this.balancing));
 		}
 		// Spring destroys beans in reverse order, and the event loops must outlive the
 		// connections
 		EventLoops shared = this.loops.getObject();
-		NodeConnections connections = create(nodes, shared, factory.getObject(), attached.getIfAvailable());
-		connections.restrictTo(servers);
-		connections.discoveryDisabledBy((nodes == null) ? source.disabledBy() : null);
-		attached.ifAvailable((workers) -> connections.reserveIdentities(workers.grants()::covers));
+		RpcConnectionFactory sockets = factory.getObject();
+		AttachedWorkers workers = attached.getIfAvailable();
+		NodeIdentities identities = new NodeIdentities((name) -> workers != null && workers.grants().covers(name));
+		NodeConnections connections = create(nodes, shared, sockets, workers,
+				new SelectionRules(this.balancing, identities, servers));
 		if (source.isGossip()) {
 			// Nodes from other sources do not have the ids of members
 			reachability.ifAvailable(connections::reportTo);
@@ -90,7 +92,8 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 			DirectorNodes directors = new DirectorNodes(
 					ContractSettingsReader.addresses(region.directors(), region.key() + ".directors"), region.name(),
 					LoadBalancingSelector.waitTime(this.settings.waitForWorker()));
-			return create(directors, shared, factory, null);
+			return create(new NodeDirectory(directors, null), shared, factory, null,
+					SelectionRules.unrestricted(this.balancing));
 		};
 	}
 
@@ -101,16 +104,14 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 				: reader.tls(side, contexts);
 	}
 
-	private NodeConnections create(@Nullable ClusterMembership nodes, EventLoops shared, RpcConnectionFactory factory,
-			@Nullable AttachedWorkers attached) {
+	private NodeConnections create(NodeDirectory nodes, EventLoops shared, RpcConnectionFactory factory,
+			@Nullable AttachedWorkers attached, SelectionRules rules) {
 		RoutingConnector connector = new RoutingConnector(new MemberConnector(factory, this.tokens.ofConnections()),
-				this.properties.ssl().verifyHostNames(), (nodes instanceof DirectorNodes directors) ? directors : null,
-				attached);
+				this.properties.ssl().verifyHostNames(), nodes.directors(), attached);
 		return new NodeConnections(nodes,
 				(address, fixed, trusted) -> connector.connect(address, fixed, trusted)
 					.doOnNext((socket) -> RpcConnectionFactory.reportUnsent(socket, this.dropped)),
-				() -> shared, this.open, this.monitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE),
-				this.balancing);
+				() -> shared, this.open, this.monitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), rules);
 	}
 
 }

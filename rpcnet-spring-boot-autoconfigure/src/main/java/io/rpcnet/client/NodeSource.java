@@ -10,6 +10,7 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.balancer.DirectorNodes;
+import io.rpcnet.internal.balancer.NodeDirectory;
 import io.rpcnet.internal.balancer.NodeDiscovery;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
@@ -40,25 +41,23 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 		return this.directors.isEmpty() && this.properties.discovery() == RpcClientProperties.Discovery.GOSSIP;
 	}
 
-	/** Start service discovery. Return null if only fixed addresses can be called. */
-	@Nullable ClusterMembership open() {
+	/** Start service discovery. */
+	NodeDirectory open() {
 		if (!this.directors.isEmpty()) {
-			return new DirectorNodes(this.directors);
+			return new NodeDirectory(new DirectorNodes(this.directors), null);
 		}
 		return switch (this.properties.discovery()) {
-			case GOSSIP -> this.membership.getIfAvailable();
-			case STATIC -> null;
-			case SPRING_CLOUD -> this.discovery.getIfAvailable(NodeSource::withoutDiscovery).follow(discovered());
+			case GOSSIP -> members(this.membership.getIfAvailable());
+			case STATIC -> new NodeDirectory(null, "'rpcnet.client.discovery' is 'static'");
+			case SPRING_CLOUD -> new NodeDirectory(
+					this.discovery.getIfAvailable(NodeSource::withoutDiscovery).follow(discovered()), null);
 		};
 	}
 
-	/** Return the property that explains why {@link #open()} returns null, if any. */
-	@Nullable String disabledBy() {
-		if (this.properties.discovery() == RpcClientProperties.Discovery.STATIC) {
-			return "'rpcnet.client.discovery' is 'static'";
-		}
-		return Binder.get(this.environment).bind("rpcnet.cluster.enabled", Boolean.class).orElse(true) ? null
-				: "'rpcnet.cluster.enabled' is false";
+	private NodeDirectory members(@Nullable ClusterMembership members) {
+		boolean enabled = members != null
+				|| Binder.get(this.environment).bind("rpcnet.cluster.enabled", Boolean.class).orElse(true);
+		return new NodeDirectory(members, enabled ? null : "'rpcnet.cluster.enabled' is false");
 	}
 
 	private List<NodeDiscovery.ServedContract> discovered() {

@@ -31,7 +31,9 @@ public final class RegionsAutoConfiguration {
 			TlsContexts tlsContexts, NodeConnections connections, ClientSettings settings,
 			ObjectProvider<Reachability> reachability) {
 		Reachability tracker = reachability.getIfAvailable(Reachability::new);
-		Mono<?> found = connections.joined().then(Mono.delay(LoadBalancingSelector.waitTime(settings.waitForWorker())));
+		Mono<?> found = connections.directory()
+			.joined()
+			.then(Mono.delay(LoadBalancingSelector.waitTime(settings.waitForWorker())));
 		Regions regions = new Regions(overflow, factory.forRegions(server, tlsContexts), tracker::changed, found);
 		tracker.overflowTo(regions);
 		return regions;

@@ -49,6 +49,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	private final NodeConnections connections;
 
+	private final NodeDirectory directory;
+
 	/**
 	 * The default of {@code rpcnet.client.wait-for-worker}, as in RpcClientProperties. It
 	 * means the same whether it is set or not.
@@ -84,15 +86,16 @@ public final class LoadBalancingSelector implements NodeSelector {
 			List<FixedAddress> addresses) {
 		this.contract = contract;
 		this.connections = connections;
-		this.candidates = new Candidates(List.of(), connections.balancing(), connections.identities());
+		this.directory = connections.directory();
+		this.candidates = new Candidates(List.of(), connections.rules().balancing(), connections.rules().identities());
 		this.waitForWorker = USUAL_WAIT.equals(waitForWorker) ? null : waitForWorker;
 		this.addresses = List.copyOf(addresses);
-		this.rule = connections.servers().rule(contract.name());
+		this.rule = connections.rules().peers().rule(contract.name());
 	}
 
 	/** Return whether calls go to directors, which forward them. */
 	public boolean isOfDirectors() {
-		return !isFixed() && this.connections.directors() != null;
+		return !isFixed() && this.directory.directors() != null;
 	}
 
 	/**
@@ -118,7 +121,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	boolean wants(Node node) {
 		// Every node with a listener has the built-in contracts, and does not list them
-		if (this.connections.directors() != null || Contract.isBuiltIn(this.contract.name())) {
+		if (this.directory.directors() != null || Contract.isBuiltIn(this.contract.name())) {
 			return node.rpcAddress() != null;
 		}
 		// A member that claims this name must not get the calls of other contracts
@@ -191,7 +194,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	private List<NodeConnection> allowed(List<NodeConnection> exporting) {
 		if (this.rule == null) {
-			this.connections.servers().checkOwners(contract(), exporting);
+			this.connections.rules().peers().checkOwners(contract(), exporting);
 			return exporting;
 		}
 		Map<NodeConnection, String> found = new LinkedHashMap<>();
@@ -200,7 +203,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 			if (reason != null) {
 				found.put(node, reason);
 				if (!this.rejected.containsValue(reason)) {
-					this.connections.servers().rejected(contract(), reason);
+					this.connections.rules().peers().rejected(contract(), reason);
 				}
 			}
 		}
@@ -240,7 +243,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	private List<Node> drainingNodes() {
-		return isFixed() ? List.of() : this.connections.nodes()
+		return isFixed() ? List.of() : this.directory.nodes()
 			.stream()
 			.filter((node) -> node.state() == NodeState.DRAINING && node.role() != NodeRole.CLIENT && wants(node))
 			.toList();
@@ -264,7 +267,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Return why no node is connected, or null when nothing is known. */
 	public @Nullable String obstacle() {
-		DirectorNodes directors = this.connections.directors();
+		DirectorNodes directors = this.directory.directors();
 		String unknown = (directors != null) ? directors.obstacle() : null;
 		return (unknown != null) ? unknown : this.candidates.obstacle(Map.of());
 	}
@@ -353,8 +356,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	private @Nullable String neverComes() {
-		boolean mayCome = isFixed() || this.connections.nodes().stream().anyMatch(this::wants);
-		return mayCome ? null : this.connections.missing(this.contract);
+		boolean mayCome = isFixed() || this.directory.nodes().stream().anyMatch(this::wants);
+		return mayCome ? null : this.directory.missing(this.contract);
 	}
 
 	@Override
@@ -377,8 +380,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 		if (isFixed()) {
 			return Mono.empty();
 		}
-		this.connections.joinEarly();
-		return this.connections.joined();
+		this.directory.joinEarly();
+		return this.directory.joined();
 	}
 
 	private Mono<Void> untilNoneIsExpected(Supplier<List<Mono<Void>>> coming) {
@@ -417,14 +420,14 @@ public final class LoadBalancingSelector implements NodeSelector {
 					"No node for '%s' within %d ms: %d export it without an allowed identity, such as %s.".formatted(
 							this.contract.name(), waited.toMillis(), rejections.size(), rejections.iterator().next()));
 		}
-		DirectorNodes directors = this.connections.directors();
+		DirectorNodes directors = this.directory.directors();
 		if (!isFixed() && directors != null) {
 			return new NoNodeDiagnosis(this.contract, waited, Map.of(), this.candidates.obstacle(Map.of()))
 				.among(directors);
 		}
 		NoNodeDiagnosis missing = new NoNodeDiagnosis(this.contract, waited, tags, this.candidates.obstacle(tags));
 		return isFixed() ? missing.among(this.addresses, this.connections.names(this))
-				: missing.among(this.connections, this::wants);
+				: missing.among(this.directory, this.connections.rules().identities(), this::wants);
 	}
 
 }

@@ -57,26 +57,25 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 	 * Explain why no member of the cluster can be called.
 	 * @param exports selects the members that export the contract
 	 */
-	RpcException among(NodeConnections connections, Predicate<Node> exports) {
+	RpcException among(NodeDirectory directory, NodeIdentities identities, Predicate<Node> exports) {
 		String name = this.contract.name();
-		String disabledBy = connections.discoveryDisabledBy();
-		if (disabledBy != null) {
+		if (directory.disabledBy() != null) {
 			return unavailable(("No node for '%s': the contract has no addresses, and service discovery is disabled "
 					+ "because %s. Set '%s.addresses' to host:port or dns:host:port.")
-				.formatted(name, disabledBy, ConfigurableNames.key("rpcnet.client.contracts", name)));
+				.formatted(name, directory.disabledBy(), ConfigurableNames.key("rpcnet.client.contracts", name)));
 		}
-		if (!connections.hasMembership()) {
+		if (directory.membership() == null) {
 			return unavailable(("No node for '%s': this application is not a member of a cluster. Set "
 					+ "'rpcnet.cluster.seeds', or 'rpcnet.dev.enabled' to discover nodes on this machine.")
 				.formatted(name));
 		}
-		List<Node> nodes = connections.nodes();
+		List<Node> nodes = directory.nodes();
 		List<Node> exporting = nodes.stream().filter(exports).toList();
-		Joining joining = connections.joining();
+		Joining joining = directory.joining();
 		String alone = (joining != null) ? joining.obstacle() : null;
 		if (!exporting.isEmpty()) {
 			return unavailable("No node for '%s' within %d ms: %d export it, %s".formatted(name, this.waited.toMillis(),
-					exporting.size(), unfit(exporting, connections.identities())));
+					exporting.size(), unfit(exporting, identities)));
 		}
 		if (alone != null) {
 			return unavailable("No node for '%s': this node has not joined the cluster, or is its last member. %s"

@@ -206,7 +206,7 @@ public final class NodeConnection {
 	private void opened(RSocket opened) {
 		this.awaited = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.patience() : null,
 				this.listener::doubted);
-		this.methods = new KnownMethods(opened, this.listener::methodsChanged);
+		this.methods = new KnownMethods(opened, this.listener::changed);
 		RpcConnectionFactory.countCalls(opened, this::inFlight);
 		// Before calls can choose the socket
 		this.serverNames = RpcConnectionFactory.serverNames(opened);
@@ -229,7 +229,7 @@ public final class NodeConnection {
 			RpcConnectionFactory.expiring(opened).subscribe(null, null, () -> expires(opened));
 			identify(opened).subscribe((director) -> identified(opened, director));
 			if (this.directors != null && !this.timer.isShuttingDown()) {
-				this.timer.schedule(this.listener::settled, SETTLING.toNanos(), TimeUnit.NANOSECONDS);
+				this.timer.schedule(this.listener::changed, SETTLING.toNanos(), TimeUnit.NANOSECONDS);
 			}
 		}
 	}
@@ -511,16 +511,15 @@ public final class NodeConnection {
 		default void authenticated() {
 		}
 
-		/** The known methods of the node have changed. */
-		default void methodsChanged() {
-		}
-
 		/** The director of the connection is known, or has announced a change. */
 		default void announced() {
 		}
 
-		/** The connection to a director is no longer {@link #isNew() new}. */
-		default void settled() {
+		/**
+		 * The known methods of the node have changed, or the connection to a director is
+		 * no longer {@link #isNew() new}.
+		 */
+		default void changed() {
 		}
 
 		/** The connection was lost. It is opened again unless it is retired. */

@@ -200,8 +200,10 @@ public final class ForwardingClient {
 					"The route or the data MIME type of the request is malformed.");
 		}
 		NodeContract requested = new NodeContract(request.contract(), version);
-		boolean exported = this.contracts.containsKey(requested)
-				|| this.connections.nodes().stream().anyMatch((node) -> node.contracts().contains(requested));
+		boolean exported = this.contracts.containsKey(requested) || this.connections.directory()
+			.nodes()
+			.stream()
+			.anyMatch((node) -> node.contracts().contains(requested));
 		// A node that has another version says which ones there are. Names that no member
 		// has exported share one entry
 		ForwardedContract contract = contract(exported ? requested : new NodeContract(

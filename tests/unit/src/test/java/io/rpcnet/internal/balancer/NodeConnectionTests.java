@@ -114,9 +114,9 @@ class NodeConnectionTests {
 	private void connect(Balancing balancing) {
 		RpcConnectionFactory factory = new RpcConnectionFactory(() -> loops, () -> null, "application/cbor", KEEPALIVE,
 				LIFETIME, 1024 * 1024);
-		this.connections = new NodeConnections(this.membership,
+		this.connections = new NodeConnections(new NodeDirectory(this.membership, null),
 				(address, mimeType, trusted) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,
-				new OpenConnections(), (label) -> NodeMonitor.NONE, balancing);
+				new OpenConnections(), (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(balancing));
 		this.remote = remote(SOON);
 		this.hasty = remote(HASTE);
 	}
