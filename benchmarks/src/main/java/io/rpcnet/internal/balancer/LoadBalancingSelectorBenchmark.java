@@ -103,7 +103,7 @@ public class LoadBalancingSelectorBenchmark {
 	 */
 	@Benchmark
 	public @Nullable Object pick() {
-		return this.selector.pick(Map.of(), Set.of());
+		return this.selector.pick(Map.of(), Set.of(), null);
 	}
 
 }

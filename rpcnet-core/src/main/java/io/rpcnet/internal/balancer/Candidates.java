@@ -72,15 +72,6 @@ final class Candidates {
 	}
 
 	/**
-	 * Choose a node.
-	 * @param tags the tags that it must have
-	 * @return its connection, or null when no such node is connected
-	 */
-	@Nullable NodeConnection pick(Map<String, String> tags) {
-		return pick(tags, Set.of(), null);
-	}
-
-	/**
 	 * Choose a node that has not refused the call.
 	 * @param tags the tags that it must have
 	 * @param refusing the ids of the nodes that have refused the call

@@ -256,7 +256,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Return whether a node is connected that is not silent. */
 	public boolean isServed() {
-		NodeConnection any = pick(Map.of(), Set.of());
+		NodeConnection any = pick(Map.of(), Set.of(), null);
 		return any != null && !any.isSilent();
 	}
 
@@ -282,32 +282,27 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return this.candidates.find(id);
 	}
 
-	/**
-	 * Choose a node without waiting.
-	 * @param tags the tags that it must have
-	 * @param refusing the ids of the nodes that have refused the call
-	 * @return its connection, or null when no such node is connected
-	 */
-	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing) {
-		return pick(tags, refusing, null);
-	}
-
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		if (affinity != null && isOfDirectors() && !this.affinityReported.getAndSet(true)) {
-			logger.warn("Calls to '{}' have an affinity key, which directors ignore when they select a worker. "
-					+ "Select workers by tags, or call them as a member of the cluster", this.contract.name());
-		}
-		return this.candidates.pick(ofNodes(tags), refusing, affinity);
+	public LoadBalancingSelector workers() {
+		return this;
 	}
 
 	@Override
 	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
 			@Nullable String affinity) {
-		Set<String> avoided = new HashSet<>(refusing);
-		avoided.addAll(failing);
-		NodeConnection other = pick(tags, avoided, affinity);
-		return (other != null) ? other : pick(tags, refusing, affinity);
+		if (affinity != null && isOfDirectors() && !this.affinityReported.getAndSet(true)) {
+			logger.warn("Calls to '{}' have an affinity key, which directors ignore when they select a worker. "
+					+ "Select workers by tags, or call them as a member of the cluster", this.contract.name());
+		}
+		NodeConnection other = failing.isEmpty() ? null
+				: this.candidates.pick(ofNodes(tags), union(refusing, failing), affinity);
+		return (other != null) ? other : this.candidates.pick(ofNodes(tags), refusing, affinity);
+	}
+
+	static Set<String> union(Set<String> ids, Set<String> others) {
+		Set<String> all = new HashSet<>(ids);
+		all.addAll(others);
+		return all;
 	}
 
 	@Override
@@ -328,7 +323,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
 	 */
 	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing) {
-		return await(tags, () -> pick(tags, refusing), () -> this.candidates.firstAnswers(ofNodes(tags), refusing));
+		return await(tags, () -> pick(tags, refusing, null),
+				() -> this.candidates.firstAnswers(ofNodes(tags), refusing));
 	}
 
 	/** Wait until a selector finds a node, without a time limit. */

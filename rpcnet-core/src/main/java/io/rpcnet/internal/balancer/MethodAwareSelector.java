@@ -1,12 +1,10 @@
 package io.rpcnet.internal.balancer;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -38,22 +36,20 @@ public final class MethodAwareSelector implements NodeSelector {
 	/**
 	 * Create the selector of a method.
 	 * @param nodes finds a node for calls of the contract
-	 * @param workers the nodes of this cluster among them
 	 * @param route the route, {@code Contract.method}
 	 * @param version the version of the contract, or 0 for any
 	 * @param oneWay whether the caller gets no response
 	 */
-	public MethodAwareSelector(NodeSelector nodes, LoadBalancingSelector workers, String route, int version,
-			boolean oneWay) {
+	public MethodAwareSelector(NodeSelector nodes, String route, int version, boolean oneWay) {
 		this.nodes = nodes;
-		this.workers = workers;
+		this.workers = nodes.workers();
 		this.method = new NodeMethod(route, version);
 		this.oneWay = oneWay;
 	}
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return this.nodes.pick(tags, refusing.isEmpty() ? unfit() : withUnfit(refusing), affinity);
+	public LoadBalancingSelector workers() {
+		return this.workers;
 	}
 
 	@Override
@@ -68,9 +64,7 @@ public final class MethodAwareSelector implements NodeSelector {
 	}
 
 	private Set<String> withUnfit(Set<String> refusing) {
-		Set<String> all = new HashSet<>(refusing);
-		all.addAll(unfit());
-		return all;
+		return refusing.isEmpty() ? unfit() : LoadBalancingSelector.union(refusing, unfit());
 	}
 
 	private Set<String> unfit() {
@@ -184,11 +178,6 @@ public final class MethodAwareSelector implements NodeSelector {
 		return new RpcException(RpcStatus.UNIMPLEMENTED,
 				"No node has the method '%s': upgrade the nodes that export this contract before their callers."
 					.formatted(Printable.text(this.method.route())));
-	}
-
-	@Override
-	public boolean permits(NodeConnection node, RSocket socket) {
-		return this.workers.permits(node, socket);
 	}
 
 	@Override

@@ -12,6 +12,9 @@ import reactor.core.publisher.Mono;
  */
 public interface NodeSelector {
 
+	/** Return the selector of the contract's nodes in this region. */
+	LoadBalancingSelector workers();
+
 	/**
 	 * Return whether a call may go to another node than the one that is chosen first.
 	 * @return true by default
@@ -27,7 +30,9 @@ public interface NodeSelector {
 	 * @param affinity the key whose node is preferred, or null for any node
 	 * @return its connection, or null when no such node is connected
 	 */
-	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity);
+	default @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+		return pick(tags, refusing, Set.of(), affinity);
+	}
 
 	/**
 	 * Choose a node without waiting, and one that has failed the call only if there is no
@@ -63,7 +68,9 @@ public interface NodeSelector {
 	 * @param node the chosen node
 	 * @param socket the socket on which the call is about to be sent
 	 */
-	boolean permits(NodeConnection node, RSocket socket);
+	default boolean permits(NodeConnection node, RSocket socket) {
+		return workers().permits(node, socket);
+	}
 
 	/**
 	 * Find out whether a call was not executed that a node has answered with
@@ -83,6 +90,8 @@ public interface NodeSelector {
 	 * @param tags the tags that the node must have
 	 * @return one or more sentences
 	 */
-	String missing(Map<String, String> tags);
+	default String missing(Map<String, String> tags) {
+		return workers().missing(tags);
+	}
 
 }

@@ -3,7 +3,6 @@ package io.rpcnet.internal.balancer;
 import java.util.Map;
 import java.util.Set;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -11,10 +10,10 @@ import reactor.core.publisher.Mono;
  * Chooses a certain node, as a broadcast does with one node after the other. Its calls go
  * nowhere else, whatever the node answers.
  *
- * @param selector the nodes of the contract
+ * @param workers the nodes of the contract
  * @param id the id of the node
  */
-public record SingleNodeSelector(LoadBalancingSelector selector, String id) implements NodeSelector {
+public record SingleNodeSelector(LoadBalancingSelector workers, String id) implements NodeSelector {
 
 	@Override
 	public boolean hasChoice() {
@@ -22,14 +21,9 @@ public record SingleNodeSelector(LoadBalancingSelector selector, String id) impl
 	}
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return this.selector.pick(this.id);
-	}
-
-	@Override
 	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
 			@Nullable String affinity) {
-		return this.selector.pick(this.id);
+		return this.workers.pick(this.id);
 	}
 
 	@Override
@@ -39,17 +33,7 @@ public record SingleNodeSelector(LoadBalancingSelector selector, String id) impl
 
 	@Override
 	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return this.selector.pickOrWait(this.id);
-	}
-
-	@Override
-	public boolean permits(NodeConnection node, RSocket socket) {
-		return this.selector.permits(node, socket);
-	}
-
-	@Override
-	public String missing(Map<String, String> tags) {
-		return this.selector.missing(tags);
+		return this.workers.pickOrWait(this.id);
 	}
 
 }

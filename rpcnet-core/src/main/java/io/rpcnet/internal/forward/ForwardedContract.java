@@ -33,8 +33,6 @@ import io.rpcnet.internal.wire.RouteMetadata;
  */
 final class ForwardedContract {
 
-	private final LoadBalancingSelector workers;
-
 	private final NodeSelector selector;
 
 	private final NodeSelector immediateSelector;
@@ -58,7 +56,6 @@ final class ForwardedContract {
 	/**
 	 * Create the contract.
 	 * @param name the name of the contract
-	 * @param workers finds its workers in this region
 	 * @param selector finds the node for each call of this region's clients
 	 * @param retry says when repeatable calls are sent again. Others are only if they
 	 * were not executed
@@ -66,11 +63,10 @@ final class ForwardedContract {
 	 * @param vouchers supplies what attached workers get instead of a token, or null if
 	 * they get the token
 	 */
-	ForwardedContract(String name, LoadBalancingSelector workers, NodeSelector selector, RetryPolicy retry,
-			CallMonitor monitor, CallTracer tracer, @Nullable VoucherSource vouchers) {
-		this.workers = workers;
+	ForwardedContract(String name, NodeSelector selector, RetryPolicy retry, CallMonitor monitor, CallTracer tracer,
+			@Nullable VoucherSource vouchers) {
 		this.selector = selector;
-		this.immediateSelector = new ImmediateSelector(workers);
+		this.immediateSelector = new ImmediateSelector(selector.workers());
 		this.settings = settings(retry.limitedTo(1));
 		// The caller repeats the call, too
 		this.repeatable = settings(retry.limitedTo(2));
@@ -84,7 +80,7 @@ final class ForwardedContract {
 
 	/** Return the selector of the workers in this region. */
 	LoadBalancingSelector workers() {
-		return this.workers;
+		return this.selector.workers();
 	}
 
 	/** Record that a call is forwarded. */
@@ -120,8 +116,8 @@ final class ForwardedContract {
 		return new ClientMethod(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
 				new RouteMetadata(request.route(), request.version(), dataMimeType, request.repeatable(),
 						request.arguments()),
-				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, this.workers,
-						request.route(), request.version(), interaction == Interaction.FIRE_AND_FORGET),
+				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, request.route(),
+						request.version(), interaction == Interaction.FIRE_AND_FORGET),
 				request.repeatable() ? this.repeatable : this.settings, List.of(),
 				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, null, this.vouchers,
 				this.budget, new MethodLatency(interaction != Interaction.FIRE_AND_FORGET), new SharedResults());

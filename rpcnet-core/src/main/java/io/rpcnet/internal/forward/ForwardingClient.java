@@ -241,7 +241,7 @@ public final class ForwardingClient {
 		this.connections.add(balancer);
 		NodeSelector selector = (this.regions != null && contract.name().equals(UNKNOWN))
 				? new OverflowSelector(balancer, this.regions) : OverflowSelector.of(balancer, this.regions);
-		return new ForwardedContract(contract.name(), balancer, selector, own.retry(), this.monitor,
+		return new ForwardedContract(contract.name(), selector, own.retry(), this.monitor,
 				(this.tracer != null) ? this.tracer : PropagatedSpan.TRACER, this.withholding.of(contract.name()));
 	}
 

@@ -3,7 +3,6 @@ package io.rpcnet.internal.forward;
 import java.util.Map;
 import java.util.Set;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -21,11 +20,6 @@ import io.rpcnet.internal.wire.NotExecutedException;
 record ImmediateSelector(LoadBalancingSelector workers) implements NodeSelector {
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return this.workers.pick(tags, refusing, affinity);
-	}
-
-	@Override
 	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
 			@Nullable String affinity) {
 		return this.workers.pick(tags, refusing, failing, affinity);
@@ -39,16 +33,6 @@ record ImmediateSelector(LoadBalancingSelector workers) implements NodeSelector 
 	@Override
 	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
 		return Mono.error(() -> NotExecutedException.withoutWorker(this.workers.contract(), null));
-	}
-
-	@Override
-	public boolean permits(NodeConnection node, RSocket socket) {
-		return this.workers.permits(node, socket);
-	}
-
-	@Override
-	public String missing(Map<String, String> tags) {
-		return this.workers.missing(tags);
 	}
 
 }

@@ -3,7 +3,6 @@ package io.rpcnet.internal.forward;
 import java.util.Map;
 import java.util.Set;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -46,8 +45,8 @@ public final class OverflowSelector implements NodeSelector {
 	}
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return orElsewhere(this.workers.pick(tags, refusing, affinity), refusing, Set.of());
+	public LoadBalancingSelector workers() {
+		return this.workers;
 	}
 
 	@Override
@@ -90,11 +89,6 @@ public final class OverflowSelector implements NodeSelector {
 
 	private RpcException none(Throwable failure, Set<String> refusing) {
 		return new RpcException(RpcStatus.UNAVAILABLE, failure.getMessage() + this.regions.describe(refusing));
-	}
-
-	@Override
-	public boolean permits(NodeConnection node, RSocket socket) {
-		return this.workers.permits(node, socket);
 	}
 
 	@Override

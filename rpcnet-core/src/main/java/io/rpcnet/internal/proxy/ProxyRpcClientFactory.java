@@ -190,10 +190,10 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			}
 			else {
 				methods
-					.put(method.javaMethod().getName(), method(
-							method, contract.version(), new MethodAwareSelector(selector, balancer, method.route(),
-									contract.version(), method.interaction() == Interaction.FIRE_AND_FORGET),
-							own, budget));
+					.put(method.javaMethod().getName(),
+							method(method, contract.version(), new MethodAwareSelector(selector, method.route(),
+									contract.version(), method.interaction() == Interaction.FIRE_AND_FORGET), own,
+									budget));
 			}
 		}
 		this.connections.add(balancer);

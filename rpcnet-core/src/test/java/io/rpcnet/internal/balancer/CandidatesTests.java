@@ -2,6 +2,7 @@ package io.rpcnet.internal.balancer;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -25,15 +26,16 @@ class CandidatesTests {
 	@Test
 	void noneAreNoChoice() {
 		Candidates none = new Candidates(List.of(), Balancing.PLAIN);
-		assertThat(none.pick(Map.of())).isNull();
-		assertThat(none.pick(Map.of("gpu", "true"))).isNull();
+		assertThat(none.pick(Map.of(), Set.of(), null)).isNull();
+		assertThat(none.pick(Map.of("gpu", "true"), Set.of(), null)).isNull();
 	}
 
 	@Test
 	void oneIsChosenWhileItIsConnected() {
 		NodeConnection connected = connected(Map.of());
-		assertThat(new Candidates(List.of(connected), Balancing.PLAIN).pick(Map.of())).isSameAs(connected);
-		assertThat(new Candidates(List.of(unconnected()), Balancing.PLAIN).pick(Map.of())).isNull();
+		assertThat(new Candidates(List.of(connected), Balancing.PLAIN).pick(Map.of(), Set.of(), null))
+			.isSameAs(connected);
+		assertThat(new Candidates(List.of(unconnected()), Balancing.PLAIN).pick(Map.of(), Set.of(), null)).isNull();
 	}
 
 	@Test
@@ -42,14 +44,15 @@ class CandidatesTests {
 		NodeConnection idle = connected(Map.of());
 		busy.begin();
 		Candidates candidates = new Candidates(List.of(busy, idle), Balancing.PLAIN);
-		assertThat(IntStream.range(0, 100).mapToObj((i) -> candidates.pick(Map.of()))).containsOnly(idle);
+		assertThat(IntStream.range(0, 100).mapToObj((i) -> candidates.pick(Map.of(), Set.of(), null)))
+			.containsOnly(idle);
 	}
 
 	@Test
 	void callsAreSpreadNearlyEvenly() {
 		List<NodeConnection> all = IntStream.range(0, 100).mapToObj((i) -> connected(Map.of())).toList();
 		Candidates candidates = new Candidates(all, Balancing.PLAIN);
-		IntStream.range(0, 10_000).forEach((i) -> candidates.pick(Map.of()).begin());
+		IntStream.range(0, 10_000).forEach((i) -> candidates.pick(Map.of(), Set.of(), null).begin());
 		assertThat(all).allSatisfy((connection) -> assertThat(connection.inFlight()).isBetween(90, 110));
 	}
 
@@ -59,7 +62,8 @@ class CandidatesTests {
 		List<NodeConnection> all = IntStream.range(0, 100)
 			.mapToObj((i) -> (i == 57) ? connected : unconnected())
 			.toList();
-		assertThat(IntStream.range(0, 100).mapToObj((i) -> new Candidates(all, Balancing.PLAIN).pick(Map.of())))
+		assertThat(IntStream.range(0, 100)
+			.mapToObj((i) -> new Candidates(all, Balancing.PLAIN).pick(Map.of(), Set.of(), null)))
 			.containsOnly(connected);
 	}
 
@@ -68,16 +72,18 @@ class CandidatesTests {
 		NodeConnection gpu = connected(Map.of("gpu", "true", "zone", "a"));
 		Candidates candidates = new Candidates(List.of(connected(Map.of()), gpu, connected(Map.of("gpu", "false"))),
 				Balancing.PLAIN);
-		assertThat(IntStream.range(0, 100).mapToObj((i) -> candidates.pick(Map.of("gpu", "true")))).containsOnly(gpu);
-		assertThat(candidates.pick(Map.of("gpu", "true", "zone", "b"))).isNull();
+		assertThat(IntStream.range(0, 100).mapToObj((i) -> candidates.pick(Map.of("gpu", "true"), Set.of(), null)))
+			.containsOnly(gpu);
+		assertThat(candidates.pick(Map.of("gpu", "true", "zone", "b"), Set.of(), null)).isNull();
 	}
 
 	@Test
 	void anyNumberOfTagsCanBeAskedFor() {
 		NodeConnection last = connected(Map.of("shard", "999"));
 		Candidates candidates = new Candidates(List.of(connected(Map.of()), last), Balancing.PLAIN);
-		IntStream.range(0, 999).forEach((i) -> assertThat(candidates.pick(Map.of("shard", "" + i))).isNull());
-		assertThat(candidates.pick(Map.of("shard", "999"))).isSameAs(last);
+		IntStream.range(0, 999)
+			.forEach((i) -> assertThat(candidates.pick(Map.of("shard", "" + i), Set.of(), null)).isNull());
+		assertThat(candidates.pick(Map.of("shard", "999"), Set.of(), null)).isSameAs(last);
 	}
 
 	private static NodeConnection connected(Map<String, String> tags) {
