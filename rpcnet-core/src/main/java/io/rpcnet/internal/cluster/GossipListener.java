@@ -2,29 +2,37 @@ package io.rpcnet.internal.cluster;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.function.Function;
 
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.internal.gossip.GossipNetwork;
+import io.rpcnet.internal.gossip.KnownMembers;
+import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.HostAndPort;
 
 /**
- * Binds the gossip listener, and explains a failure by the settings that can prevent it.
+ * The bound gossip listener.
+ *
+ * @param transport the transport, which has the advertised address
+ * @param knownMembers receives the membership records that arrive
+ * @param bound the bound address
  */
-final class GossipListener {
-
-	private GossipListener() {
-	}
+record GossipListener(GossipNetwork transport, KnownMembers knownMembers, InetSocketAddress bound) {
 
 	/**
-	 * Bind the listener, to any port if the settings allow it and theirs is taken.
-	 * @return the bound address
-	 * @throws FailureAnalyzedException if the address cannot be bound; the transport is
-	 * closed then
+	 * Bind the listener, to any port if the settings allow it and theirs is in use.
+	 * @param network creates the transport, which passes received records to its argument
+	 * @throws FailureAnalyzedException if the address cannot be bound
 	 */
-	static InetSocketAddress bind(GossipNetwork transport, MembershipSettings settings) {
+	static GossipListener bind(MembershipSettings settings, Function<KnownMembers, GossipNetwork> network) {
+		KnownMembers knownMembers = new KnownMembers();
+		GossipNetwork transport = network.apply(knownMembers);
 		try {
-			return bindWantedOrAny(transport, settings);
+			InetSocketAddress bound = bindWantedOrAny(transport, settings);
+			transport.advertise(AdvertisedAddress.of(bound, settings.advertisedAddress(), settings.advertisedPort()));
+			AdvertisedAddress.warnIfUnreachable(bound.getAddress(), transport.address(), "rpcnet.cluster");
+			return new GossipListener(transport, knownMembers, bound);
 		}
 		catch (IOException ex) {
 			transport.close();

@@ -161,30 +161,31 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 		ScaleCubeEngine engine = begin(this.description.complete());
 		this.running = true;
 		this.events.startPublishing();
-		new StartupWait(this.settings, this.view).await(engine);
+		new StartupWait(this.settings, this.view).await(engine.joiner());
 	}
 
 	private synchronized ScaleCubeEngine begin(Node self) {
 		ScaleCubeEngine early = this.engine;
 		if (early != null) {
-			change(early, at(early, self));
+			change(early, at(early.listener(), self));
 			return early;
 		}
 		byte[] metadata = this.description.encode(self);
-		ScaleCubeEngine engine = new ScaleCubeEngine(this.settings, this.codec, this.network);
-		this.portListener.accept(engine.port());
-		this.view.clear(at(engine, self));
+		GossipListener listener = GossipListener.bind(this.settings, this.network);
+		this.portListener.accept(listener.bound().getPort());
+		this.view.clear(at(listener, self));
 		this.censuses.clear();
-		engine.start(metadata, this.view, this.lost, this.reused, (event) -> this.events.publish(() -> change(event)));
-		this.suspicions = engine.suspicions();
+		ScaleCubeEngine engine = ScaleCubeEngine.start(this.settings, listener, metadata, this.view, this.lost,
+				this.reused, (event) -> this.events.publish(() -> change(event)));
+		this.suspicions = listener.knownMembers().suspicions();
 		this.engine = engine;
 		engine.decided().thenRun(() -> this.decided.complete(null));
-		logger.info("Gossip listener started on {}", engine.address());
+		logger.info("Gossip listener started on {}", listener.transport().address());
 		return engine;
 	}
 
-	private static Node at(ScaleCubeEngine engine, Node node) {
-		return node.toBuilder().gossipAddress(engine.address()).build();
+	private static Node at(GossipListener listener, Node node) {
+		return node.toBuilder().gossipAddress(listener.transport().address()).build();
 	}
 
 	@Override
@@ -219,7 +220,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	@Override
 	public @Nullable String obstacle() {
 		ScaleCubeEngine engine = this.engine;
-		return (engine != null && this.view.isAlone()) ? engine.describeSeeds() : null;
+		return (engine != null && this.view.isAlone()) ? engine.joiner().describeSeeds() : null;
 	}
 
 	private List<ClusterEvent> change(MembershipEvent event) {

@@ -91,26 +91,26 @@ final class SeedJoiner {
 	 * @param earlier earlier addresses of members, some of which get a SYNC in each round
 	 * @param lost addresses of members that have disappeared since, which are treated in
 	 * the same way
-	 * @param bound the address of this node's listener, which never gets a SYNC
+	 * @param listener this node's listener, which never gets a SYNC
 	 * @param view the nodes that are already known
 	 * @param sync returns the SYNC message
 	 */
-	SeedJoiner(List<HostAndPort> seeds, EarlierMembers earlier, EarlierMembers lost, GossipNetwork transport,
-			InetSocketAddress bound, ClusterView view, KnownMembers knownMembers, Supplier<Message> sync) {
+	SeedJoiner(List<HostAndPort> seeds, EarlierMembers earlier, EarlierMembers lost, GossipListener listener,
+			ClusterView view, Supplier<Message> sync) {
 		this.seeds = seeds;
 		this.earlier = earlier;
 		this.lost = lost;
-		this.transport = transport;
-		this.bound = bound;
+		this.transport = listener.transport();
+		this.bound = listener.bound();
 		this.view = view;
-		this.knownMembers = knownMembers;
+		this.knownMembers = listener.knownMembers();
 		this.sync = sync;
 		this.states = new SeedStates(seeds);
 		view.firstOther().thenRun(this.states::stopWaiting);
 		if (!isLooking()) {
 			this.states.stopWaiting();
 		}
-		transport.onLoss((address, cause) -> this.states.failed(address, obstacle(cause)));
+		this.transport.onLoss((address, cause) -> this.states.failed(address, obstacle(cause)));
 	}
 
 	/**

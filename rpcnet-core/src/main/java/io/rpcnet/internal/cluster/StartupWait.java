@@ -32,11 +32,11 @@ record StartupWait(MembershipSettings settings, ClusterView view) {
 	 * @throws FailureAnalyzedException if there is none in time and the start is to fail
 	 * then
 	 */
-	void await(ScaleCubeEngine engine) {
+	void await(SeedJoiner joiner) {
 		if (this.settings.startup() == Startup.LAZY) {
 			return;
 		}
-		CompletableFuture<Boolean> joined = engine.hasOtherSeeds()
+		CompletableFuture<Boolean> joined = joiner.hasOthers()
 			.thenCompose((others) -> others ? this.view.firstOther() : CompletableFuture.<Void>completedFuture(null))
 			.thenApply((ignored) -> true)
 			.toCompletableFuture();
@@ -46,7 +46,7 @@ record StartupWait(MembershipSettings settings, ClusterView view) {
 			.schedule(() -> joined.complete(false), this.settings.startupTimeout().toMillis(), TimeUnit.MILLISECONDS);
 		joined.whenComplete((result, failure) -> timeout.dispose());
 		if (!waitFor(joined)) {
-			giveUp(engine.describeSeeds());
+			giveUp(joiner.describeSeeds());
 		}
 	}
 
@@ -67,8 +67,9 @@ record StartupWait(MembershipSettings settings, ClusterView view) {
 
 	private void giveUp(@Nullable String seedStates) {
 		if (this.settings.startup() == Startup.WAIT) {
-			logger.warn("No seed in 'rpcnet.cluster.seeds' {} responded within {} "
-					+ "('rpcnet.cluster.startup-timeout'). This node starts alone and keeps trying to " + "join. {}",
+			logger.warn(
+					"No seed in 'rpcnet.cluster.seeds' {} responded within {} "
+							+ "('rpcnet.cluster.startup-timeout'). This node starts alone and keeps trying to join. {}",
 					this.settings.seeds(), timeout(), seedStates);
 			return;
 		}

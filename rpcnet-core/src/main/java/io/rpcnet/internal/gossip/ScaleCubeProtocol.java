@@ -107,13 +107,13 @@ public final class ScaleCubeProtocol {
 	 * must not block
 	 * @throws IOException never, as the SYNC message is well-formed
 	 */
-	public ScaleCubeProtocol(GossipNetwork transport, GossipCodec codec, KnownMembers knownMembers,
-			ClusterConfig config, Consumer<MembershipEvent> listener) throws IOException {
+	public ScaleCubeProtocol(GossipNetwork transport, KnownMembers knownMembers, ClusterConfig config,
+			Consumer<MembershipEvent> listener) throws IOException {
 		this.transport = transport;
 		this.knownMembers = knownMembers;
 		this.self = new Member(UUID.randomUUID().toString(), null, transport.address(),
 				config.membershipConfig().namespace());
-		this.sync = codec.sync(this.self);
+		this.sync = new GossipCodec().sync(this.self);
 		this.engine = transport.scheduler();
 		this.rounds = new Rounds(this.engine);
 		this.liveness = new LivenessTracker(this.rounds);

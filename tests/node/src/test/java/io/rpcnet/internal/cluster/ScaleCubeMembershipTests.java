@@ -332,12 +332,12 @@ class ScaleCubeMembershipTests {
 	void whenPortIsTakenAndAnyWillDoThenTakesAFreeOne() {
 		TestMember a = start("a");
 		InetSocketAddress taken = new InetSocketAddress("127.0.0.1", a.port());
-		ScaleCubeEngine engine = new ScaleCubeEngine(
+		GossipListener listener = GossipListener.bind(
 				new MembershipSettings(taken, true, null, null, List.of(), List::of, (bound) -> List.of(),
 						ClusterProperties.Startup.LAZY, Duration.ofSeconds(30), "rpcnet", null),
-				new NodeCodec(), (known) -> new GossipTransport(new GossipCodec(), null, known));
-		assertThat(engine.port()).isPositive().isNotEqualTo(a.port());
-		engine.close();
+				(known) -> new GossipTransport(new GossipCodec(), null, known));
+		assertThat(listener.bound().getPort()).isPositive().isNotEqualTo(a.port());
+		listener.transport().close();
 	}
 
 	@Test
