@@ -36,7 +36,12 @@ record GossipListener(GossipNetwork transport, KnownMembers knownMembers, InetSo
 		}
 		catch (IOException ex) {
 			transport.close();
-			throw failure(HostAndPort.of(settings.address()), ex);
+			throw new FailureAnalyzedException(
+					"The gossip listener cannot listen on %s: %s".formatted(HostAndPort.of(settings.address()),
+							reason(ex)),
+					"If the port is in use, stop the process that uses it, or set 'rpcnet.cluster.port' to another port, or "
+							+ "to 0 for any free port. Otherwise, check that 'rpcnet.cluster.address' is an address of this machine.",
+					ex);
 		}
 	}
 
@@ -47,28 +52,11 @@ record GossipListener(GossipNetwork transport, KnownMembers knownMembers, InetSo
 			return transport.bind(wanted);
 		}
 		catch (IOException ex) {
-			if (settings.anyPortInstead() && isTaken(ex)) {
+			if (settings.anyPortInstead()) {
 				return transport.bind(new InetSocketAddress(wanted.getAddress(), 0));
 			}
 			throw ex;
 		}
-	}
-
-	private static FailureAnalyzedException failure(HostAndPort wanted, IOException ex) {
-		if (isTaken(ex)) {
-			return new FailureAnalyzedException(
-					"The gossip listener cannot listen on %s, because the port is in use.".formatted(wanted),
-					"Stop the process that uses the port, or set 'rpcnet.cluster.port' "
-							+ "to another port, or to 0 for any free port.",
-					ex);
-		}
-		return new FailureAnalyzedException("The gossip listener cannot listen on %s: %s".formatted(wanted, reason(ex)),
-				"Set 'rpcnet.cluster.address' to an address of this machine, and 'rpcnet.cluster.port' to a port that this process may use.",
-				ex);
-	}
-
-	private static boolean isTaken(IOException ex) {
-		return reason(ex).contains("in use");
 	}
 
 	static String reason(Throwable ex) {
