@@ -2,14 +2,10 @@ package io.rpcnet.internal.cluster;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-import org.jspecify.annotations.Nullable;
-
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeState;
 
@@ -17,7 +13,7 @@ import io.rpcnet.cluster.NodeState;
  * The description of this node if it is an attached worker. It has one id for its
  * lifetime, and changes as that of a member does. Thread-safe.
  */
-public final class AttachedNode implements OwnNode, NodeDescription {
+public final class AttachedNode implements OwnNode, ChangeableDescription {
 
 	private final OwnDescription description;
 
@@ -35,7 +31,7 @@ public final class AttachedNode implements OwnNode, NodeDescription {
 	 * start
 	 */
 	public AttachedNode(Node template, Supplier<List<NodeMetadataContributor>> contributors) {
-		this.description = new OwnDescription(new NodeCodec(), template, contributors);
+		this.description = new OwnDescription(template, contributors);
 		this.self = template;
 		this.encoded = this.description.encode(template);
 	}
@@ -74,21 +70,7 @@ public final class AttachedNode implements OwnNode, NodeDescription {
 	}
 
 	@Override
-	public Node changeWeight(int weight) {
-		return change(OwnDescription.weight(weight));
-	}
-
-	@Override
-	public Node changeTags(Map<String, @Nullable String> tags) {
-		return change(OwnDescription.tags(tags));
-	}
-
-	@Override
-	public Node changeEntries(Map<String, @Nullable String> entries) {
-		return change(OwnDescription.entries(entries));
-	}
-
-	private synchronized Node change(UnaryOperator<Node> change) {
+	public synchronized Node change(UnaryOperator<Node> change) {
 		publish(this.description.change(this.self, change));
 		return this.self;
 	}

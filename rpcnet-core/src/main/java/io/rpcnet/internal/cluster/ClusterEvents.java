@@ -27,7 +27,7 @@ import io.rpcnet.internal.thread.DaemonThreads;
  * Delivers events to listeners on its own thread. On the thread of the engine, a slow
  * listener would block the engine, and an exception would end its events for good.
  */
-final class ClusterEvents {
+public final class ClusterEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
@@ -103,7 +103,8 @@ final class ClusterEvents {
 		});
 	}
 
-	private static void deliver(Consumer<ClusterEvent> listener, ClusterEvent event) {
+	/** Pass an event to a listener of the application, and log its failure. */
+	public static <E> void deliver(Consumer<E> listener, E event) {
 		try {
 			listener.accept(event);
 		}

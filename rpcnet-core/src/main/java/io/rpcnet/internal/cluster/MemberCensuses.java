@@ -12,14 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberCensuses {
 
-	private final NodeCodec codec;
+	private final NodeCodec codec = new NodeCodec();
 
 	// By gossip address
 	private final Map<String, Offer> offers = new ConcurrentHashMap<>();
-
-	MemberCensuses(NodeCodec codec) {
-		this.codec = codec;
-	}
 
 	void changed(MembershipEvent event) {
 		Member member = event.member();

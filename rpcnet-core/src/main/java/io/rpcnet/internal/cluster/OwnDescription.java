@@ -1,6 +1,5 @@
 package io.rpcnet.internal.cluster;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -20,7 +19,7 @@ import io.rpcnet.cluster.NodeState;
  */
 final class OwnDescription {
 
-	private final NodeCodec codec;
+	private final NodeCodec codec = new NodeCodec();
 
 	private final Supplier<List<NodeMetadataContributor>> contributors;
 
@@ -29,8 +28,7 @@ final class OwnDescription {
 
 	private volatile @Nullable Census census;
 
-	OwnDescription(NodeCodec codec, Node template, Supplier<List<NodeMetadataContributor>> contributors) {
-		this.codec = codec;
+	OwnDescription(Node template, Supplier<List<NodeMetadataContributor>> contributors) {
 		this.template = template;
 		this.contributors = contributors;
 	}
@@ -100,36 +98,6 @@ final class OwnDescription {
 					.formatted(length, NodeCodec.MAX_LENGTH, length - NodeCodec.MAX_LENGTH));
 		this.template = change.apply(this.template);
 		return changed;
-	}
-
-	static UnaryOperator<Node> weight(int weight) {
-		Assert.isTrue(NodePropertiesReader.isWeight(weight),
-				() -> "'weight' is %d. %s".formatted(weight, NodePropertiesReader.WEIGHT));
-		return (node) -> node.toBuilder().weight(weight).build();
-	}
-
-	static UnaryOperator<Node> tags(Map<String, @Nullable String> tags) {
-		tags.forEach((name, value) -> Assert.isTrue(NodePropertiesReader.isTag(name, (value != null) ? value : name),
-				() -> "The tag '%s' is '%s'. %s".formatted(name, value, NodePropertiesReader.TAGS)));
-		return (node) -> node.toBuilder().tags(merge(node.tags(), tags)).build();
-	}
-
-	static UnaryOperator<Node> entries(Map<String, @Nullable String> entries) {
-		return (node) -> node.toBuilder().entries(merge(node.entries(), entries)).build();
-	}
-
-	// A null value removes the name
-	private static Map<String, String> merge(Map<String, String> before, Map<String, @Nullable String> changes) {
-		Map<String, String> after = new LinkedHashMap<>(before);
-		changes.forEach((name, value) -> {
-			if (value != null) {
-				after.put(name, value);
-			}
-			else {
-				after.remove(name);
-			}
-		});
-		return after;
 	}
 
 }

@@ -2,7 +2,6 @@ package io.rpcnet.internal.cluster;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,7 +23,6 @@ import reactor.core.publisher.Flux;
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.cluster.NodeState;
@@ -47,8 +45,8 @@ import io.rpcnet.internal.thread.DaemonThreads;
  * @see "A. Das, I. Gupta, A. Motivala, SWIM: Scalable Weakly-consistent Infection-style
  * Process Group Membership Protocol, 2002"
  */
-public final class ScaleCubeMembership implements ClusterMembership, OwnNode, NodeDescription, Joining, AttachedMembers,
-		Suspects, CensusExchange, SmartLifecycle, AutoCloseable {
+public final class ScaleCubeMembership implements ClusterMembership, OwnNode, ChangeableDescription, Joining,
+		AttachedMembers, Suspects, CensusExchange, SmartLifecycle, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
@@ -70,7 +68,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 
 	private final ReusedAddresses reused;
 
-	private final MemberCensuses censuses = new MemberCensuses(this.codec);
+	private final MemberCensuses censuses = new MemberCensuses();
 
 	private final CompletableFuture<Void> decided = new CompletableFuture<>();
 
@@ -104,7 +102,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 			Consumer<ClusterEvent> publisher, Function<KnownMembers, GossipNetwork> network) {
 		this.settings = settings;
 		this.network = network;
-		this.description = new OwnDescription(this.codec, template, contributors);
+		this.description = new OwnDescription(template, contributors);
 		this.portListener = portListener;
 		this.view = new ClusterView(template);
 		this.events = new ClusterEvents(publisher);
@@ -290,21 +288,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, No
 	}
 
 	@Override
-	public Node changeWeight(int weight) {
-		return describe(OwnDescription.weight(weight));
-	}
-
-	@Override
-	public Node changeTags(Map<String, @Nullable String> tags) {
-		return describe(OwnDescription.tags(tags));
-	}
-
-	@Override
-	public Node changeEntries(Map<String, @Nullable String> entries) {
-		return describe(OwnDescription.entries(entries));
-	}
-
-	private synchronized Node describe(UnaryOperator<Node> change) {
+	public synchronized Node change(UnaryOperator<Node> change) {
 		Node changed = this.description.change(self(), change);
 		ScaleCubeEngine engine = this.engine;
 		if (engine == null) {

@@ -3,9 +3,11 @@ package io.rpcnet.internal.cluster;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +48,7 @@ final class SeedStates {
 	 * Set the addresses that a seed resolves to, without those of this node.
 	 */
 	void found(HostAndPort seed, List<String> addresses) {
-		synchronized (this.states) {
+		synchronized (this) {
 			Map<String, AddressState> before = this.states.getOrDefault(seed, Map.of());
 			Map<String, AddressState> now = new LinkedHashMap<>();
 			addresses.forEach((address) -> now.put(address, before.getOrDefault(address, new AddressState())));
@@ -66,10 +68,8 @@ final class SeedStates {
 	/**
 	 * Record that a SYNC was sent to an address.
 	 */
-	void syncSent(String address) {
-		synchronized (this.states) {
-			at(address).forEach((state) -> state.syncsSent++);
-		}
+	synchronized void syncSent(String address) {
+		at(address).forEach((state) -> state.syncsSent++);
 	}
 
 	/**
@@ -77,7 +77,7 @@ final class SeedStates {
 	 * @param obstacle the reason, as a sentence without its subject, which is the address
 	 */
 	void failed(String address, String obstacle) {
-		synchronized (this.states) {
+		synchronized (this) {
 			at(address).forEach((state) -> {
 				state.obstacle = obstacle;
 				state.syncsSent = 0;
@@ -89,46 +89,36 @@ final class SeedStates {
 	/**
 	 * Return whether a seed resolves to an address.
 	 */
-	boolean contains(String address) {
-		synchronized (this.states) {
-			return !at(address).isEmpty();
-		}
+	synchronized boolean contains(String address) {
+		return !at(address).isEmpty();
 	}
 
 	private List<AddressState> at(String address) {
-		return this.states.values()
-			.stream()
-			.filter((addresses) -> addresses.containsKey(address))
-			.map((addresses) -> addresses.get(address))
-			.toList();
+		return this.states.values().stream().map((known) -> known.get(address)).filter(Objects::nonNull).toList();
 	}
 
 	private void stopWaitingIfAllFailed() {
-		boolean allFailed;
-		synchronized (this.states) {
-			allFailed = this.states.values()
-				.stream()
-				.flatMap((addresses) -> addresses.values().stream())
-				.allMatch((state) -> state.obstacle != null);
-		}
-		if (allFailed) {
+		if (haveAllFailed()) {
 			stopWaiting();
 		}
+	}
+
+	private synchronized boolean haveAllFailed() {
+		return addresses().allMatch((address) -> address.getValue().obstacle != null);
+	}
+
+	private Stream<Map.Entry<String, AddressState>> addresses() {
+		return this.states.values().stream().flatMap((addresses) -> addresses.entrySet().stream());
 	}
 
 	/**
 	 * Describe the state of the first few addresses, with one sentence for each.
 	 * @param silence the sentence for an address that accepts SYNC but sends no SYNC_ACK
 	 */
-	String describe(String silence) {
-		synchronized (this.states) {
-			return this.states.values()
-				.stream()
-				.flatMap((addresses) -> addresses.entrySet().stream())
-				.limit(MOST_SHOWN)
-				.map((entry) -> entry.getKey() + " " + entry.getValue().describe(silence))
-				.collect(Collectors.joining(" "));
-		}
+	synchronized String describe(String silence) {
+		return addresses().limit(MOST_SHOWN)
+			.map((entry) -> entry.getKey() + " " + entry.getValue().describe(silence))
+			.collect(Collectors.joining(" "));
 	}
 
 	private static final class AddressState {

@@ -24,11 +24,10 @@ import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.PartitionBegan;
 import io.rpcnet.cluster.PartitionEnded;
-import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.Census;
 import io.rpcnet.internal.cluster.CensusExchange;
-import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.cluster.ClusterEvents;
 import io.rpcnet.internal.readiness.ExpectedNodes.Loss;
 
 /**
@@ -156,12 +155,7 @@ public final class Majority implements AutoCloseable {
 		Object event = this.closed ? null : update();
 		if (event != null) {
 			this.listeners.forEach(Runnable::run);
-			try {
-				this.publisher.accept(event);
-			}
-			catch (RuntimeException ex) {
-				logger.warn("A listener failed to handle {}", Printable.text(event), UserCodeErrors.logged(ex));
-			}
+			ClusterEvents.deliver(this.publisher, event);
 		}
 	}
 
