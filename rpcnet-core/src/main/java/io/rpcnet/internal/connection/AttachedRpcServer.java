@@ -1,28 +1,24 @@
 package io.rpcnet.internal.connection;
 
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.rsocket.transport.ServerTransport;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.tls.TlsContext;
-import io.rpcnet.transport.RpcServer;
 
 /**
  * Serves calls over connections that this node opens to directors. It has no listener, so
  * it can be behind firewalls and address translation that let nothing in.
  */
-public final class AttachedRpcServer implements RpcServer, SmartLifecycle {
-
-	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 
 	private final Settings settings;
 
@@ -31,10 +27,6 @@ public final class AttachedRpcServer implements RpcServer, SmartLifecycle {
 	private final DrainNotices notices;
 
 	private final Description description;
-
-	private volatile @Nullable DirectorLinks links;
-
-	private @Nullable JvmKeeper keeper;
 
 	/**
 	 * Create the server. It connects when it is started.
@@ -49,54 +41,22 @@ public final class AttachedRpcServer implements RpcServer, SmartLifecycle {
 	}
 
 	@Override
-	public synchronized void start() {
-		if (this.links == null) {
-			this.description.starter().accept(this::describe);
-			this.links = new ConnectionSetup(this.acceptor, this.settings.limits(), this.notices, null)
-				.bind(new Transport())
-				.block();
-			this.keeper = new JvmKeeper();
-			describe();
-		}
-	}
-
-	private void describe() {
-		DirectorLinks open = this.links;
-		if (open != null) {
-			open.describe();
-		}
+	DirectorLinks open() {
+		this.description.starter().accept(() -> Optional.ofNullable(endpoint()).ifPresent(DirectorLinks::describe));
+		return new ConnectionSetup(this.acceptor, this.settings.limits(), this.notices, null).bind(new Transport())
+			.blockOptional()
+			.orElseThrow();
 	}
 
 	@Override
-	public void stop() {
-		stop(() -> {
-		});
+	void opened(DirectorLinks links) {
+		links.describe();
 	}
 
 	@Override
-	public synchronized void stop(Runnable callback) {
-		DirectorLinks open = this.links;
-		JvmKeeper kept = this.keeper;
-		if (open == null || kept == null) {
-			callback.run();
-			return;
-		}
-		this.links = null;
-		open.dispose();
-		open.onClose().timeout(CLOSE_TIMEOUT).onErrorComplete().doFinally((signal) -> {
-			callback.run();
-			kept.release();
-		}).subscribe();
-	}
-
-	@Override
-	public synchronized boolean isRunning() {
-		return this.links != null;
-	}
-
-	@Override
-	public int getPhase() {
-		return PHASE;
+	Mono<Void> close(DirectorLinks links) {
+		links.dispose();
+		return links.onClose();
 	}
 
 	@Override
@@ -110,16 +70,6 @@ public final class AttachedRpcServer implements RpcServer, SmartLifecycle {
 	@Override
 	public String advertisedAddress() {
 		return this.settings.directors().get(0).toString();
-	}
-
-	@Override
-	public synchronized int connections() {
-		return (this.links != null) ? this.links.size() : 0;
-	}
-
-	@Override
-	public synchronized boolean isReceiving() {
-		return this.links != null && this.links.isReceiving();
 	}
 
 	/**

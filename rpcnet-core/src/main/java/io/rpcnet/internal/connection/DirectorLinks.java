@@ -35,7 +35,7 @@ import io.rpcnet.internal.net.ConnectFailures;
  * <p>
  * One attempt runs at a time. Attempts are planned on the event loop of the timer.
  */
-final class DirectorLinks implements Closeable, DirectorLink.Listener {
+final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, DirectorLink.Listener {
 
 	private static final Logger logger = LoggerFactory.getLogger(AttachedRpcServer.class);
 
@@ -109,11 +109,13 @@ final class DirectorLinks implements Closeable, DirectorLink.Listener {
 		execute(this::connect);
 	}
 
-	int size() {
+	@Override
+	public int size() {
 		return this.current.size();
 	}
 
-	boolean isReceiving() {
+	@Override
+	public boolean isReceiving() {
 		return this.open.stream().anyMatch((link) -> link.connection().isReceiving());
 	}
 

@@ -17,7 +17,8 @@ import io.rpcnet.internal.frame.FrameConnection;
  * @param address the address to which it is bound
  * @param connections the open connections
  */
-record NettyListener(Channel channel, InetSocketAddress address, ChannelGroup connections) implements Closeable {
+record NettyListener(Channel channel, InetSocketAddress address,
+		ChannelGroup connections) implements Closeable, AbstractRpcServer.Endpoint {
 
 	/**
 	 * Stop accepting connections. Open connections stay open.
@@ -27,7 +28,13 @@ record NettyListener(Channel channel, InetSocketAddress address, ChannelGroup co
 		this.channel.close();
 	}
 
-	boolean isReceiving() {
+	@Override
+	public int size() {
+		return this.connections.size();
+	}
+
+	@Override
+	public boolean isReceiving() {
 		return this.connections.stream()
 			.map((channel) -> channel.pipeline().get(FrameConnection.class))
 			.anyMatch((connection) -> connection != null && connection.isReceiving());

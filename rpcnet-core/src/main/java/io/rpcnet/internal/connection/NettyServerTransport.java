@@ -12,7 +12,6 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.rsocket.transport.ServerTransport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -36,29 +35,22 @@ final class NettyServerTransport implements ServerTransport<NettyListener> {
 
 	private final InetSocketAddress address;
 
-	private final @Nullable TlsContext tls;
-
-	private final ListenerLimits limits;
-
-	private final @Nullable Attachments attachments;
+	private final ListenerSettings settings;
 
 	private final WarningThrottle refusals = new WarningThrottle(logger);
 
 	private final ConnectionAdmission admission;
 
-	NettyServerTransport(EventLoops loops, InetSocketAddress address, @Nullable TlsContext tls, ListenerLimits limits,
-			@Nullable Attachments attachments) {
+	NettyServerTransport(EventLoops loops, InetSocketAddress address, ListenerSettings settings) {
 		this.loops = loops;
 		this.address = address;
-		this.tls = tls;
-		this.limits = limits;
-		this.attachments = attachments;
-		this.admission = new ConnectionAdmission(limits.maxConnections(), logger, this.refusals);
+		this.settings = settings;
+		this.admission = new ConnectionAdmission(settings.limits().maxConnections(), logger, this.refusals);
 	}
 
 	@Override
 	public int maxFrameLength() {
-		return this.limits.frames().maxFrame();
+		return this.settings.limits().frames().maxFrame();
 	}
 
 	@Override
@@ -101,20 +93,22 @@ final class NettyServerTransport implements ServerTransport<NettyListener> {
 	}
 
 	private void addHandlers(Channel channel, ConnectionAcceptor acceptor) {
-		FrameConnection connection = new FrameConnection(channel, this.limits.frames(), this.refusals);
-		if (this.tls != null) {
-			SslHandler handler = this.tls.newServerHandler(channel);
-			handler.setHandshakeTimeoutMillis(Math.max(1, this.limits.handshakeTimeout().toMillis()));
+		TlsContext tls = this.settings.tls();
+		ListenerLimits limits = this.settings.limits();
+		FrameConnection connection = new FrameConnection(channel, limits.frames(), this.refusals);
+		if (tls != null) {
+			SslHandler handler = tls.newServerHandler(channel);
+			handler.setHandshakeTimeoutMillis(Math.max(1, limits.handshakeTimeout().toMillis()));
 			channel.pipeline().addLast(handler);
 			this.admission.awaitHandshake(channel, handler);
 		}
-		if (this.attachments != null) {
+		if (this.settings.attachments() != null) {
 			channel.pipeline()
-				.addLast(new AttachmentOpening(this.attachments, this.tls != null, this.limits.setupTimeout()));
+				.addLast(new AttachmentOpening(this.settings.attachments(), tls != null, limits.setupTimeout()));
 		}
 		channel.pipeline()
-			.addLast(new ConnectionOpening(acceptor, connection, this.tls != null, this.limits.idleTimeout(),
-					this.refusals), new ConnectionEnd(connection, true), connection);
+			.addLast(new ConnectionOpening(acceptor, connection, tls != null, limits.idleTimeout(), this.refusals),
+					new ConnectionEnd(connection, true), connection);
 	}
 
 }

@@ -8,26 +8,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.context.SmartLifecycle;
+import org.springframework.util.Assert;
 import reactor.core.Exceptions;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.EventLoops;
-import io.rpcnet.transport.RpcServer;
 
 /**
  * Binds the RPC listener when the application context starts, and closes it when the
- * context stops. Keeps the JVM alive in between, as a web server does.
+ * context stops.
  */
-public final class RSocketRpcServer implements RpcServer, SmartLifecycle {
+public final class RSocketRpcServer extends AbstractRpcServer<NettyListener> {
 
 	private static final Logger logger = LoggerFactory.getLogger(RSocketRpcServer.class);
 
 	private static final Duration BIND_TIMEOUT = Duration.ofSeconds(10);
-
-	/** Limits the wait for event loops that have ended or are blocked. */
-	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Duration PEER_CLOSE_TIMEOUT = Duration.ofMillis(500);
 
@@ -35,33 +32,17 @@ public final class RSocketRpcServer implements RpcServer, SmartLifecycle {
 
 	private final ListenerSettings settings;
 
-	private final ConnectionAcceptor acceptor;
-
-	private final DrainNotices notices;
-
-	private final @Nullable DirectorNotices directors;
-
-	private @Nullable NettyListener listener;
-
-	private @Nullable JvmKeeper keeper;
+	private final ConnectionSetup setup;
 
 	public RSocketRpcServer(EventLoops loops, ListenerSettings settings, ConnectionAcceptor acceptor,
 			DrainNotices notices, @Nullable DirectorNotices directors) {
 		this.loops = loops;
 		this.settings = settings;
-		this.acceptor = acceptor;
-		this.notices = notices;
-		this.directors = directors;
+		this.setup = new ConnectionSetup(acceptor, settings.limits(), notices, directors);
 	}
 
 	@Override
-	public synchronized void start() {
-		if (this.listener != null) {
-			return;
-		}
-		NettyListener bound = bind();
-		this.listener = bound;
-		this.keeper = new JvmKeeper();
+	void opened(NettyListener bound) {
 		this.settings.onBound().accept(bound.address().getPort());
 		if (this.settings.tls() == null && !this.loops.areInMemory()) {
 			logger.warn("RPC listener uses plaintext: anyone on the network can read and forge calls. Remove "
@@ -77,7 +58,8 @@ public final class RSocketRpcServer implements RpcServer, SmartLifecycle {
 		logger.info("RPC listener started on {}", advertisedAddress());
 	}
 
-	private NettyListener bind() {
+	@Override
+	NettyListener open() {
 		try {
 			return bind(this.settings.address());
 		}
@@ -93,10 +75,7 @@ public final class RSocketRpcServer implements RpcServer, SmartLifecycle {
 	}
 
 	private NettyListener bind(InetSocketAddress address) {
-		ListenerLimits limits = this.settings.limits();
-		return new ConnectionSetup(this.acceptor, limits, this.notices, this.directors)
-			.bind(new NettyServerTransport(this.loops, address, this.settings.tls(), limits,
-					this.settings.attachments()))
+		return this.setup.bind(new NettyServerTransport(this.loops, address, this.settings))
 			.blockOptional(BIND_TIMEOUT)
 			.orElseThrow();
 	}
@@ -114,42 +93,10 @@ public final class RSocketRpcServer implements RpcServer, SmartLifecycle {
 	}
 
 	@Override
-	public synchronized void stop() {
-		stop(() -> {
-		});
-	}
-
-	@Override
-	public synchronized void stop(Runnable callback) {
-		NettyListener bound = this.listener;
-		if (bound == null) {
-			callback.run();
-			return;
-		}
-		this.listener = null;
-		JvmKeeper kept = this.keeper;
+	Mono<Void> close(NettyListener bound) {
 		bound.dispose();
 		// Clients that were told of a drain close their connections after their last call
-		bound.closeConnections(this.notices.isDraining() ? PEER_CLOSE_TIMEOUT : Duration.ZERO)
-			.timeout(CLOSE_TIMEOUT)
-			.onErrorComplete()
-			.doFinally((signal) -> {
-				callback.run();
-				if (kept != null) {
-					kept.release();
-				}
-			})
-			.subscribe();
-	}
-
-	@Override
-	public synchronized boolean isRunning() {
-		return this.listener != null;
-	}
-
-	@Override
-	public int getPhase() {
-		return PHASE;
+		return bound.closeConnections(this.setup.notices().isDraining() ? PEER_CLOSE_TIMEOUT : Duration.ZERO);
 	}
 
 	@Override
@@ -163,24 +110,13 @@ public final class RSocketRpcServer implements RpcServer, SmartLifecycle {
 				this.settings.advertisedPort());
 	}
 
-	@Override
-	public synchronized int connections() {
-		return (this.listener != null) ? this.listener.connections().size() : 0;
-	}
-
-	@Override
-	public synchronized boolean isReceiving() {
-		return this.listener != null && this.listener.isReceiving();
-	}
-
 	private synchronized NettyListener running() {
-		if (this.listener == null) {
+		NettyListener listener = endpoint();
+		if (listener == null) {
 			throw new IllegalStateException("The RPC listener is not running");
 		}
-		if (this.listener.isDisposed()) {
-			throw new IllegalStateException("The socket of the RPC listener is closed");
-		}
-		return this.listener;
+		Assert.state(!listener.isDisposed(), "The socket of the RPC listener is closed");
+		return listener;
 	}
 
 }

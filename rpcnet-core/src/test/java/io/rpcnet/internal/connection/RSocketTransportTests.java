@@ -55,8 +55,9 @@ class RSocketTransportTests {
 		return new TransportTest.TransportPair<>(() -> new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
 				(address, server, allocator) -> new NettyClientTransport(loops, "127.0.0.1", server.address().getPort(),
 						ofClient, null, FrameLimits.ofClient(0xFFFFFF, 0xFFFFFF, 100_000)),
-				(address, allocator) -> new NettyServerTransport(loops, address, ofServer,
-						new ListenerLimits(limits, 10, SOON, SOON, SOON, null), null));
+				(address, allocator) -> new NettyServerTransport(loops, address, new ListenerSettings(address, false,
+						null, null, ofServer, new ListenerLimits(limits, 10, SOON, SOON, SOON, null), (port) -> {
+						}, null)));
 	}
 
 	private TransportTest.TransportPair<InetSocketAddress, NettyListener> tls() {
