@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.Attachment.Confirmation;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.NoticeReader;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -55,7 +55,7 @@ final class DirectorIdentities {
 	 * directors for an earlier version
 	 */
 	Flux<Confirmation> of(RSocket connection) {
-		Flux<Confirmation> announced = RpcConnectionFactory.directors(connection);
+		Flux<Confirmation> announced = NoticeReader.of(connection).directors();
 		// A director that has just started may be too slow for the first request
 		Mono<Confirmation> estimated = Mono.delay(PATIENCE)
 			.flatMap((waited) -> ask(connection))

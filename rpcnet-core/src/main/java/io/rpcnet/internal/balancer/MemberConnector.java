@@ -25,7 +25,7 @@ public record MemberConnector(RpcConnectionFactory factory, @Nullable CachedToke
 	 * @param trusted tells by the names in its certificate whether it may get the token
 	 */
 	public Mono<RSocket> connect(String address, @Nullable String verifiedHost, Predicate<List<String>> trusted) {
-		return (this.token == null) ? this.factory.connect(address, verifiedHost, null)
+		return (this.token == null) ? this.factory.connect(address, verifiedHost, null, trusted)
 				: this.token.current()
 					.flatMap((version) -> this.factory.connect(address, verifiedHost, version.token(), trusted)
 						.doOnNext((opened) -> replaceWith(version, opened)));

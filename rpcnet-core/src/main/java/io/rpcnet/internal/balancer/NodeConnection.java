@@ -23,6 +23,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.connection.Attachment.Confirmation;
+import io.rpcnet.internal.connection.NoticeReader;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.Backoff;
@@ -212,7 +213,7 @@ public final class NodeConnection {
 		this.serverNames = RpcConnectionFactory.serverNames(opened);
 		this.listener.authenticated();
 		this.openedAt = System.nanoTime();
-		this.announced = RpcConnectionFactory.announced(opened);
+		this.announced = NoticeReader.of(opened).announced();
 		this.socket = opened;
 		this.obstacle = null;
 		opened.onClose().onErrorComplete().doFinally((signal) -> lost(opened)).subscribe();
@@ -221,12 +222,12 @@ public final class NodeConnection {
 			return;
 		}
 		logger.debug("Connected to {}", name());
-		RpcConnectionFactory.draining(opened).subscribe(null, null, this::drains);
+		NoticeReader.of(opened).draining().subscribe(null, null, this::drains);
 		if (!this.retired) {
 			this.backoff.opened();
 			this.listener.opened();
 			completeFirstAnswer();
-			RpcConnectionFactory.expiring(opened).subscribe(null, null, () -> expires(opened));
+			NoticeReader.of(opened).expiring().subscribe(null, null, () -> expires(opened));
 			identify(opened).subscribe((director) -> identified(opened, director));
 			if (this.directors != null && !this.timer.isShuttingDown()) {
 				this.timer.schedule(this.listener::changed, SETTLING.toNanos(), TimeUnit.NANOSECONDS);
@@ -253,7 +254,7 @@ public final class NodeConnection {
 	Mono<Void> move(Predicate<Confirmation> wanted) {
 		return open()
 			.flatMap((opened) -> identify(opened).next()
-				.takeUntilOther(RpcConnectionFactory.draining(opened))
+				.takeUntilOther(NoticeReader.of(opened).draining())
 				.timeout(LONGEST_ATTEMPT, Mono.empty())
 				.filter(wanted)
 				.doOnNext((director) -> handOver(opened))

@@ -82,7 +82,7 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, Dire
 
 	private int repeats;
 
-	private Duration look = FIRST_LOOK;
+	private long lookMillis = FIRST_LOOK.toMillis();
 
 	private boolean connecting;
 
@@ -219,7 +219,7 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, Dire
 			if (isIncomplete()) {
 				this.backoff = new Backoff();
 				this.repeats = 0;
-				this.look = FIRST_LOOK;
+				this.lookMillis = FIRST_LOOK.toMillis();
 				connectIn(ThreadLocalRandom.current().nextLong(SPREAD.toMillis()));
 			}
 		});
@@ -236,13 +236,8 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, Dire
 					"'rpcnet.node.attach-to' must list every director, or a load balancer in front of all directors");
 		}
 		// One attempt follows each pause, until something changes
-		Duration pause = min(this.look, incomplete ? LONGEST_SEARCH : LONGEST_LOOK);
-		connectIn(pause.toMillis());
-		this.look = min(this.look.multipliedBy(2), LONGEST_LOOK);
-	}
-
-	private static Duration min(Duration one, Duration other) {
-		return (one.compareTo(other) < 0) ? one : other;
+		connectIn(Math.min(this.lookMillis, (incomplete ? LONGEST_SEARCH : LONGEST_LOOK).toMillis()));
+		this.lookMillis = Math.min(2 * this.lookMillis, LONGEST_LOOK.toMillis());
 	}
 
 	private boolean isIncomplete() {
@@ -273,7 +268,7 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, Dire
 		execute(() -> {
 			if (lost) {
 				this.repeats = 0;
-				this.look = FIRST_LOOK;
+				this.lookMillis = FIRST_LOOK.toMillis();
 				connectSoon();
 			}
 			else if (!link.isConfirmed()) {

@@ -13,7 +13,7 @@ import reactor.core.publisher.Sinks;
  * @see DrainNotices
  * @see DirectorNotices
  */
-final class NoticeReader implements RSocket {
+public final class NoticeReader implements RSocket {
 
 	private final Sinks.Empty<Void> draining = Sinks.empty();
 
@@ -22,6 +22,14 @@ final class NoticeReader implements RSocket {
 	private final Sinks.Many<Attachment.Confirmation> directors = Sinks.many().replay().latest();
 
 	private volatile Attachment.@Nullable Confirmation announced;
+
+	/**
+	 * Return the notices of a connection. Only those of {@link RpcConnectionFactory} get
+	 * any.
+	 */
+	public static NoticeReader of(RSocket connection) {
+		return (connection instanceof RequesterRSocket requester) ? requester.notices() : new NoticeReader();
+	}
 
 	/** Report a drain, as if the server had sent the notice. */
 	void drain() {
@@ -56,19 +64,36 @@ final class NoticeReader implements RSocket {
 		return true;
 	}
 
-	Mono<Void> draining() {
+	/**
+	 * Return when the server drains.
+	 * @return completes on the connection's event loop when the server sends a drain
+	 * notice, or at once if it has sent one
+	 */
+	public Mono<Void> draining() {
 		return this.draining.asMono();
 	}
 
-	Mono<Void> expiring() {
+	/**
+	 * Return when the connection is to be replaced by another one to the same server.
+	 * Running calls may finish over the old one.
+	 * @return completes on the connection's event loop when a replacement is requested,
+	 * or at once if it has been
+	 */
+	public Mono<Void> expiring() {
 		return this.expiring.asMono();
 	}
 
-	Flux<Attachment.Confirmation> directors() {
+	/**
+	 * Return what the director at the other end announces.
+	 * @return the last announcement and all later ones. Emits nothing if the server is
+	 * not a director, or a director of an earlier version. Never completes
+	 */
+	public Flux<Attachment.Confirmation> directors() {
 		return this.directors.asFlux();
 	}
 
-	Attachment.@Nullable Confirmation announced() {
+	/** Return the last announcement, or null if there is none so far. */
+	public Attachment.@Nullable Confirmation announced() {
 		return this.announced;
 	}
 

@@ -13,7 +13,6 @@ import io.rsocket.core.RSocketConnector;
 import io.rsocket.frame.FrameLengthCodec;
 import io.rsocket.frame.KeepAliveFrameCodec;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.DroppedOneWayCalls;
@@ -79,25 +78,16 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * @throws IllegalArgumentException if the address is malformed
 	 */
 	public Mono<RSocket> connect(String address) {
-		return connect(address, null, null);
+		return connect(address, null, null, (names) -> true);
 	}
 
 	/**
-	 * Open a connection to one of the servers that share a name.
+	 * Open a connection whose server gets the token only if its certificate is trusted.
 	 * @param address {@code host:port}, an IPv6 host in brackets
 	 * @param verifiedHost the name that the server's certificate must be for, or null for
 	 * any
 	 * @param token the token for calls over this connection that have none of their own,
 	 * or null
-	 * @return as {@link #connect(String)}
-	 * @throws IllegalArgumentException if the address is malformed
-	 */
-	public Mono<RSocket> connect(String address, @Nullable String verifiedHost, @Nullable BearerToken token) {
-		return connect(address, verifiedHost, token, (names) -> true);
-	}
-
-	/**
-	 * Open a connection whose server gets the token only if its certificate is trusted.
 	 * @param trusted receives the {@link #serverNames names} in the certificate
 	 * @return as {@link #connect(String)}
 	 * @see #lacksToken
@@ -214,46 +204,6 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	}
 
 	/**
-	 * Return when the server of a connection drains.
-	 * @param connection the connection, opened by any factory
-	 * @return completes on the connection's event loop when the server sends a drain
-	 * notice, or at once if it has sent one
-	 */
-	public static Mono<Void> draining(RSocket connection) {
-		return (connection instanceof RequesterRSocket requester) ? requester.notices().draining() : Mono.never();
-	}
-
-	/**
-	 * Return when a connection is to be replaced by another one to the same server.
-	 * Running calls may finish over the old one.
-	 * @param connection the connection, opened by any factory
-	 * @return completes on the connection's event loop when a replacement is asked for,
-	 * or at once if it has been
-	 */
-	public static Mono<Void> expiring(RSocket connection) {
-		return (connection instanceof RequesterRSocket requester) ? requester.notices().expiring() : Mono.never();
-	}
-
-	/**
-	 * Return what the director at the other end of a connection announces.
-	 * @param connection the connection, opened by any factory
-	 * @return the last announcement and all later ones. Emits nothing if the server is
-	 * not a director, or a director of an earlier version. Never completes
-	 */
-	public static Flux<Attachment.Confirmation> directors(RSocket connection) {
-		return (connection instanceof RequesterRSocket requester) ? requester.notices().directors() : Flux.never();
-	}
-
-	/**
-	 * Return the last of the {@link #directors announcements}.
-	 * @param connection the connection, opened by any factory
-	 * @return the announcement, or null if there is none so far
-	 */
-	public static Attachment.@Nullable Confirmation announced(RSocket connection) {
-		return (connection instanceof RequesterRSocket requester) ? requester.notices().announced() : null;
-	}
-
-	/**
 	 * Return the alternative names in the certificate of a connection's server.
 	 * @param connection the connection, opened by any factory
 	 * @return the names with their kinds, such as {@code DNS:localhost}; empty without
@@ -273,7 +223,8 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	}
 
 	/**
-	 * Ask for the replacement of a connection, by completing {@link #expiring}.
+	 * Ask for the replacement of a connection, by completing
+	 * {@link NoticeReader#expiring()}.
 	 * @param connection the connection, opened by any factory
 	 */
 	public static void expire(RSocket connection) {

@@ -4,12 +4,15 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.util.Objects;
 import java.util.function.IntSupplier;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.rpcnet.internal.call.UserCodeErrors;
 
 /**
  * Takes stream ids from rsocket-java's requester, so that
@@ -68,18 +71,11 @@ record StreamIds(RSocket requester) implements IntSupplier {
 
 	@Override
 	public int getAsInt() {
-		MethodHandle next = NEXT;
-		if (next == null) {
-			throw new IllegalStateException("The stream ids of rsocket-java are not accessible");
-		}
 		try {
-			return (int) next.invokeExact(this.requester);
-		}
-		catch (RuntimeException | Error ex) {
-			throw ex;
+			return (int) Objects.requireNonNull(NEXT).invokeExact(this.requester);
 		}
 		catch (Throwable ex) {
-			throw new IllegalStateException(ex);
+			throw UserCodeErrors.propagate(ex);
 		}
 	}
 

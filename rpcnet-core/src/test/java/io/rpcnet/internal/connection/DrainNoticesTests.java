@@ -59,7 +59,7 @@ class DrainNoticesTests {
 			.connect("127.0.0.1:" + server.address().getPort())
 			.block(SOON);
 		AtomicBoolean draining = new AtomicBoolean();
-		RpcConnectionFactory.draining(client).subscribe(null, null, () -> draining.set(true));
+		NoticeReader.of(client).draining().subscribe(null, null, () -> draining.set(true));
 		RSocket pusher = connected.asMono().block(SOON);
 		push(pusher, new byte[0]);
 		push(pusher, new byte[] { 1 });

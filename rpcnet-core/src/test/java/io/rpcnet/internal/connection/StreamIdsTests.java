@@ -51,7 +51,7 @@ class StreamIdsTests {
 		ReflectionTestUtils.setField(ids, "streamId", Integer.MAX_VALUE / 8L * 7);
 		assertThat(client.requestResponse(DefaultPayload.create("echo")).map(Payload::getDataUtf8).block(SOON))
 			.isEqualTo("echo");
-		assertThat(RpcConnectionFactory.expiring(client).blockOptional(SOON)).isEmpty();
+		assertThat(NoticeReader.of(client).expiring().blockOptional(SOON)).isEmpty();
 		client.dispose();
 		server.dispose();
 		loops.close();

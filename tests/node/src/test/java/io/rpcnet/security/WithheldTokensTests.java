@@ -187,7 +187,8 @@ class WithheldTokensTests {
 				RouteMetadata.Destination.THIS_REGION);
 		Payload request = DefaultPayload.create(argument.getBytes(StandardCharsets.UTF_8),
 				ByteBufUtil.getBytes(metadata));
-		Mono<RSocket> connection = withholding.getBean(RpcConnectionFactory.class).connect(rpc(to), null, token);
+		Mono<RSocket> connection = withholding.getBean(RpcConnectionFactory.class)
+			.connect(rpc(to), null, token, (names) -> true);
 		return Mono
 			.usingWhen(connection, (open) -> open.requestResponse(request).map(WithheldTokensTests::read),
 					(open) -> Mono.fromRunnable(open::dispose))
