@@ -34,15 +34,17 @@ record DeduplicatingGossip(GossipProtocol gossip, GossipThrottle throttle, Gossi
 
 	@Override
 	public Flux<Message> listen() {
-		return this.gossip.listen().doOnNext((message) -> {
-			this.throttle.remember(message);
+		return this.gossip.listen().filter((message) -> {
+			MembershipRecords records = MembershipRecords.of(message);
+			this.throttle.remember(records);
 			this.timer.wake();
-		}).filter((message) -> MembershipRecords.of(message).members().stream().noneMatch(this.left));
+			return records.members().stream().noneMatch(this.left);
+		});
 	}
 
 	@Override
 	public Mono<String> spread(Message message) {
-		if (!this.throttle.remember(message)) {
+		if (!this.throttle.remember(MembershipRecords.of(message))) {
 			return Mono.empty();
 		}
 		this.timer.wake();

@@ -46,14 +46,14 @@ final class GossipThrottle {
 	 * Remember that the records of a message are being gossiped.
 	 * @return whether any of them was unknown
 	 */
-	boolean remember(Message message) {
+	boolean remember(MembershipRecords gossiped) {
 		long oldest = this.rounds.current() - REMEMBERED_ROUNDS - this.knownMembers.count() / MEMBERS_PER_ROUND;
 		Iterator<Sends> sends = this.records.values().iterator();
 		while (sends.hasNext() && sends.next().firstRound < oldest) {
 			sends.remove();
 		}
 		int before = this.records.size();
-		MembershipRecords.of(message).records().forEach(this::sendsOf);
+		gossiped.records().forEach(this::sendsOf);
 		return this.records.size() > before;
 	}
 

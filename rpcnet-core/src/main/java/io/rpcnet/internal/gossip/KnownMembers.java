@@ -128,7 +128,9 @@ public final class KnownMembers {
 
 	/**
 	 * Return whether a node has left before it could join. The engine's member list must
-	 * not get such a record, because it would keep it for good.
+	 * not get such a record, because it would keep it for good. A record can reach that
+	 * list in a SYNC, through {@link DeduplicatingGossip}, or when the request of
+	 * {@link CachingMetadataStore} completes, so all three apply this rule.
 	 */
 	synchronized boolean hasLeft(Member member) {
 		KnownNode stranger = this.strangers.get(member.id());
@@ -136,7 +138,25 @@ public final class KnownMembers {
 	}
 
 	/**
-	 * Accept a record and remember what it says, or reject it.
+	 * Accept a received record, or reject it.
+	 * @param gossiper the id of the member that started the gossip, or null for a record
+	 * in a member list
+	 * @return as {@link #admit(Member, MemberStatus, int)}
+	 */
+	synchronized @Nullable String admit(@Nullable String gossiper, Member member, MemberStatus status,
+			int incarnation) {
+		// The engine keeps the gossip numbers of each sender for good, even if the sender
+		// never joins. A record that is dropped here must not count as received
+		if (gossiper != null && !gossiper.equals(member.id()) && !has(gossiper)) {
+			return UNREPORTED;
+		}
+		String objection = admit(member, status, incarnation);
+		// A gossip about such a node is still to be passed on
+		return (objection == null && gossiper == null && hasLeft(member)) ? UNREPORTED : objection;
+	}
+
+	/**
+	 * Accept a record and remember its content, or reject it.
 	 * @return the reason for the rejection, which may be {@link #UNREPORTED}, or null if
 	 * the record is accepted
 	 */

@@ -27,7 +27,8 @@ import reactor.core.publisher.Sinks;
 final class PartitionCheck implements FailureDetector {
 
 	/** The constructor of the engine's event, which is not public. */
-	static final Constructor<FailureDetectorEvent> EVENT = eventConstructor();
+	static final Constructor<FailureDetectorEvent> EVENT = WireKind.constructor(FailureDetectorEvent.class,
+			Member.class, MemberStatus.class);
 
 	/** How many members must be suspected without a successful probe in between. */
 	private static final int SUSPECTS = 3;
@@ -65,16 +66,6 @@ final class PartitionCheck implements FailureDetector {
 		this.liveness = liveness;
 		this.members = members;
 		this.probe = probe;
-	}
-
-	private static Constructor<FailureDetectorEvent> eventConstructor() {
-		try {
-			return FailureDetectorEvent.class.getDeclaredConstructor(Member.class, MemberStatus.class);
-		}
-		catch (NoSuchMethodException ex) {
-			throw new IllegalStateException("This version of scalecube-cluster cannot create a FailureDetectorEvent",
-					ex);
-		}
 	}
 
 	@Override

@@ -56,13 +56,6 @@ public final class ScaleCubeProtocol {
 	/** For each doubling above this many members, SYNC waits one more interval. */
 	private static final int SMALL_CLUSTER = 32;
 
-	/**
-	 * Marks the SYNC of a member that the cluster has known for some time, so that a new
-	 * node does not gossip it. With a headless service, all members send one to a new
-	 * pod.
-	 */
-	private static final String ESTABLISHED = "established";
-
 	private final GossipNetwork transport;
 
 	private final Message sync;
@@ -233,7 +226,8 @@ public final class ScaleCubeProtocol {
 	 * Start the protocol with this node as the only member.
 	 */
 	public void start() {
-		this.transport.listen().subscribe(this::received);
+		MessageObserver observer = new MessageObserver(this.liveness, this.throttle, this.metadata, this.engine);
+		this.transport.listen().subscribe((message) -> observer.received(message, isNew()));
 		this.detector.start();
 		this.gossip.start();
 		this.metadata.start();
@@ -259,31 +253,12 @@ public final class ScaleCubeProtocol {
 		return Mono.defer(this.metadata::firstRequests).subscribeOn(this.engine).onErrorComplete();
 	}
 
-	private void received(Message message) {
-		String qualifier = message.qualifier();
-		boolean memberList = MembershipProtocolImpl.SYNC_ACK.equals(qualifier);
-		// A member that cannot hear this node has removed it, but keeps sending it SYNC
-		if (!MembershipProtocolImpl.SYNC.equals(qualifier)) {
-			this.liveness.recordMessage(message.sender());
-		}
-		if (FailureDetectorImpl.PING_ACK.equals(qualifier)) {
-			this.liveness.recordResponse(message.sender());
-		}
-		if (isNew() && (memberList || message.header(ESTABLISHED) != null)) {
-			this.throttle.remember(message);
-		}
-		if (memberList || MetadataStoreImpl.GET_METADATA_REQ.equals(qualifier)) {
-			// After the engine has handled the message
-			Rounds.unlessClosed(() -> this.engine.schedule(() -> this.metadata.expedite(message.sender())));
-		}
-	}
-
 	/**
 	 * Return a SYNC message. Its receiver responds with a SYNC_ACK that lists all
 	 * members.
 	 */
 	public Message syncMessage() {
-		return isNew() ? this.sync : Message.with(this.sync).header(ESTABLISHED, "true").build();
+		return isNew() ? this.sync : Message.with(this.sync).header(MessageObserver.ESTABLISHED, "true").build();
 	}
 
 	private boolean isNew() {

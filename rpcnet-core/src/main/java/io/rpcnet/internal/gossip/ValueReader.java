@@ -167,16 +167,7 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 		if (this.incarnation == LEFT_BEHIND) {
 			return KnownMembers.UNREPORTED;
 		}
-		// The engine keeps the gossip numbers of each sender for good, even if the sender
-		// never joins. A record that is dropped here must not count as received
-		if (this.gossiper != null && !this.gossiper.equals(this.subject.id())
-				&& !this.knownMembers.has(this.gossiper)) {
-			return KnownMembers.UNREPORTED;
-		}
-		String objection = this.knownMembers.admit(this.subject, this.status, this.incarnation);
-		// A gossip about such a node is still to be passed on
-		return (objection == null && this.gossiper == null && this.knownMembers.hasLeft(this.subject))
-				? KnownMembers.UNREPORTED : objection;
+		return this.knownMembers.admit(this.gossiper, this.subject, this.status, this.incarnation);
 	}
 
 	private void reject(String objected) {
@@ -187,16 +178,8 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 	}
 
 	/**
-	 * Return whether everything was accepted. A rejected record is replaced by one that
-	 * the engine ignores.
-	 */
-	boolean isAccepted() {
-		return this.accepted;
-	}
-
-	/**
 	 * Return whether the engine is to get the message that was read. A member list is
-	 * usable without its rejected records.
+	 * usable, because its rejected records are replaced by one that the engine ignores.
 	 */
 	boolean isUsable(Message message) {
 		return this.accepted || MembershipProtocolImpl.SYNC.equals(message.qualifier())

@@ -17,6 +17,7 @@ import io.scalecube.cluster.membership.MemberStatus;
 import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * The kinds of value that a gossip message can contain. Most are classes of the engine,
@@ -55,17 +56,13 @@ enum WireKind {
 	}
 
 	private static Class<?> load(String className) {
-		try {
-			return Class.forName(className, true, Message.class.getClassLoader());
-		}
-		catch (ClassNotFoundException ex) {
-			throw new IllegalStateException("This version of scalecube-cluster has no " + className, ex);
-		}
+		return ClassUtils.resolveClassName(className, Message.class.getClassLoader());
 	}
 
-	private static Constructor<?> constructor(Class<?> type) {
+	/** Return a constructor of the engine that is not public. */
+	static <T> Constructor<T> constructor(Class<T> type, Class<?>... parameters) {
 		try {
-			return type.getDeclaredConstructor();
+			return type.getDeclaredConstructor(parameters);
 		}
 		catch (NoSuchMethodException ex) {
 			throw new IllegalStateException("This version of scalecube-cluster cannot create a " + type.getName(), ex);

@@ -62,9 +62,9 @@ class DeduplicatingGossipTests {
 
 	@Test
 	void membersOfAnAnswerAreNotSpread() {
-		this.throttle.remember(GossipFrames.message("sc/membership/syncAck",
+		this.throttle.remember(MembershipRecords.of(GossipFrames.message("sc/membership/syncAck",
 				GossipFrames.make("membership.SyncData", List.of(GossipFrames.record(self, MemberStatus.ALIVE, 0),
-						GossipFrames.record(other, MemberStatus.ALIVE, 0)))));
+						GossipFrames.record(other, MemberStatus.ALIVE, 0))))));
 		spread(other, MemberStatus.ALIVE);
 		assertThat(this.spread).isEmpty();
 		this.gossip.spread(record(self, MemberStatus.ALIVE, 1)).subscribe();

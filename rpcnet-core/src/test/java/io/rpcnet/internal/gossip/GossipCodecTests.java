@@ -153,8 +153,11 @@ class GossipCodecTests {
 	void recordOfReleasedVersionsAboutALeftMemberIsRejected(MemberStatus status) throws Exception {
 		Object record = GossipFrames.make("membership.MembershipRecord", alice, status, -1);
 		Message gossiped = Message.withData(record).qualifier("sc/membership/gossip").build();
-		assertThat(isAccepted("sc/membership/sync", GossipFrames.make("membership.SyncData", List.of(record))))
-			.isFalse();
+		ByteBuf sync = Unpooled.wrappedBuffer(encode(
+				GossipFrames.message("sc/membership/sync", GossipFrames.make("membership.SyncData", List.of(record)))));
+		ValueReader reader = reader(sync);
+		assertThat(MembershipRecords.of(this.codec.decode(sync, reader)).members()).doesNotContain(alice);
+		assertThat(reader.objection()).isNull();
 		assertThat(isAccepted("sc/gossip/req", GossipFrames.make("gossip.GossipRequest",
 				List.of(GossipFrames.make("gossip.Gossip", "id-a", gossiped, 7L)), "id-b")))
 			.isFalse();
@@ -178,7 +181,6 @@ class GossipCodecTests {
 		ValueReader reader = reader(content);
 		assertThat(this.codec.decode(content, reader).<Object>data().toString()).contains("id-c", "inc: 7")
 			.doesNotContain("id-a", "id-b");
-		assertThat(reader.isAccepted()).isFalse();
 		assertThat(reader.objection()).contains("id-a", "1073741824");
 	}
 
@@ -214,9 +216,9 @@ class GossipCodecTests {
 	private boolean isAccepted(String qualifier, Object data) throws Exception {
 		ByteBuf content = Unpooled.wrappedBuffer(encode(GossipFrames.message(qualifier, data)));
 		ValueReader reader = reader(content);
-		this.codec.decode(content, reader);
+		Message message = this.codec.decode(content, reader);
 		assertThat(reader.objection()).isNull();
-		return reader.isAccepted();
+		return reader.isUsable(message);
 	}
 
 	private static ValueReader reader(ByteBuf content) {

@@ -45,7 +45,8 @@ class GossipThrottleTests {
 	void oldRecordsAreForgotten() {
 		send(100, MemberStatus.ALIVE, 1);
 		IntStream.rangeClosed(0, GossipThrottle.REMEMBERED_ROUNDS).forEach((round) -> this.rounds.next());
-		this.throttle.remember(gossip("other", GossipFrames.record(member, MemberStatus.ALIVE, 2)));
+		this.throttle
+			.remember(MembershipRecords.of(gossip("other", GossipFrames.record(member, MemberStatus.ALIVE, 2))));
 		assertThat(send(100, MemberStatus.ALIVE, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
 	}
 
