@@ -64,8 +64,7 @@ final class DirectorSearch {
 
 	/** Return the time between the last attempt and the next. */
 	Duration pause() {
-		Duration doubled = FIRST_PAUSE.multipliedBy(1L << this.attempts);
-		return (doubled.compareTo(LONGEST_PAUSE) < 0) ? doubled : LONGEST_PAUSE;
+		return Duration.ofMillis(Math.min(FIRST_PAUSE.toMillis() << this.attempts, LONGEST_PAUSE.toMillis()));
 	}
 
 }

@@ -53,15 +53,8 @@ final class NodeCatalog {
 		Set<NodeMethod> methods = new HashSet<>();
 		try (JsonParser parser = json.createParser(services)) {
 			parser.nextToken();
-			while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-				boolean wanted = parser.currentName().equals("contracts");
-				parser.nextToken();
-				if (wanted) {
-					readContracts(parser, methods);
-				}
-				else {
-					parser.skipChildren();
-				}
+			while (skipTo("contracts", parser)) {
+				readContracts(parser, methods);
 			}
 		}
 		return Set.copyOf(methods);
@@ -93,19 +86,25 @@ final class NodeCatalog {
 	private static List<String> readNames(JsonParser parser) {
 		List<String> names = new ArrayList<>();
 		while (parser.nextToken() == JsonToken.START_OBJECT) {
-			while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-				boolean wanted = parser.currentName().equals("name");
-				parser.nextToken();
-				if (wanted) {
-					limit(names.size());
-					names.add(parser.getString());
-				}
-				else {
-					parser.skipChildren();
-				}
+			while (skipTo("name", parser)) {
+				limit(names.size());
+				names.add(parser.getString());
 			}
 		}
 		return names;
+	}
+
+	/** Move to the value of a field. Return false at the end of the current object. */
+	private static boolean skipTo(String field, JsonParser parser) {
+		while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+			boolean wanted = parser.currentName().equals(field);
+			parser.nextToken();
+			if (wanted) {
+				return true;
+			}
+			parser.skipChildren();
+		}
+		return false;
 	}
 
 	private static void add(NodeMethod method, Set<NodeMethod> methods) {

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -181,11 +180,7 @@ public final class NodeConnection {
 	}
 
 	void start() {
-		connect(this::opened, this::failed);
-	}
-
-	private void connect(Consumer<RSocket> opened, Consumer<Throwable> failed) {
-		open().subscribe(opened, failed);
+		open().subscribe(this::opened, this::failed);
 	}
 
 	private Mono<RSocket> open() {
@@ -285,7 +280,7 @@ public final class NodeConnection {
 	NodeConnection afterDrain() {
 		this.backoff.ends();
 		NodeConnection successor = successor(this.backoff.whileDraining());
-		successor.reconnect();
+		successor.later(successor::start);
 		return successor;
 	}
 
@@ -314,7 +309,7 @@ public final class NodeConnection {
 
 	private void replace(RSocket expiring) {
 		if (this.socket == expiring) {
-			connect(this::handOver, (failure) -> {
+			open().subscribe(this::handOver, (failure) -> {
 				logger.debug("Cannot replace the connection to {} yet: {}", name(), Printable.text(failure));
 				later(() -> replace(expiring));
 			});
@@ -342,7 +337,7 @@ public final class NodeConnection {
 			this.announced = null;
 			this.backoff.ends();
 			logger.debug("Connection to {} is closed", name());
-			reconnect();
+			later(this::start);
 			this.listener.lost(this);
 		}
 	}
@@ -359,7 +354,7 @@ public final class NodeConnection {
 		if (!isSilence(failure) || System.nanoTime() - this.created > LONGEST_ATTEMPT.toNanos()) {
 			completeFirstAnswer();
 		}
-		reconnect();
+		later(this::start);
 	}
 
 	// No answer yet: the machine may just be busy
@@ -370,10 +365,6 @@ public final class NodeConnection {
 
 	private String name() {
 		return Printable.text(this.node.label() + " at " + this.node.rpcAddress());
-	}
-
-	private void reconnect() {
-		later(this::start);
 	}
 
 	private void later(Runnable attempt) {

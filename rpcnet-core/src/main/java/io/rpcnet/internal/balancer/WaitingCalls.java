@@ -1,7 +1,7 @@
 package io.rpcnet.internal.balancer;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -17,7 +17,7 @@ import reactor.core.publisher.MonoSink;
  */
 public final class WaitingCalls {
 
-	private final Set<Waiting> waiting = new LinkedHashSet<>();
+	private final Set<Waiting> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
 	/**
 	 * Wait for a node, without a time limit.
@@ -26,10 +26,8 @@ public final class WaitingCalls {
 	public Mono<NodeConnection> add(Supplier<@Nullable NodeConnection> selector) {
 		return Mono.create((sink) -> {
 			Waiting call = new Waiting(selector, sink);
-			synchronized (this.waiting) {
-				this.waiting.add(call);
-			}
-			sink.onDispose(() -> remove(call));
+			this.waiting.add(call);
+			sink.onDispose(() -> this.waiting.remove(call));
 			// A node may have become available since the caller checked
 			NodeConnection picked = pick(call);
 			if (picked != null) {
@@ -40,11 +38,7 @@ public final class WaitingCalls {
 
 	/** Give a node to each call for which there is one now. */
 	public void wake() {
-		List<Waiting> calls;
-		synchronized (this.waiting) {
-			calls = List.copyOf(this.waiting);
-		}
-		for (Waiting call : calls) {
+		for (Waiting call : this.waiting.toArray(new Waiting[0])) {
 			NodeConnection picked = pick(call);
 			if (picked != null) {
 				// In a task of its own: an exception of its caller must not affect the
@@ -56,26 +50,11 @@ public final class WaitingCalls {
 
 	private @Nullable NodeConnection pick(Waiting call) {
 		NodeConnection picked = call.selector.get();
-		return (picked != null && remove(call)) ? picked : null;
+		return (picked != null && this.waiting.remove(call)) ? picked : null;
 	}
 
-	private boolean remove(Waiting call) {
-		synchronized (this.waiting) {
-			return this.waiting.remove(call);
-		}
-	}
-
-	/** A waiting call. Compared by identity, as a record would not be. */
-	private static final class Waiting {
-
-		private final Supplier<@Nullable NodeConnection> selector;
-
-		private final MonoSink<NodeConnection> sink;
-
-		private Waiting(Supplier<@Nullable NodeConnection> selector, MonoSink<NodeConnection> sink) {
-			this.selector = selector;
-			this.sink = sink;
-		}
+	/** A waiting call. No two are equal, because each has a separate sink. */
+	private record Waiting(Supplier<@Nullable NodeConnection> selector, MonoSink<NodeConnection> sink) {
 
 	}
 

@@ -1,8 +1,8 @@
 package io.rpcnet.internal.forward;
 
-import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
@@ -17,7 +17,7 @@ final class TracedResponses extends ForwardedResponses implements Subscription {
 
 	private final CallSpan span;
 
-	private @Nullable Subscription upstream;
+	private Subscription upstream = Operators.emptySubscription();
 
 	TracedResponses(CoreSubscriber<?> actual, ForwardedRequest request, CallSpan span) {
 		super(actual, request);
@@ -37,16 +37,12 @@ final class TracedResponses extends ForwardedResponses implements Subscription {
 
 	@Override
 	public void request(long n) {
-		if (this.upstream != null) {
-			this.upstream.request(n);
-		}
+		this.upstream.request(n);
 	}
 
 	@Override
 	public void cancel() {
-		if (this.upstream != null) {
-			this.upstream.cancel();
-		}
+		this.upstream.cancel();
 		this.span.end(RpcStatus.CANCELLED, null);
 	}
 
