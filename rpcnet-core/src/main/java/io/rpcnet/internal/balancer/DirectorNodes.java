@@ -1,6 +1,5 @@
 package io.rpcnet.internal.balancer;
 
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -76,9 +75,7 @@ public final class DirectorNodes extends PollingMembership {
 
 	private void look(HostAndPort director, Map<String, String> found) {
 		try {
-			for (InetAddress address : InetAddress.getAllByName(director.host())) {
-				found.put(new HostAndPort(address.getHostAddress(), director.port()).toString(), director.host());
-			}
+			director.resolve().forEach((address) -> found.put(address.toString(), director.host()));
 			this.obstacle = null;
 		}
 		catch (UnknownHostException ex) {

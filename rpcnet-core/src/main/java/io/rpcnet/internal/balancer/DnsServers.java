@@ -21,8 +21,11 @@ import io.rpcnet.internal.net.HostAndPort;
 /**
  * The servers of a {@code dns:} address. If a lookup fails, the known servers stay.
  * Thread-safe.
+ * <p>
+ * Unlike {@link DirectorNodes}, it bypasses the JVM's DNS cache, because each pod of a
+ * rolling update has a new address.
  */
-final class DnsServers extends PollingMembership {
+final class DnsServers extends PeriodicLookup {
 
 	private static final Duration INTERVAL = Duration.ofSeconds(10);
 

@@ -1,18 +1,12 @@
 package io.rpcnet.internal.balancer;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import org.slf4j.LoggerFactory;
-import reactor.core.Disposable;
-import reactor.core.Disposables;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
@@ -29,55 +23,14 @@ import io.rpcnet.internal.log.WarningThrottle;
  * Nodes that are found without gossip, presented as the members of a cluster. This
  * application is not one of them. Thread-safe.
  */
-public abstract class PollingMembership implements ClusterMembership, NodeRegistry, WorkerRegistry, AutoCloseable {
+public abstract class PollingMembership extends PeriodicLookup
+		implements ClusterMembership, NodeRegistry, WorkerRegistry {
 
 	private final WarningThrottle warnings = new WarningThrottle(LoggerFactory.getLogger(getClass()));
 
 	private final List<Consumer<ClusterEvent>> listeners = new CopyOnWriteArrayList<>();
 
-	private final AtomicBoolean asked = new AtomicBoolean();
-
-	private final Disposable.Swap looking = Disposables.swap();
-
 	private volatile Map<String, Node> nodes = Map.of();
-
-	private volatile long nextLook = System.nanoTime();
-
-	/**
-	 * Look for nodes now and then at intervals.
-	 */
-	protected final void begin(Duration interval) {
-		this.looking.update(Schedulers.boundedElastic()
-			.schedulePeriodically(this::refreshSoon, 0, interval.toMillis(), TimeUnit.MILLISECONDS));
-	}
-
-	/**
-	 * Look for nodes soon, because they may have changed. Returns at once.
-	 */
-	public final void refreshSoon() {
-		if (!this.looking.isDisposed() && this.asked.compareAndSet(false, true)) {
-			Schedulers.boundedElastic()
-				.schedule(this::look, Math.max(0, this.nextLook - System.nanoTime()), TimeUnit.NANOSECONDS);
-		}
-	}
-
-	/** Return how long {@link #refreshSoon()} waits after the last look has begun. */
-	Duration pause() {
-		return Duration.ZERO;
-	}
-
-	private synchronized void look() {
-		this.nextLook = System.nanoTime() + pause().toNanos();
-		this.asked.set(false);
-		if (!this.looking.isDisposed()) {
-			refresh();
-		}
-	}
-
-	/**
-	 * Look for nodes, and {@link #replace} the known ones. May block.
-	 */
-	protected abstract void refresh();
 
 	/**
 	 * Replace the nodes, and tell the listeners what has changed. A node with another
@@ -140,11 +93,6 @@ public abstract class PollingMembership implements ClusterMembership, NodeRegist
 	@Override
 	public final List<Node> all() {
 		return List.copyOf(this.nodes.values());
-	}
-
-	@Override
-	public final void close() {
-		this.looking.dispose();
 	}
 
 }

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.connection;
 
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,9 +40,7 @@ final class DirectorAddresses {
 		UnknownHostException failure = null;
 		for (HostAndPort named : this.configured) {
 			try {
-				for (InetAddress address : InetAddress.getAllByName(named.host())) {
-					found.add(new Address(named.host(), new HostAndPort(address.getHostAddress(), named.port())));
-				}
+				named.resolve().forEach((address) -> found.add(new Address(named.host(), address)));
 			}
 			catch (UnknownHostException ex) {
 				this.current = named;

@@ -1,8 +1,12 @@
 package io.rpcnet.internal.net;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,16 @@ public record HostAndPort(String host, int port) {
 	 */
 	public static HostAndPort of(InetSocketAddress address) {
 		return new HostAndPort(address.getAddress().getHostAddress(), address.getPort());
+	}
+
+	/**
+	 * Return all IP addresses of the host, from the JDK's resolver and its cache. Blocks.
+	 * @return the addresses with this port, at least one
+	 */
+	public List<HostAndPort> resolve() throws UnknownHostException {
+		return Stream.of(InetAddress.getAllByName(this.host))
+			.map((address) -> new HostAndPort(address.getHostAddress(), this.port))
+			.toList();
 	}
 
 	/**

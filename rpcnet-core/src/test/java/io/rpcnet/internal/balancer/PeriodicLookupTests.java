@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for {@link PollingMembership}.
+ * Tests for {@link PeriodicLookup}.
  */
-class PollingMembershipTests {
+class PeriodicLookupTests {
 
 	private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -28,11 +28,11 @@ class PollingMembershipTests {
 		assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(PAUSE.multipliedBy(10));
 	}
 
-	private final class Eager extends PollingMembership {
+	private final class Eager extends PeriodicLookup {
 
 		@Override
 		protected void refresh() {
-			PollingMembershipTests.this.lookups.incrementAndGet();
+			PeriodicLookupTests.this.lookups.incrementAndGet();
 			refreshSoon();
 		}
 
