@@ -116,12 +116,10 @@ public final class ClusterEvents {
 	private static void log(ClusterEvent event) {
 		Node node = event.node();
 		String label = Printable.text(node.label());
-		if (event instanceof NodeJoined && node.gossipAddress().isEmpty()) {
+		if (event instanceof NodeJoined) {
 			// An attached worker does not gossip
-			logger.info("Node {} ({}, {}) joined", label, node.role(), node.state());
-		}
-		else if (event instanceof NodeJoined) {
-			logger.info("Node {} ({}, {}) joined from {}", label, node.role(), node.state(), node.gossipAddress());
+			String from = node.gossipAddress().isEmpty() ? "" : " from " + node.gossipAddress();
+			logger.info("Node {} ({}, {}) joined{}", label, node.role(), node.state(), from);
 		}
 		else if (event instanceof NodeUpdated) {
 			logger.debug("Node {} changed to {}", label, Printable.text(node));

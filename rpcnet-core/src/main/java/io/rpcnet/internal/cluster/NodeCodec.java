@@ -137,12 +137,14 @@ final class NodeCodec implements MetadataCodec {
 	}
 
 	record Description(String id, String label, String role, String state, @Nullable String zone,
-			@Nullable String region, @Nullable String rpc, @Nullable List<Contract> contracts, int weight,
+			@Nullable String region, @Nullable String rpc, @Nullable List<NodeContract> contracts, int weight,
 			@Nullable String version, @Nullable Map<String, String> tags, @Nullable String application,
 			@Nullable String web, @Nullable Map<String, String> entries, @Nullable Map<String, String> census,
 			@Nullable List<Map<String, String>> lost) {
 
 		private Node toNode(String gossipAddress) {
+			List<NodeContract> exported = (this.contracts != null) ? this.contracts : List.of();
+			exported.forEach((contract) -> required(contract.name()));
 			return Node.builder(required(this.id), required(this.label))
 				.role(NodeRole.valueOf(upper(this.role)))
 				.state(NodeState.valueOf(upper(this.state)))
@@ -150,8 +152,7 @@ final class NodeCodec implements MetadataCodec {
 				.region(text(this.region))
 				.rpcAddress(text(this.rpc))
 				.gossipAddress(gossipAddress)
-				.contracts((this.contracts != null) ? this.contracts.stream().map(Contract::toContract).toList()
-						: List.of())
+				.contracts(exported)
 				.weight(this.weight)
 				.applicationVersion(text(this.version))
 				.tags(texts(this.tags))
@@ -210,14 +211,6 @@ final class NodeCodec implements MetadataCodec {
 				throw new IllegalArgumentException("The node has no id, label, role or state");
 			}
 			return value;
-		}
-
-	}
-
-	record Contract(String name, int version) {
-
-		private NodeContract toContract() {
-			return new NodeContract(Description.required(this.name), this.version);
 		}
 
 	}

@@ -35,15 +35,6 @@ public final class NodeDescriber {
 	}
 
 	/**
-	 * Write a description as members send it.
-	 * @param node the node
-	 * @return the bytes
-	 */
-	public static byte[] write(Node node) {
-		return new NodeCodec().encode(node);
-	}
-
-	/**
 	 * Read a description that comes from outside of the cluster.
 	 * @param description the bytes
 	 * @return the node, or null if they cannot be read

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.cbor.CborInput;
 import io.rpcnet.internal.cbor.CborOutput;
 import io.rpcnet.internal.cbor.UnusualCborException;
@@ -23,7 +24,7 @@ final class NodeReader {
 
 	private final Map<String, String> texts = new HashMap<>();
 
-	private @Nullable List<NodeCodec.Contract> contracts;
+	private @Nullable List<NodeContract> contracts;
 
 	private @Nullable Map<String, String> tags;
 
@@ -87,7 +88,7 @@ final class NodeReader {
 		return read;
 	}
 
-	private NodeCodec.Contract readContract() {
+	private NodeContract readContract() {
 		String name = null;
 		int version = 0;
 		int count = this.in.readCount(CborOutput.MAP);
@@ -98,7 +99,7 @@ final class NodeReader {
 				default -> throw UnusualCborException.INSTANCE;
 			}
 		}
-		return new NodeCodec.Contract(require(name), version);
+		return new NodeContract(require(name), version);
 	}
 
 	private Map<String, String> readTexts() {

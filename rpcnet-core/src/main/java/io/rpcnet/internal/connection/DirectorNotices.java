@@ -1,6 +1,7 @@
 package io.rpcnet.internal.connection;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -40,7 +41,7 @@ public final class DirectorNotices {
 	}
 
 	synchronized void add(FrameConnection connection) {
-		this.clients.put(connection, tell(connection, this.directors.get()));
+		announce(connection, this.directors.get());
 		connection.onClose().subscribe(null, null, () -> remove(connection));
 	}
 
@@ -53,16 +54,13 @@ public final class DirectorNotices {
 	 */
 	public synchronized void changed() {
 		Attachment.Confirmation now = this.directors.get();
-		Map.copyOf(this.clients).forEach((connection, told) -> {
-			if (!now.equals(told)) {
-				this.clients.replace(connection, tell(connection, now));
-			}
-		});
+		List.copyOf(this.clients.keySet()).forEach((connection) -> announce(connection, now));
 	}
 
-	private static Attachment.Confirmation tell(FrameConnection connection, Attachment.Confirmation directors) {
-		ControlFrames.push(connection, directors.encode());
-		return directors;
+	private void announce(FrameConnection connection, Attachment.Confirmation directors) {
+		if (!directors.equals(this.clients.put(connection, directors))) {
+			ControlFrames.push(connection, directors.encode());
+		}
 	}
 
 }

@@ -1,9 +1,7 @@
 package io.rpcnet.internal.connection;
 
-import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
@@ -15,7 +13,6 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.PacedFlux;
@@ -86,17 +83,8 @@ class RequesterRSocket extends RSocketProxy {
 		this.lacksToken = lacksToken;
 	}
 
-	void watchSilence(RpcConnectionFactory.SilenceListener listener) {
-		UnresponsivePeerDetector.start(this.connection, listener);
-	}
-
-	void onOneWayDropped(BiConsumer<SocketAddress, RpcException> listener) {
-		SocketAddress peer = this.connection.remoteAddress();
-		this.connection.onOneWayDropped((reason) -> listener.accept(peer, reason));
-	}
-
-	void expire() {
-		this.connection.execute(this.notices::expire);
+	FrameConnection connection() {
+		return this.connection;
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.connection;
 
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -229,7 +230,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public static void expire(RSocket connection) {
 		if (connection instanceof RequesterRSocket requester) {
-			requester.expire();
+			requester.connection().execute(requester.notices()::expire);
 		}
 	}
 
@@ -241,7 +242,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public static void watchSilence(RSocket connection, SilenceListener listener) {
 		if (connection instanceof RequesterRSocket requester) {
-			requester.watchSilence(listener);
+			UnresponsivePeerDetector.start(requester.connection(), listener);
 		}
 	}
 
@@ -252,7 +253,8 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public static void reportUnsent(RSocket connection, DroppedOneWayCalls dropped) {
 		if (connection instanceof RequesterRSocket requester) {
-			requester.onOneWayDropped(dropped::report);
+			SocketAddress peer = requester.connection().remoteAddress();
+			requester.connection().onOneWayDropped((reason) -> dropped.report(peer, reason));
 		}
 	}
 

@@ -295,8 +295,8 @@ public final class GossipTransport implements GossipNetwork {
 	}
 
 	private static boolean isMereLoss(Throwable cause) {
-		return cause instanceof ClosedChannelException || (cause instanceof IOException
-				&& !(cause instanceof SSLException) && !(cause instanceof MalformedMessageException));
+		return cause instanceof IOException
+				&& !(cause instanceof SSLException || cause instanceof MalformedMessageException);
 	}
 
 	@Override

@@ -96,7 +96,7 @@ final class Rounds {
 	 */
 	void next() {
 		List<Appointment> due = new ArrayList<>();
-		synchronized (this.appointments) {
+		synchronized (this) {
 			this.current++;
 			this.multiplier = this.late ? Math.min(MAX_MULTIPLIER, 2 * this.multiplier)
 					: Math.max(1, this.multiplier - 1);
@@ -118,12 +118,10 @@ final class Rounds {
 	 * @param rounds the number of rounds, at least 1
 	 * @return cancels the task
 	 */
-	Disposable after(long rounds, Runnable task) {
-		synchronized (this.appointments) {
-			Appointment appointment = new Appointment(this.current + rounds, task);
-			this.appointments.add(appointment);
-			return () -> cancel(appointment);
-		}
+	synchronized Disposable after(long rounds, Runnable task) {
+		Appointment appointment = new Appointment(this.current + rounds, task);
+		this.appointments.add(appointment);
+		return () -> cancel(appointment);
 	}
 
 	/**
@@ -136,25 +134,15 @@ final class Rounds {
 		});
 	}
 
-	private void cancel(Appointment appointment) {
-		synchronized (this.appointments) {
-			this.appointments.remove(appointment);
-		}
+	private synchronized void cancel(Appointment appointment) {
+		// By identity, because a task may be due twice in one round
+		this.appointments.removeIf((other) -> other == appointment);
 	}
 
 	/**
-	 * A task, and the round in which it is due. Not a record, because equal ones differ.
+	 * A task, and the round in which it is due.
 	 */
-	private static final class Appointment {
-
-		private final long round;
-
-		private final Runnable task;
-
-		private Appointment(long round, Runnable task) {
-			this.round = round;
-			this.task = task;
-		}
+	private record Appointment(long round, Runnable task) {
 
 	}
 

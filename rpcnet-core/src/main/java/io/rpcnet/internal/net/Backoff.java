@@ -60,8 +60,7 @@ public final class Backoff {
 	 */
 	public synchronized long nextMillis() {
 		long millis = this.next.toMillis();
-		Duration doubled = this.next.multipliedBy(2);
-		this.next = (doubled.compareTo(LONGEST) < 0) ? doubled : LONGEST;
+		this.next = Duration.ofMillis(Math.min(2 * millis, LONGEST.toMillis()));
 		return ThreadLocalRandom.current().nextLong(millis / 2, millis + 1);
 	}
 

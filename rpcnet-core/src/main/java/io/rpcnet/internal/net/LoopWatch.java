@@ -3,6 +3,7 @@ package io.rpcnet.internal.net;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,7 +53,8 @@ final class LoopWatch {
 	 * Run an event loop on this thread and watch it until it ends.
 	 */
 	void run(Runnable loop) {
-		Loop watched = new Loop(Thread.currentThread(), InternalRpcContext.observeThread());
+		Loop watched = new Loop(Thread.currentThread(), InternalRpcContext.observeThread(), new Activity(),
+				new Activity());
 		add(watched);
 		try {
 			loop.run();
@@ -118,44 +120,17 @@ final class LoopWatch {
 	/**
 	 * An event loop, and what it was last seen handling.
 	 */
-	private static final class Loop {
-
-		private final Thread thread;
-
-		private final Supplier<@Nullable RpcContext> handled;
-
-		private @Nullable RpcContext seen;
-
-		private long since;
-
-		private long read;
-
-		private long readSince;
-
-		private Loop(Thread thread, Supplier<@Nullable RpcContext> handled) {
-			this.thread = thread;
-			this.handled = handled;
-		}
+	private record Loop(Thread thread, Supplier<@Nullable RpcContext> handled, Activity call, Activity read) {
 
 		private @Nullable CallLabels findBlocking() {
 			RpcContext now = this.handled.get();
-			if (now == null || now != this.seen) {
-				this.seen = now;
-				this.since = System.nanoTime();
-				return null;
-			}
-			return (System.nanoTime() - this.since >= LIMIT.toNanos()) ? InternalRpcContext.labels(now) : null;
+			return (this.call.lastsTooLong(now) && now != null) ? InternalRpcContext.labels(now) : null;
 		}
 
 		/** Return whether the loop has handled one read for too long. */
 		private boolean isStuck() {
 			long now = EventLoops.read(this.thread);
-			if (now == 0 || now != this.read) {
-				this.read = now;
-				this.readSince = System.nanoTime();
-				return false;
-			}
-			return System.nanoTime() - this.readSince >= LIMIT.toNanos();
+			return this.read.lastsTooLong(now) && now != 0;
 		}
 
 		private @Nullable StackTraceElement place() {
@@ -163,6 +138,23 @@ final class LoopWatch {
 				.filter((frame) -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
 				.findFirst()
 				.orElse(null);
+		}
+
+	}
+
+	/** Measures how long a loop stays at the same call or read. */
+	private static final class Activity {
+
+		private @Nullable Object seen;
+
+		private long since;
+
+		private boolean lastsTooLong(@Nullable Object now) {
+			if (!Objects.equals(now, this.seen)) {
+				this.seen = now;
+				this.since = System.nanoTime();
+			}
+			return System.nanoTime() - this.since >= LIMIT.toNanos();
 		}
 
 	}

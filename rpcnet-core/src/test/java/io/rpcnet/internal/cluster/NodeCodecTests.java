@@ -106,12 +106,8 @@ class NodeCodecTests {
 	private static NodeCodec.Description description(Node node) {
 		return new NodeCodec.Description(node.id(), node.label(), node.role().name().toLowerCase(Locale.ROOT),
 				node.state().name().toLowerCase(Locale.ROOT), node.zone(), node.region(), node.rpcAddress(),
-				node.contracts()
-					.stream()
-					.map((contract) -> new NodeCodec.Contract(contract.name(), contract.version()))
-					.toList(),
-				node.weight(), node.applicationVersion(), node.tags(), node.application(), node.webAddress(),
-				node.entries(), null, null);
+				node.contracts(), node.weight(), node.applicationVersion(), node.tags(), node.application(),
+				node.webAddress(), node.entries(), null, null);
 	}
 
 	@Test
