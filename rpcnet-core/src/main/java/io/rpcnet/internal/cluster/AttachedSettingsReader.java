@@ -44,15 +44,8 @@ public final class AttachedSettingsReader {
 	 * @throws InvalidConfigurationPropertyValueException if one is malformed
 	 */
 	public static List<HostAndPort> directors(NodeProperties node) {
-		return node.attachTo().stream().map((address) -> {
-			HostAndPort parsed = HostAndPort.parse(address);
-			if (parsed == null) {
-				throw new InvalidConfigurationPropertyValueException(KEY, address,
-						"Expected the host:port of a director, or of a load "
-								+ "balancer in front of several directors.");
-			}
-			return parsed;
-		}).toList();
+		return HostAndPort.parseAll(KEY, node.attachTo(),
+				"Expected the host:port of a director, or of a load balancer in front of several directors.");
 	}
 
 	/**

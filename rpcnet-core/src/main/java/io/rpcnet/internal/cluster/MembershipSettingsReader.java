@@ -55,8 +55,9 @@ public final class MembershipSettingsReader {
 		int listened = (cluster.port() != null) ? cluster.port() : DEFAULT_PORT;
 		return new MembershipSettings(new InetSocketAddress(cluster.address(), listened),
 				anyPort && cluster.port() == null, cluster.advertisedAddress(), cluster.advertisedPort(),
-				cluster.seeds().stream().map(MembershipSettingsReader::seed).toList(), earlier, neighbours,
-				cluster.startup(), cluster.startupTimeout(), cluster.namespace(), tls);
+				HostAndPort.parseAll("rpcnet.cluster.seeds", cluster.seeds(),
+						"Expected host:port, such as 'node-1.example.com:7946' or '[2001:db8::1]:7946'."),
+				earlier, neighbours, cluster.startup(), cluster.startupTimeout(), cluster.namespace(), tls);
 	}
 
 	private static void check(String name, @Nullable Integer port, int least) {
@@ -76,15 +77,6 @@ public final class MembershipSettingsReader {
 							+ "3 or more: with two nodes, a crash of either would take both out of service. To get "
 							+ "only a warning, set 'rpcnet.cluster.on-minority' to 'report'.");
 		}
-	}
-
-	private static HostAndPort seed(String value) {
-		HostAndPort seed = HostAndPort.parse(value);
-		if (seed == null) {
-			throw invalid("seeds", value,
-					"Expected host:port, such as 'node-1.example.com:7946' or '[2001:db8::1]:7946'.");
-		}
-		return seed;
 	}
 
 	private static InvalidConfigurationPropertyValueException invalid(String name, Object value, String reason) {

@@ -136,10 +136,11 @@ final class NodeCodec implements MetadataCodec {
 
 	}
 
-	record Description(String id, String label, String role, String state, @Nullable String zone,
-			@Nullable String region, @Nullable String rpc, @Nullable List<NodeContract> contracts, int weight,
-			@Nullable String version, @Nullable Map<String, String> tags, @Nullable String application,
-			@Nullable String web, @Nullable Map<String, String> entries, @Nullable Map<String, String> census,
+	record Description(@Nullable String id, @Nullable String label, @Nullable String role, @Nullable String state,
+			@Nullable String zone, @Nullable String region, @Nullable String rpc,
+			@Nullable List<NodeContract> contracts, int weight, @Nullable String version,
+			@Nullable Map<String, String> tags, @Nullable String application, @Nullable String web,
+			@Nullable Map<String, String> entries, @Nullable Map<String, String> census,
 			@Nullable List<Map<String, String>> lost) {
 
 		private Node toNode(String gossipAddress) {

@@ -43,7 +43,7 @@ final class NodeReader {
 	/**
 	 * Decode a description.
 	 * @throws UnusualCborException if it has anything else, such as a field that newer
-	 * nodes add, or lacks a required field
+	 * nodes add
 	 */
 	static NodeCodec.Description read(ByteBuf data) {
 		return new NodeReader(data).read();
@@ -52,17 +52,10 @@ final class NodeReader {
 	private NodeCodec.Description read() {
 		readMap(this::readField);
 		this.in.requireEnd();
-		return new NodeCodec.Description(require(this.texts.get("id")), require(this.texts.get("label")),
-				require(this.texts.get("role")), require(this.texts.get("state")), this.texts.get("zone"),
-				this.texts.get("region"), this.texts.get("rpc"), this.contracts, this.weight, this.texts.get("version"),
-				this.tags, this.texts.get("application"), this.texts.get("web"), this.entries, this.census, this.lost);
-	}
-
-	private static String require(@Nullable String text) {
-		if (text == null) {
-			throw UnusualCborException.INSTANCE;
-		}
-		return text;
+		return new NodeCodec.Description(this.texts.get("id"), this.texts.get("label"), this.texts.get("role"),
+				this.texts.get("state"), this.texts.get("zone"), this.texts.get("region"), this.texts.get("rpc"),
+				this.contracts, this.weight, this.texts.get("version"), this.tags, this.texts.get("application"),
+				this.texts.get("web"), this.entries, this.census, this.lost);
 	}
 
 	private void readField(String name) {
@@ -89,7 +82,7 @@ final class NodeReader {
 	}
 
 	private NodeContract readContract() {
-		String name = null;
+		String name = "";
 		int version = 0;
 		int count = this.in.readCount(CborOutput.MAP);
 		for (int read = 0; !this.in.skipEnd(count, read); read++) {
@@ -99,7 +92,7 @@ final class NodeReader {
 				default -> throw UnusualCborException.INSTANCE;
 			}
 		}
-		return new NodeContract(require(name), version);
+		return new NodeContract(name, version);
 	}
 
 	private Map<String, String> readTexts() {

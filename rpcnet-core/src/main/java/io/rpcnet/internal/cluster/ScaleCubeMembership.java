@@ -28,7 +28,6 @@ import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.NodeUpdated;
 import io.rpcnet.cluster.WorkerRegistry;
-import io.rpcnet.internal.gossip.GossipCodec;
 import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.GossipTransport;
 import io.rpcnet.internal.gossip.KnownMembers;
@@ -94,7 +93,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 			Supplier<List<NodeMetadataContributor>> contributors, IntConsumer portListener,
 			Consumer<ClusterEvent> publisher) {
 		this(settings, template, contributors, portListener, publisher,
-				(known) -> new GossipTransport(new GossipCodec(), settings.tls(), known));
+				(known) -> new GossipTransport(settings.tls(), known));
 	}
 
 	ScaleCubeMembership(MembershipSettings settings, Node template,

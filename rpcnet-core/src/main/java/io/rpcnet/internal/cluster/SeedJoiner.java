@@ -23,8 +23,6 @@ import org.slf4j.LoggerFactory;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.internal.gossip.GossipNetwork;
-import io.rpcnet.internal.gossip.KnownMembers;
 import io.rpcnet.internal.gossip.MalformedMessageException;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.AdvertisedAddress;
@@ -62,13 +60,9 @@ final class SeedJoiner {
 
 	private final EarlierMembers lost;
 
-	private final GossipNetwork transport;
-
-	private final InetSocketAddress bound;
+	private final GossipListener listener;
 
 	private final ClusterView view;
-
-	private final KnownMembers knownMembers;
 
 	private final Supplier<Message> sync;
 
@@ -100,17 +94,15 @@ final class SeedJoiner {
 		this.seeds = seeds;
 		this.earlier = earlier;
 		this.lost = lost;
-		this.transport = listener.transport();
-		this.bound = listener.bound();
+		this.listener = listener;
 		this.view = view;
-		this.knownMembers = listener.knownMembers();
 		this.sync = sync;
 		this.states = new SeedStates(seeds);
 		view.firstOther().thenRun(this.states::stopWaiting);
 		if (!isLooking()) {
 			this.states.stopWaiting();
 		}
-		this.transport.onLoss((address, cause) -> this.states.failed(address, obstacle(cause)));
+		this.listener.transport().onLoss((address, cause) -> this.states.failed(address, obstacle(cause)));
 	}
 
 	/**
@@ -119,8 +111,9 @@ final class SeedJoiner {
 	 */
 	CompletableFuture<Boolean> hasOthers() {
 		return this.seeds.stream()
-			.filter((seed) -> !seed.toString().equals(this.transport.address()))
-			.map((seed) -> this.transport.resolve(seed)
+			.filter((seed) -> !seed.toString().equals(this.listener.transport().address()))
+			.map((seed) -> this.listener.transport()
+				.resolve(seed)
 				.handle((addresses, failure) -> failure != null || !addresses.stream().allMatch(this::isSelf)))
 			.reduce(CompletableFuture.completedFuture(false),
 					(some, more) -> some.thenCombine(more, Boolean::logicalOr));
@@ -150,7 +143,7 @@ final class SeedJoiner {
 		if (!isLooking()) {
 			return null;
 		}
-		String namespace = this.knownMembers.foreignNamespace();
+		String namespace = this.listener.knownMembers().foreignNamespace();
 		return this.states
 			.describe((namespace != null)
 					? ("belongs to the namespace '%s', but this node uses a different "
@@ -171,7 +164,7 @@ final class SeedJoiner {
 			logger.warn("No seed in 'rpcnet.cluster.seeds' {} has responded yet. This node "
 					+ "is running alone and keeps trying to join. {}", this.seeds, describeSeeds());
 		}
-		if (this.round == ROUNDS_BEFORE_WARNING || this.knownMembers.foreignNamespace() != null) {
+		if (this.round == ROUNDS_BEFORE_WARNING || this.listener.knownMembers().foreignNamespace() != null) {
 			this.states.stopWaiting();
 		}
 		if (alone || this.round % ROUNDS_BETWEEN_MERGES == 0) {
@@ -194,7 +187,8 @@ final class SeedJoiner {
 	private void sendSyncToSome(EarlierMembers earlier, Set<String> members) {
 		shuffled(earlier.addresses()).stream()
 			.limit(MOST_EARLIER)
-			.forEach((address) -> this.transport.resolve(address)
+			.forEach((address) -> this.listener.transport()
+				.resolve(address)
 				.thenAccept((found) -> strangers(found, members).forEach(this::sendSync)));
 	}
 
@@ -202,7 +196,7 @@ final class SeedJoiner {
 		if (!this.pending.add(seed)) {
 			return;
 		}
-		this.transport.resolve(seed).whenComplete((addresses, failure) -> {
+		this.listener.transport().resolve(seed).whenComplete((addresses, failure) -> {
 			this.pending.remove(seed);
 			if (failure != null) {
 				this.sending = true;
@@ -238,7 +232,8 @@ final class SeedJoiner {
 		if (!this.pending.add(target)) {
 			return;
 		}
-		this.transport.send(target, this.sync.get())
+		this.listener.transport()
+			.send(target, this.sync.get())
 			.doFinally((signal) -> this.pending.remove(target))
 			.doOnSuccess((sent) -> this.states.syncSent(target))
 			.subscribe(null,
@@ -252,7 +247,8 @@ final class SeedJoiner {
 		if (cause != null && !(cause instanceof ClosedChannelException)) {
 			return ConnectFailures.of(cause);
 		}
-		return this.transport.isEncrypted() ? "closed the connection: does it run without TLS? This node uses TLS."
+		return this.listener.transport().isEncrypted()
+				? "closed the connection: does it run without TLS? This node uses TLS."
 				: "closed the connection: does it use TLS? This node does not, because 'rpcnet.cluster.ssl.enabled' is false.";
 	}
 
@@ -265,10 +261,10 @@ final class SeedJoiner {
 	}
 
 	private boolean isSelf(InetSocketAddress address) {
-		if (address.getPort() != this.bound.getPort()) {
+		if (address.getPort() != this.listener.bound().getPort()) {
 			return false;
 		}
-		InetAddress listening = this.bound.getAddress();
+		InetAddress listening = this.listener.bound().getAddress();
 		return listening.equals(address.getAddress())
 				|| (listening.isAnyLocalAddress() && isLocal(address.getAddress()));
 	}

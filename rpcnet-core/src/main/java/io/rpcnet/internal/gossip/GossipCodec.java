@@ -27,12 +27,15 @@ public final class GossipCodec {
 
 	private static final int INITIAL_SIZE = 512;
 
+	private GossipCodec() {
+	}
+
 	/**
 	 * Encode a message with its length.
 	 * @return the frame, which the caller must release
 	 * @throws IOException if the message is too long, or not one of the engine's
 	 */
-	ByteBuf encode(Message message, ByteBufAllocator allocator) throws IOException {
+	static ByteBuf encode(Message message, ByteBufAllocator allocator) throws IOException {
 		ByteBuf frame = allocator.buffer(INITIAL_SIZE, LENGTH_SIZE + MAX_LENGTH);
 		try {
 			frame.writeInt(0);
@@ -55,7 +58,7 @@ public final class GossipCodec {
 	 * @param content the frame without its length
 	 * @throws MalformedMessageException if the frame is not a valid message
 	 */
-	Message decode(ByteBuf content) throws MalformedMessageException {
+	static Message decode(ByteBuf content) throws MalformedMessageException {
 		return decode(content, new ValueReader(content));
 	}
 
@@ -64,7 +67,7 @@ public final class GossipCodec {
 	 * @param content the frame without its length
 	 * @throws MalformedMessageException if the frame is not a valid message
 	 */
-	Message decode(ByteBuf content, ValueReader reader) throws MalformedMessageException {
+	static Message decode(ByteBuf content, ValueReader reader) throws MalformedMessageException {
 		try {
 			int format = content.readUnsignedByte();
 			if (format != FORMAT) {
@@ -91,7 +94,7 @@ public final class GossipCodec {
 	 * @return the message
 	 * @throws IOException never, as the message is well-formed
 	 */
-	public Message sync(Member self) throws IOException {
+	public static Message sync(Member self) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
 		ValueWriter writer = new ValueWriter(new ByteBufOutputStream(buffer));
 		writer.writeByte(FORMAT);

@@ -35,8 +35,6 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 
 	private static final String CLOSED = "Closed the gossip connection from {}: {}";
 
-	private final GossipCodec codec;
-
 	private final @Nullable TlsContext tls;
 
 	private final @Nullable KnownMembers knownMembers;
@@ -60,10 +58,8 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 
 	private volatile boolean connected;
 
-	GossipInbound(GossipCodec codec, @Nullable TlsContext tls, @Nullable KnownMembers knownMembers,
-			ChannelGroup channels, int limit, Consumer<Message> receiver, WarningThrottle warnings,
-			WarningThrottle objections) {
-		this.codec = codec;
+	GossipInbound(@Nullable TlsContext tls, @Nullable KnownMembers knownMembers, ChannelGroup channels, int limit,
+			Consumer<Message> receiver, WarningThrottle warnings, WarningThrottle objections) {
 		this.tls = tls;
 		this.knownMembers = knownMembers;
 		this.channels = channels;
@@ -136,7 +132,7 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 			}
 			int length = content.readableBytes();
 			ValueReader reader = new ValueReader(content, GossipInbound.this.knownMembers);
-			Message message = GossipInbound.this.codec.decode(content, reader);
+			Message message = GossipCodec.decode(content, reader);
 			if (!this.limiter.consume(length, answerSize(message))) {
 				context.channel().config().setAutoRead(false);
 			}

@@ -74,8 +74,6 @@ public final class GossipTransport implements GossipNetwork {
 	 */
 	private static final int MAX_UNREAD = 64 * 1024;
 
-	private final GossipCodec codec;
-
 	private final @Nullable TlsContext tls;
 
 	private final EventLoops loops = new EventLoops("rpcnet-gossip", 1);
@@ -107,8 +105,8 @@ public final class GossipTransport implements GossipNetwork {
 
 	private volatile boolean stopped;
 
-	public GossipTransport(GossipCodec codec, @Nullable TlsContext tls, @Nullable KnownMembers knownMembers) {
-		this(codec, tls, knownMembers, MAX_CONNECTIONS);
+	public GossipTransport(@Nullable TlsContext tls, @Nullable KnownMembers knownMembers) {
+		this(tls, knownMembers, MAX_CONNECTIONS);
 	}
 
 	/**
@@ -117,12 +115,10 @@ public final class GossipTransport implements GossipNetwork {
 	 * @param knownMembers checks the records of others, or null to accept all
 	 * @param maxConnections the maximum number of connections in each direction
 	 */
-	GossipTransport(GossipCodec codec, @Nullable TlsContext tls, @Nullable KnownMembers knownMembers,
-			int maxConnections) {
-		this.codec = codec;
+	GossipTransport(@Nullable TlsContext tls, @Nullable KnownMembers knownMembers, int maxConnections) {
 		this.tls = tls;
 		this.maxConnections = maxConnections;
-		this.inbound = new GossipInbound(codec, tls, knownMembers, this.channels, maxConnections, this::accept,
+		this.inbound = new GossipInbound(tls, knownMembers, this.channels, maxConnections, this::accept,
 				this.inboundWarnings, new WarningThrottle(logger));
 	}
 
@@ -211,7 +207,7 @@ public final class GossipTransport implements GossipNetwork {
 	private void send(String address, Message message, MonoSink<Void> sink, AtomicBoolean cancelled) {
 		try {
 			GossipConnection connection = getOrOpen(address);
-			connection.send(this.codec.encode(message, ByteBufAllocator.DEFAULT), (failure) -> {
+			connection.send(GossipCodec.encode(message, ByteBufAllocator.DEFAULT), (failure) -> {
 				if (failure == null) {
 					sink.success();
 				}

@@ -106,7 +106,7 @@ public final class ScaleCubeProtocol {
 		this.knownMembers = knownMembers;
 		this.self = new Member(UUID.randomUUID().toString(), null, transport.address(),
 				config.membershipConfig().namespace());
-		this.sync = new GossipCodec().sync(this.self);
+		this.sync = GossipCodec.sync(this.self);
 		this.engine = transport.scheduler();
 		this.rounds = new Rounds(this.engine);
 		this.liveness = new LivenessTracker(this.rounds);

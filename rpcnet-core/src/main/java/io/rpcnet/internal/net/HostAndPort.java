@@ -4,11 +4,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
  * A host, by name or IP address, and a port.
@@ -33,6 +35,18 @@ public record HostAndPort(String host, int port) {
 		int port = Integer.parseInt(matcher.group(3));
 		String host = (matcher.group(1) != null) ? matcher.group(1) : matcher.group(2);
 		return (port > 0 && port <= 0xFFFF) ? new HostAndPort(host, port) : null;
+	}
+
+	/**
+	 * Parse the elements of a property.
+	 * @param expected describes valid values, for the message
+	 * @throws InvalidConfigurationPropertyValueException if one is not an address
+	 */
+	public static List<HostAndPort> parseAll(String property, List<String> texts, String expected) {
+		return texts.stream()
+			.map((text) -> Optional.ofNullable(parse(text))
+				.orElseThrow(() -> new InvalidConfigurationPropertyValueException(property, text, expected)))
+			.toList();
 	}
 
 	/**

@@ -34,13 +34,11 @@ class GossipCodecTests {
 
 	private static final Member carol = new Member("id-c", null, "10.0.0.3:7946", "rpcnet");
 
-	private final GossipCodec codec = new GossipCodec();
-
 	@ParameterizedTest
 	@MethodSource("io.rpcnet.internal.gossip.GossipFrames#messages")
 	void everyMessageOfTheEngineComesBack(Message message) throws Exception {
 		byte[] bytes = encode(message);
-		Message decoded = this.codec.decode(Unpooled.wrappedBuffer(bytes));
+		Message decoded = GossipCodec.decode(Unpooled.wrappedBuffer(bytes));
 		assertThat(decoded.headers()).isEqualTo(message.headers());
 		Object data = decoded.data();
 		assertThat(data).isInstanceOf(message.data().getClass());
@@ -156,7 +154,7 @@ class GossipCodecTests {
 		ByteBuf sync = Unpooled.wrappedBuffer(encode(
 				GossipFrames.message("sc/membership/sync", GossipFrames.make("membership.SyncData", List.of(record)))));
 		ValueReader reader = reader(sync);
-		assertThat(MembershipRecords.of(this.codec.decode(sync, reader)).members()).doesNotContain(alice);
+		assertThat(MembershipRecords.of(GossipCodec.decode(sync, reader)).members()).doesNotContain(alice);
 		assertThat(reader.objection()).isNull();
 		assertThat(isAccepted("sc/gossip/req", GossipFrames.make("gossip.GossipRequest",
 				List.of(GossipFrames.make("gossip.Gossip", "id-a", gossiped, 7L)), "id-b")))
@@ -179,7 +177,7 @@ class GossipCodecTests {
 		ByteBuf content = Unpooled.wrappedBuffer(encode(GossipFrames.message("sc/membership/sync",
 				GossipFrames.make("membership.SyncData", List.of(leaving, suspected, alive)))));
 		ValueReader reader = reader(content);
-		assertThat(this.codec.decode(content, reader).<Object>data().toString()).contains("id-c", "inc: 7")
+		assertThat(GossipCodec.decode(content, reader).<Object>data().toString()).contains("id-c", "inc: 7")
 			.doesNotContain("id-a", "id-b");
 		assertThat(reader.objection()).contains("id-a", "1073741824");
 	}
@@ -209,14 +207,14 @@ class GossipCodecTests {
 				.wrappedBuffer(encode(GossipFrames.message("sc/gossip/req", GossipFrames.make("gossip.GossipRequest",
 						List.of(GossipFrames.make("gossip.Gossip", gossiper, gossiped, 7L)), gossiper))));
 			ValueReader reader = new ValueReader(content, knownMembers);
-			assertThat(reader.isUsable(this.codec.decode(content, reader))).isEqualTo(gossiper.equals("id-c"));
+			assertThat(reader.isUsable(GossipCodec.decode(content, reader))).isEqualTo(gossiper.equals("id-c"));
 		}
 	}
 
 	private boolean isAccepted(String qualifier, Object data) throws Exception {
 		ByteBuf content = Unpooled.wrappedBuffer(encode(GossipFrames.message(qualifier, data)));
 		ValueReader reader = reader(content);
-		Message message = this.codec.decode(content, reader);
+		Message message = GossipCodec.decode(content, reader);
 		assertThat(reader.objection()).isNull();
 		return reader.isUsable(message);
 	}
@@ -245,7 +243,7 @@ class GossipCodecTests {
 
 	@Test
 	void questionForMembersNamesOnlyTheAsker() throws Exception {
-		Message question = this.codec.sync(alice);
+		Message question = GossipCodec.sync(alice);
 		assertThat(question.qualifier()).isEqualTo("sc/membership/sync");
 		assertThat(question.sender()).isEqualTo("10.0.0.1:7946");
 		assertThat(question.correlationId()).isNull();
@@ -283,7 +281,7 @@ class GossipCodecTests {
 	}
 
 	private byte[] encode(Message message) throws IOException {
-		ByteBuf frame = this.codec.encode(message, ByteBufAllocator.DEFAULT);
+		ByteBuf frame = GossipCodec.encode(message, ByteBufAllocator.DEFAULT);
 		try {
 			assertThat(frame.readInt()).isEqualTo(frame.readableBytes());
 			return ByteBufUtil.getBytes(frame);
@@ -295,12 +293,12 @@ class GossipCodecTests {
 
 	private void assertMalformed(byte[] bytes) {
 		assertThatExceptionOfType(MalformedMessageException.class)
-			.isThrownBy(() -> this.codec.decode(Unpooled.wrappedBuffer(bytes)));
+			.isThrownBy(() -> GossipCodec.decode(Unpooled.wrappedBuffer(bytes)));
 	}
 
 	private void decodeOrMalformed(byte[] bytes) {
 		try {
-			this.codec.decode(Unpooled.wrappedBuffer(bytes));
+			GossipCodec.decode(Unpooled.wrappedBuffer(bytes));
 		}
 		catch (MalformedMessageException ex) {
 			// Either outcome is valid; any other exception fails the test

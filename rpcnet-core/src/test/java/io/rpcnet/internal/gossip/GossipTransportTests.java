@@ -48,8 +48,6 @@ class GossipTransportTests {
 
 	private static final TestCertificates authority = new TestCertificates();
 
-	private final GossipCodec codec = new GossipCodec();
-
 	private final List<GossipTransport> transports = new ArrayList<>();
 
 	@AfterEach
@@ -185,7 +183,7 @@ class GossipTransportTests {
 
 	@Test
 	void whenThereAreTooManyConnectionsThenTheOneThatIsSilentForLongestEnds() throws Exception {
-		GossipTransport transport = bind(new GossipTransport(this.codec, null, null, 2), 0);
+		GossipTransport transport = bind(new GossipTransport(null, null, 2), 0);
 		List<String> heard = new CopyOnWriteArrayList<>();
 		transport.listen().subscribe((message) -> heard.add(message.correlationId()));
 		GossipTransport member = listen(null);
@@ -205,7 +203,7 @@ class GossipTransportTests {
 
 	@Test
 	void handshakesThatDoNotEndKeepNoMemberOut() throws Exception {
-		GossipTransport transport = bind(new GossipTransport(this.codec, tls(), null, 2), 0);
+		GossipTransport transport = bind(new GossipTransport(tls(), null, 2), 0);
 		GossipTransport member = listen(tls());
 		List<String> heard = new CopyOnWriteArrayList<>();
 		transport.listen().subscribe((message) -> heard.add(message.correlationId()));
@@ -226,7 +224,7 @@ class GossipTransportTests {
 
 	@Test
 	void whenThereAreTooManyConnectionsToOthersThenTheIdlestEnds() throws Exception {
-		GossipTransport from = bind(new GossipTransport(this.codec, null, null, 2), 0);
+		GossipTransport from = bind(new GossipTransport(null, null, 2), 0);
 		List<GossipTransport> others = List.of(listen(null), listen(null), listen(null));
 		for (GossipTransport other : others) {
 			StepVerifier.create(from.send(other.address(), message(from, "c"))).expectComplete().verify(SOON);
@@ -307,7 +305,7 @@ class GossipTransportTests {
 	}
 
 	private byte[] frame(Message message) throws IOException {
-		ByteBuf frame = this.codec.encode(message, ByteBufAllocator.DEFAULT);
+		ByteBuf frame = GossipCodec.encode(message, ByteBufAllocator.DEFAULT);
 		try {
 			return ByteBufUtil.getBytes(frame);
 		}
@@ -318,7 +316,7 @@ class GossipTransportTests {
 
 	private Message message(GossipTransport sender, String correlationId) {
 		try {
-			Message question = this.codec.sync(new Member("id", null, sender.address(), "rpcnet"));
+			Message question = GossipCodec.sync(new Member("id", null, sender.address(), "rpcnet"));
 			return Message.with(question).correlationId(correlationId).sender(sender.address()).build();
 		}
 		catch (IOException ex) {
@@ -336,7 +334,7 @@ class GossipTransportTests {
 	}
 
 	private GossipTransport listen(@Nullable TlsContext tls, int port) throws IOException {
-		return bind(new GossipTransport(this.codec, tls, null), port);
+		return bind(new GossipTransport(tls, null), port);
 	}
 
 	private GossipTransport bind(GossipTransport transport, int port) throws IOException {

@@ -42,8 +42,6 @@ class ResumedGossipTests {
 
 	private static final TestCertificates authority = new TestCertificates();
 
-	private final GossipCodec codec = new GossipCodec();
-
 	private final List<String> heard = new CopyOnWriteArrayList<>();
 
 	private GossipTransport transport;
@@ -53,7 +51,7 @@ class ResumedGossipTests {
 
 	private RevocableTls start(SslProvider provider) throws Exception {
 		RevocableTls tls = new RevocableTls(authority.bundle("node"), provider, this.folder);
-		this.transport = new GossipTransport(this.codec, tls.context(), null);
+		this.transport = new GossipTransport(tls.context(), null);
 		InetSocketAddress bound = this.transport.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 		this.transport.advertise("127.0.0.1:" + bound.getPort());
 		this.transport.listen().subscribe((message) -> this.heard.add(message.correlationId()));
@@ -121,7 +119,7 @@ class ResumedGossipTests {
 	}
 
 	private Message message(String text) throws IOException {
-		Message question = this.codec.sync(new Member("id", null, "127.0.0.1:1", "rpcnet"));
+		Message question = GossipCodec.sync(new Member("id", null, "127.0.0.1:1", "rpcnet"));
 		return Message.with(question).correlationId(text).sender("127.0.0.1:1").build();
 	}
 

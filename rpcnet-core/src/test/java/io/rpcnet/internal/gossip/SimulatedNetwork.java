@@ -41,8 +41,6 @@ public final class SimulatedNetwork {
 
 	private static final Duration MAX_HANDSHAKE = Duration.ofMillis(200);
 
-	private final GossipCodec codec = new GossipCodec();
-
 	private final Map<String, Endpoint> endpoints = new LinkedHashMap<>();
 
 	private final Map<String, Long> sent = new HashMap<>();
@@ -106,7 +104,7 @@ public final class SimulatedNetwork {
 			sender.lossListener.accept(address, refused);
 			throw refused;
 		}
-		ByteBuf frame = this.codec.encode(message, ALLOCATOR).skipBytes(GossipCodec.LENGTH_SIZE);
+		ByteBuf frame = GossipCodec.encode(message, ALLOCATOR).skipBytes(GossipCodec.LENGTH_SIZE);
 		this.fingerprint = 31 * this.fingerprint + VirtualTime.nanos() + address.hashCode() + frame.readableBytes();
 		long micros = 1000 + Math.floorMod(7919L * sender.address.hashCode() * address.hashCode(), 3001);
 		long opens = sender.links.computeIfAbsent(receiver,
@@ -144,7 +142,7 @@ public final class SimulatedNetwork {
 			this.process.occupy(SimulatedNetwork.this.messageCost);
 			try {
 				ValueReader reader = new ValueReader(frame, this.knownMembers);
-				Message message = SimulatedNetwork.this.codec.decode(frame, reader);
+				Message message = GossipCodec.decode(frame, reader);
 				if (reader.isUsable(message) && !this.stopped) {
 					this.messages.tryEmitNext(message);
 				}

@@ -22,8 +22,6 @@ public final class GossipFuzzTarget {
 
 	private static final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true, true);
 
-	private static final GossipCodec messages = new GossipCodec();
-
 	private GossipFuzzTarget() {
 	}
 
@@ -56,14 +54,14 @@ public final class GossipFuzzTarget {
 	private static void message(ByteBuffer content) {
 		Message message;
 		try {
-			message = messages.decode(Unpooled.wrappedBuffer(content));
+			message = GossipCodec.decode(Unpooled.wrappedBuffer(content));
 		}
 		catch (MalformedMessageException ex) {
 			return;
 		}
 		try {
-			ByteBuf frame = messages.encode(message, allocator);
-			messages.decode(frame.skipBytes(GossipCodec.LENGTH_SIZE));
+			ByteBuf frame = GossipCodec.encode(message, allocator);
+			GossipCodec.decode(frame.skipBytes(GossipCodec.LENGTH_SIZE));
 			frame.release();
 		}
 		catch (IOException ex) {
@@ -82,7 +80,7 @@ public final class GossipFuzzTarget {
 	public static Map<String, byte[]> seeds() throws Exception {
 		Map<String, byte[]> seeds = new LinkedHashMap<>();
 		for (Message message : GossipFrames.messages().toList()) {
-			ByteBuf frame = messages.encode(message, allocator).skipBytes(GossipCodec.LENGTH_SIZE);
+			ByteBuf frame = GossipCodec.encode(message, allocator).skipBytes(GossipCodec.LENGTH_SIZE);
 			byte[] content = new byte[1 + frame.readableBytes()];
 			frame.readBytes(content, 1, frame.readableBytes()).release();
 			seeds.put(message.qualifier().replace('/', '-'), content);

@@ -64,7 +64,7 @@ final class GossipVictim implements AutoCloseable {
 		this.authority = victim.authority();
 		this.port = victim.gossipPort();
 		this.sockets = factory(this.authority.bundle("attacker"));
-		this.spy = new GossipTransport(new GossipCodec(), TestTls.contexts(this.authority.bundles("spy"), "spy", false)
+		this.spy = new GossipTransport(TestTls.contexts(this.authority.bundles("spy"), "spy", false)
 			.get("The spy", "rpcnet.cluster.ssl", null, ClientAuth.REQUIRE), null);
 		InetSocketAddress bound = this.spy.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 		this.spy.advertise("127.0.0.1:" + bound.getPort());
@@ -176,7 +176,7 @@ final class GossipVictim implements AutoCloseable {
 
 	private static Message question(Member asker) {
 		try {
-			return Message.with(new GossipCodec().sync(asker)).correlationId(UUID.randomUUID().toString()).build();
+			return Message.with(GossipCodec.sync(asker)).correlationId(UUID.randomUUID().toString()).build();
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);

@@ -35,7 +35,6 @@ import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.ReservedPorts;
-import io.rpcnet.internal.gossip.GossipCodec;
 import io.rpcnet.internal.gossip.GossipFrames;
 import io.rpcnet.internal.gossip.GossipTransport;
 
@@ -222,7 +221,7 @@ class ScaleCubeMembershipTests {
 		this.members.addAll(List.of(a, b));
 		a.awaitLabels("a", "b");
 		Object left = GossipFrames.record(engine(b).member(), MemberStatus.LEAVING, 3);
-		GossipTransport other = new GossipTransport(new GossipCodec(), null, null);
+		GossipTransport other = new GossipTransport(null, null);
 		other.advertise("127.0.0.1:" + other.bind(new InetSocketAddress("127.0.0.1", 0)).getPort());
 		Message said = Message.withData(GossipFrames.make("membership.SyncData", List.of(left, left)))
 			.qualifier("sc/membership/sync")
@@ -335,7 +334,7 @@ class ScaleCubeMembershipTests {
 		GossipListener listener = GossipListener.bind(
 				new MembershipSettings(taken, true, null, null, List.of(), List::of, (bound) -> List.of(),
 						ClusterProperties.Startup.LAZY, Duration.ofSeconds(30), "rpcnet", null),
-				(known) -> new GossipTransport(new GossipCodec(), null, known));
+				(known) -> new GossipTransport(null, known));
 		assertThat(listener.bound().getPort()).isPositive().isNotEqualTo(a.port());
 		listener.transport().close();
 	}
