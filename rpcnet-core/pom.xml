@@ -220,6 +220,7 @@
 							<includes>
 								<include>**/GossipFrames*</include>
 								<include>**/RawPeer*</include>
+								<include>**/TestConnections*</include>
 								<include>**/TestListener*</include>
 								<include>**/TestMember*</include>
 								<include>**/TestNameServer*</include>

@@ -53,16 +53,6 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	private static final int MAX_FRAGMENTED_ANSWERS = 10_000;
 
 	/**
-	 * Create a factory for a client outside of clusters.
-	 * @param maxPayloadSize the largest payload accepted from a server, in bytes
-	 */
-	public RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullable TlsContext> tls, String dataMimeType,
-			Duration keepaliveInterval, Duration keepaliveMaxLifetime, int maxPayloadSize) {
-		this(loops, tls, dataMimeType, keepaliveInterval, keepaliveMaxLifetime, clientLimits(maxPayloadSize),
-				() -> CallerIntroduction.EXTERNAL);
-	}
-
-	/**
 	 * Return the limits for answers.
 	 * @param maxPayloadSize the largest payload accepted from a server, in bytes
 	 * @return the limits

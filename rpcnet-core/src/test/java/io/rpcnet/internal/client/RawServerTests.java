@@ -33,6 +33,7 @@ import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.net.EventLoops;
@@ -73,7 +74,7 @@ class RawServerTests {
 	void connect() throws IOException {
 		this.listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 		this.listener.setSoTimeout(Math.toIntExact(SOON.toMillis()));
-		RpcConnectionFactory factory = new RpcConnectionFactory(() -> loops, () -> null, PayloadCodecs.CBOR,
+		RpcConnectionFactory factory = TestConnections.factory(() -> loops, () -> null, PayloadCodecs.CBOR,
 				Duration.ofMinutes(1), Duration.ofMinutes(2), 1024 * 1024);
 		this.connections = new NodeConnections(this.membership, (address, mimeType) -> factory.connect(address),
 				() -> loops, new OpenConnections());

@@ -184,7 +184,7 @@ class AnswerLimitsTests {
 	}
 
 	private void connect(String address, int maxPayload) {
-		this.client = new RpcConnectionFactory(() -> loops, () -> null, "application/cbor", SOON, SOON, maxPayload)
+		this.client = TestConnections.factory(() -> loops, () -> null, "application/cbor", SOON, SOON, maxPayload)
 			.connect(address)
 			.block(SOON);
 	}

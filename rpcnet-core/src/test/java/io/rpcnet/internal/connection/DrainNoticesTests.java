@@ -54,8 +54,9 @@ class DrainNoticesTests {
 
 			});
 		}).bindNow(TcpServerTransport.create("127.0.0.1", 0));
-		RSocket client = new RpcConnectionFactory(() -> loops, () -> null, "application/cbor", Duration.ofSeconds(5),
-				Duration.ofSeconds(15), 1024 * 1024)
+		RSocket client = TestConnections
+			.factory(() -> loops, () -> null, "application/cbor", Duration.ofSeconds(5), Duration.ofSeconds(15),
+					1024 * 1024)
 			.connect("127.0.0.1:" + server.address().getPort())
 			.block(SOON);
 		AtomicBoolean draining = new AtomicBoolean();

@@ -205,8 +205,8 @@ class RequestedStreamsTests {
 		private final List<Payload> items = new ArrayList<>();
 
 		private Client(boolean direct) {
-			CompletableFuture<RSocket> connecting = new RpcConnectionFactory(() -> null, () -> null, "application/cbor",
-					NEVER, NEVER, MAX_PAYLOAD)
+			CompletableFuture<RSocket> connecting = TestConnections
+				.factory(() -> null, () -> null, "application/cbor", NEVER, NEVER, MAX_PAYLOAD)
 				.setUp(this.wire.connection(), "application/cbor", null)
 				.toFuture();
 			this.wire.receive(KeepAliveFrameCodec.encode(ALLOCATOR, false, 0, Unpooled.EMPTY_BUFFER));

@@ -29,8 +29,9 @@ class SilentServerTests {
 	void serverThatAsksAndDoesNotAnswerCountsAsLost() throws IOException {
 		try (EventLoops loops = new EventLoops("test-client", 1);
 				ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			CompletableFuture<RSocket> connecting = new RpcConnectionFactory(() -> loops, () -> null,
-					"application/cbor", Duration.ofMillis(50), Duration.ofSeconds(1), 1024)
+			CompletableFuture<RSocket> connecting = TestConnections
+				.factory(() -> loops, () -> null, "application/cbor", Duration.ofMillis(50), Duration.ofSeconds(1),
+						1024)
 				.connect("127.0.0.1:" + listener.getLocalPort())
 				.toFuture();
 			try (RawPeer server = new RawPeer(listener.accept())) {

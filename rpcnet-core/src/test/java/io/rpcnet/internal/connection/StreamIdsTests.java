@@ -42,8 +42,8 @@ class StreamIdsTests {
 		EventLoops loops = new EventLoops("test-client", 1);
 		CloseableChannel server = RSocketServer.create(SocketAcceptor.forRequestResponse(Mono::just))
 			.bindNow(TcpServerTransport.create("127.0.0.1", 0));
-		RSocket client = new RpcConnectionFactory(() -> loops, () -> null, "application/cbor", Duration.ofMillis(50),
-				SOON, 1024 * 1024)
+		RSocket client = TestConnections
+			.factory(() -> loops, () -> null, "application/cbor", Duration.ofMillis(50), SOON, 1024 * 1024)
 			.connect("127.0.0.1:" + server.address().getPort())
 			.block(SOON);
 		Object requester = ReflectionTestUtils.getField(client, "source");

@@ -32,7 +32,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
 
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.wire.FrameAllocator;
 import io.rpcnet.internal.wire.NotExecutedException;
@@ -68,8 +68,9 @@ class RequestResponseRequesterTests {
 	@BeforeEach
 	void connect() throws IOException {
 		this.listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-		CompletableFuture<RSocket> connecting = new RpcConnectionFactory(() -> loops, () -> null, "application/cbor",
-				Duration.ofMinutes(1), Duration.ofMinutes(2), 1024 * 1024)
+		CompletableFuture<RSocket> connecting = TestConnections
+			.factory(() -> loops, () -> null, "application/cbor", Duration.ofMinutes(1), Duration.ofMinutes(2),
+					1024 * 1024)
 			.connect("127.0.0.1:" + this.listener.getLocalPort())
 			.toFuture();
 		this.server = new RawPeer(this.listener.accept());

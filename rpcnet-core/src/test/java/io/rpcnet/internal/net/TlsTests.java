@@ -40,6 +40,7 @@ import reactor.test.StepVerifier;
 
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.connection.TestListener;
 import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
@@ -226,7 +227,7 @@ class TlsTests {
 	}
 
 	private static RpcConnectionFactory factory(@Nullable TlsContext tls) {
-		return new RpcConnectionFactory(() -> loops, () -> tls, "application/cbor", SOON, SOON, 1024 * 1024);
+		return TestConnections.factory(() -> loops, () -> tls, "application/cbor", SOON, SOON, 1024 * 1024);
 	}
 
 	private static void assertAnswers(RSocket connection) {

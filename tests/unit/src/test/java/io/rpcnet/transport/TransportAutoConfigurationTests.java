@@ -25,7 +25,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RSocketRpcServer;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.settings.SettingsAutoConfiguration;
@@ -172,8 +172,9 @@ class TransportAutoConfigurationTests {
 			.withPropertyValues("rpcnet.server.address=127.0.0.1", "rpcnet.server.setup-timeout" + endless,
 					"rpcnet.server.idle-timeout" + endless, "rpcnet.server.max-connection-age" + endless)
 			.run((context) -> {
-				RSocket client = new RpcConnectionFactory(() -> context.getBean(EventLoops.class), () -> null,
-						PayloadCodecs.CBOR, Duration.ofSeconds(5), Duration.ofSeconds(15), 1024)
+				RSocket client = TestConnections
+					.factory(() -> context.getBean(EventLoops.class), () -> null, PayloadCodecs.CBOR,
+							Duration.ofSeconds(5), Duration.ofSeconds(15), 1024)
 					.connect(context.getBean(RpcServer.class).advertisedAddress())
 					.block();
 				assertThat(client.isDisposed()).isFalse();

@@ -28,7 +28,7 @@ public final class ClientConnectionFuzzTarget {
 
 	private static RpcConnectionFactory factory() {
 		VirtualTimeScheduler.getOrSet();
-		return new RpcConnectionFactory(() -> {
+		return TestConnections.factory(() -> {
 			throw new IllegalStateException("The connection is there");
 		}, () -> null, PayloadCodecs.CBOR, Duration.ofSeconds(5), Duration.ofSeconds(15), 16 * 1024);
 	}

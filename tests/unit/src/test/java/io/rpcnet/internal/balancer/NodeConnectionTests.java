@@ -55,6 +55,7 @@ import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.RetryPolicy;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.net.EventLoops;
@@ -112,7 +113,7 @@ class NodeConnectionTests {
 	}
 
 	private void connect(Balancing balancing) {
-		RpcConnectionFactory factory = new RpcConnectionFactory(() -> loops, () -> null, "application/cbor", KEEPALIVE,
+		RpcConnectionFactory factory = TestConnections.factory(() -> loops, () -> null, "application/cbor", KEEPALIVE,
 				LIFETIME, 1024 * 1024);
 		this.connections = new NodeConnections(new NodeDirectory(this.membership, null),
 				(address, mimeType, trusted) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,

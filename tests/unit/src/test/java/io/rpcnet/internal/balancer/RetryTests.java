@@ -52,6 +52,7 @@ import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.RetryPolicy;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
@@ -100,7 +101,7 @@ class RetryTests {
 
 	@BeforeEach
 	void connect() {
-		RpcConnectionFactory factory = new RpcConnectionFactory(() -> loops, () -> null, "application/cbor", SOON, SOON,
+		RpcConnectionFactory factory = TestConnections.factory(() -> loops, () -> null, "application/cbor", SOON, SOON,
 				1024 * 1024);
 		this.connections = new NodeConnections(this.membership,
 				(address, mimeType) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,

@@ -31,6 +31,7 @@ import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
@@ -71,7 +72,7 @@ class ReplacedConnectionTests {
 
 	@BeforeEach
 	void connect() {
-		RpcConnectionFactory factory = new RpcConnectionFactory(() -> loops, () -> null, PayloadCodecs.CBOR,
+		RpcConnectionFactory factory = TestConnections.factory(() -> loops, () -> null, PayloadCodecs.CBOR,
 				Duration.ofSeconds(5), Duration.ofSeconds(15), 1024 * 1024);
 		this.connections = new NodeConnections(this.membership,
 				(address, mimeType) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,
