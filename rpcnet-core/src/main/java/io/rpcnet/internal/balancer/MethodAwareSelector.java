@@ -182,7 +182,10 @@ public final class MethodAwareSelector implements NodeSelector {
 
 	@Override
 	public String missing(Map<String, String> tags) {
-		return this.nodes.missing(tags);
+		NodeConnection connected = this.oneWay ? this.workers.pick(tags, Set.of(), null) : null;
+		return (connected != null && connected.directors() == null)
+				? "A node is connected, but a one-way call waits until the node has listed its methods."
+				: this.nodes.missing(tags);
 	}
 
 	/**

@@ -81,6 +81,9 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 			return unavailable("No node for '%s': this node has not joined the cluster, or is its last member. %s"
 				.formatted(name, alone));
 		}
+		if (name.equals(LoadBalancingSelector.NO_CONTRACT)) {
+			return new RpcException(RpcStatus.UNIMPLEMENTED, "No member of the cluster exports the called contract.");
+		}
 		return new RpcException(RpcStatus.UNIMPLEMENTED,
 				"No member of the cluster exports '%s'%s.%s%s".formatted(name, version(), advice(nodes),
 						(joining == null || nodes.size() > 1) ? ""

@@ -97,6 +97,24 @@ class LoadBalancingSelectorTests {
 	}
 
 	@Test
+	void whenNoNodeExportsAForwardedContractThenTheMessageHasNoPlaceholder() {
+		NodeConnections connections = new NodeConnections(this.membership, (address, mimeType) -> Mono.never(),
+				() -> loops, new OpenConnections());
+		NodeContract unknown = new NodeContract(LoadBalancingSelector.NO_CONTRACT, LoadBalancingSelector.ANY_VERSION);
+		assertThat(new LoadBalancingSelector(unknown, connections, null, List.of()).missing(Map.of()))
+			.isEqualTo("No member of the cluster exports the called contract.");
+	}
+
+	@Test
+	void whenAOneWayCallWaitsForTheCatalogThenTheMessageSaysSo() {
+		MethodAwareSelector oneWay = new MethodAwareSelector(this.picker, "test.Awaited.send", 1, true);
+		assertThat(oneWay.missing(Map.of())).contains("none is connected");
+		this.node.tryEmitValue(new OpenSocket());
+		this.picker.pickOrWait(Map.of(), Set.of()).block(SOON);
+		assertThat(oneWay.missing(Map.of())).contains("A node is connected", "listed its methods");
+	}
+
+	@Test
 	void whenACallerThrowsThenOthersGetTheNodeThatTheyWaitFor() {
 		this.picker.pickOrWait(Map.of(), Set.of()).subscribe((connection) -> {
 			throw new NoClassDefFoundError("the caller's own");
