@@ -88,17 +88,19 @@ public final class Attempt {
 	// The arguments of the call may take much memory
 	private void forget(NodeConnection used) {
 		PendingResponse ended = this.awaited;
-		if (ended != null) {
-			used.forget(ended);
+		PendingResponses all = (ended != null) ? used.pendingResponses() : null;
+		if (ended != null && all != null) {
+			all.remove(ended);
 		}
 	}
 
 	/** Find out from now on whether the node falls silent before it answers. */
 	public void await(PendingResponse answer) {
 		NodeConnection used = this.held;
-		if (used != null) {
+		PendingResponses all = (used != null) ? used.pendingResponses() : null;
+		if (used != null && all != null) {
 			this.awaited = answer;
-			used.await(answer);
+			all.add(answer);
 			if (this.held == null) {
 				// It has ended meanwhile
 				forget(used);

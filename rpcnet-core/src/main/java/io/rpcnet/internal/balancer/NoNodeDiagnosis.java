@@ -62,7 +62,7 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 		if (directory.disabledBy() != null) {
 			return unavailable(("No node for '%s': the contract has no addresses, and service discovery is disabled "
 					+ "because %s. Set '%s.addresses' to host:port or dns:host:port.")
-				.formatted(name, directory.disabledBy(), ConfigurableNames.key("rpcnet.client.contracts", name)));
+				.formatted(name, directory.disabledBy(), ConfigurableNames.key(PeerIdentityPolicy.CONTRACTS, name)));
 		}
 		if (directory.membership() == null) {
 			return unavailable(("No node for '%s': this application is not a member of a cluster. Set "
@@ -71,7 +71,7 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 		}
 		List<Node> nodes = directory.nodes();
 		List<Node> exporting = nodes.stream().filter(exports).toList();
-		Joining joining = directory.joining();
+		Joining joining = (directory.membership() instanceof Joining member) ? member : null;
 		String alone = (joining != null) ? joining.obstacle() : null;
 		if (!exporting.isEmpty()) {
 			return unavailable("No node for '%s' within %d ms: %d export it, %s".formatted(name, this.waited.toMillis(),

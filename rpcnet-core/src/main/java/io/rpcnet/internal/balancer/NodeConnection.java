@@ -411,20 +411,9 @@ public final class NodeConnection {
 		return current != null && current.isDoubtful();
 	}
 
-	/** Watch whether the node falls silent while an attempt waits for its answer. */
-	void await(PendingResponse answer) {
-		PendingResponses current = this.awaited;
-		if (current != null) {
-			current.add(answer);
-		}
-	}
-
-	/** Forget an attempt that has ended. */
-	void forget(PendingResponse ended) {
-		PendingResponses current = this.awaited;
-		if (current != null) {
-			current.remove(ended);
-		}
+	/** Return the attempts that wait for the node, or null before it is connected. */
+	@Nullable PendingResponses pendingResponses() {
+		return this.awaited;
 	}
 
 	/** Find out whether the node speaks, although no call waits for it. */

@@ -35,14 +35,6 @@ public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable St
 		return (this.membership instanceof DirectorNodes directors) ? directors : null;
 	}
 
-	/**
-	 * Return how far this node is in joining the cluster, or null if membership does not
-	 * report it.
-	 */
-	@Nullable Joining joining() {
-		return (this.membership instanceof Joining joining) ? joining : null;
-	}
-
 	/** Join the cluster now, if the application is still starting. */
 	void joinEarly() {
 		if (this.membership instanceof Joining joining && !joining.decided().toCompletableFuture().isDone()) {

@@ -25,6 +25,9 @@ import io.rpcnet.internal.tls.PeerIdentities;
  */
 public final class PeerIdentityPolicy {
 
+	/** The parent key of the contracts that typed clients call. */
+	public static final String CONTRACTS = "rpcnet.client.contracts";
+
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.ContractServers");
 
@@ -52,7 +55,7 @@ public final class PeerIdentityPolicy {
 
 	/** Create rules that let any node serve any contract. */
 	static PeerIdentityPolicy unrestricted() {
-		return new PeerIdentityPolicy(Map.of(), "rpcnet.client.contracts");
+		return new PeerIdentityPolicy(Map.of(), CONTRACTS);
 	}
 
 	/** Return the rule of a contract, or null if any node may serve it. */

@@ -15,6 +15,7 @@ import org.springframework.boot.context.properties.source.MutuallyExclusiveConfi
 
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.internal.balancer.FixedAddress;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cluster.NodePropertiesReader;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
@@ -39,7 +40,7 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 
 	public static final String CLIENT = "rpcnet.client";
 
-	public static final String CONTRACTS = CLIENT + ".contracts";
+	public static final String CONTRACTS = PeerIdentityPolicy.CONTRACTS;
 
 	private static final RpcClientProperties.Contract NOTHING = new RpcClientProperties.Contract(null, null, null,
 			Map.of(), List.of(), Map.of());

@@ -59,7 +59,7 @@ public final class GossipCodec {
 	 * @throws MalformedMessageException if the frame is not a valid message
 	 */
 	static Message decode(ByteBuf content) throws MalformedMessageException {
-		return decode(content, new ValueReader(content));
+		return decode(content, new ValueReader(content, null));
 	}
 
 	/**

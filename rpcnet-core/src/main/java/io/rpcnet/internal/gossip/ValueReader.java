@@ -69,10 +69,6 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 
 	private boolean accepted = true;
 
-	ValueReader(ByteBuf source) {
-		this(source, null);
-	}
-
 	/**
 	 * Create a reader.
 	 * @param knownMembers checks the records of others, or null to accept all
@@ -90,7 +86,7 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 			writer.writeObject(new Member("", null, "", ""));
 			writer.writeObject(MemberStatus.SUSPECT);
 			writer.writeInt(0);
-			return new ValueReader(buffer).readInner(WireKind.RECORD);
+			return new ValueReader(buffer, null).readInner(WireKind.RECORD);
 		}
 		catch (ClassNotFoundException | IOException ex) {
 			throw new IllegalStateException(ex);

@@ -88,8 +88,9 @@ public final class Victim implements AutoCloseable {
 		this.sockets = authority.bundle("attacker").createSslContext().getSocketFactory();
 		TlsContext tls = TestTls.contexts(authority.bundles("client"), "client", false)
 			.getForClient("The attacker", "test.ssl", null, List.of());
-		this.client = TestConnections.factory(() -> this.loops, () -> tls, PayloadCodecs.CBOR, Duration.ofSeconds(5),
-				Duration.ofSeconds(30), MAX_PAYLOAD)
+		this.client = TestConnections
+			.factory(() -> this.loops, () -> tls, PayloadCodecs.CBOR, Duration.ofSeconds(5), Duration.ofSeconds(30),
+					MAX_PAYLOAD)
 			.connect("127.0.0.1:" + this.port)
 			.block(START);
 	}
