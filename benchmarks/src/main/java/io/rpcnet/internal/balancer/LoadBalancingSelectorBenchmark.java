@@ -84,7 +84,7 @@ public class LoadBalancingSelectorBenchmark {
 				}, NodeMonitor.NONE, null);
 		connection.start();
 		// Some answer faster than others, but none is slow
-		connection.load().answered(Math.log(0.5 + number % 10 / 10.0), System.nanoTime());
+		connection.load().responded(Math.log(0.5 + number % 10 / 10.0), System.nanoTime());
 		return connection;
 	}
 

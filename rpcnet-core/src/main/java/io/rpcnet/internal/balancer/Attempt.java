@@ -29,13 +29,16 @@ public final class Attempt {
 	/** The connection that counts this attempt as in flight. */
 	private volatile @Nullable NodeConnection held;
 
-	/** What is told if the node falls silent. */
-	private volatile @Nullable PendingResponse awaited;
+	/** What is notified if the node becomes unresponsive. */
+	private volatile @Nullable PendingResponse pending;
 
-	/** Whether the call has begun on the connection, so that it says something of it. */
+	/**
+	 * Whether the call has begun on the connection, so that its outcome counts for the
+	 * node.
+	 */
 	private boolean begun;
 
-	private boolean answered;
+	private boolean responded;
 
 	public @Nullable BearerToken token() {
 		return this.token;
@@ -87,20 +90,20 @@ public final class Attempt {
 
 	// The arguments of the call may take much memory
 	private void forget(NodeConnection used) {
-		PendingResponse ended = this.awaited;
+		PendingResponse ended = this.pending;
 		PendingResponses all = (ended != null) ? used.pendingResponses() : null;
 		if (ended != null && all != null) {
 			all.remove(ended);
 		}
 	}
 
-	/** Find out from now on whether the node falls silent before it answers. */
-	public void await(PendingResponse answer) {
+	/** Find out from now on whether the node becomes unresponsive before it responds. */
+	public void await(PendingResponse response) {
 		NodeConnection used = this.held;
 		PendingResponses all = (used != null) ? used.pendingResponses() : null;
 		if (used != null && all != null) {
-			this.awaited = answer;
-			all.add(answer);
+			this.pending = response;
+			all.add(response);
 			if (this.held == null) {
 				// It has ended meanwhile
 				forget(used);
@@ -120,10 +123,10 @@ public final class Attempt {
 	 * @param outcome what the node did wrong, or null for nothing
 	 * @param now the time in nanoseconds of {@code System.nanoTime()}
 	 */
-	public void answered(MethodLatency latency, @Nullable RpcStatus outcome, long now) {
+	public void responded(MethodLatency latency, @Nullable RpcStatus outcome, long now) {
 		NodeConnection called = this.chosen;
-		if (called != null && !this.answered) {
-			this.answered = true;
+		if (called != null && !this.responded) {
+			this.responded = true;
 			long waited = Math.max(0, now - this.chosenAt);
 			called.monitor().waited(waited);
 			if (this.begun) {
@@ -141,7 +144,7 @@ public final class Attempt {
 	public void ended(MethodLatency latency, @Nullable RpcStatus failure, long now) {
 		NodeConnection called = this.chosen;
 		if (called != null) {
-			answered(latency, failure, now);
+			responded(latency, failure, now);
 			if (failure != null) {
 				called.monitor().failed(failure);
 			}

@@ -39,7 +39,7 @@ final class Candidates {
 	/** By the tags that calls ask for. They outlive a change of membership. */
 	private final Map<Map<String, String>, Overflow> overflows;
 
-	/** Kept, because each call of a method that some nodes lack refuses the same ones. */
+	/** Kept, because each call of a method that some nodes lack rejects the same ones. */
 	private volatile @Nullable Others others;
 
 	Candidates(List<NodeConnection> all, Balancing balancing) {
@@ -72,20 +72,20 @@ final class Candidates {
 	}
 
 	/**
-	 * Choose a node that has not refused the call.
+	 * Choose a node that has not rejected the call.
 	 * @param tags the tags that it must have
-	 * @param refusing the ids of the nodes that have refused the call
+	 * @param rejecting the ids of the nodes that have rejected the call
 	 * @param affinity the key whose node is preferred, or null for any node
 	 * @return its connection, or null when no such node is connected
 	 */
-	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
 		if (!tags.isEmpty() && tags.containsKey(NodeIdentities.TAG)) {
-			return named(tags).pick(NodeIdentities.others(tags), refusing, affinity);
+			return named(tags).pick(NodeIdentities.others(tags), rejecting, affinity);
 		}
-		if (refusing.isEmpty()) {
+		if (rejecting.isEmpty()) {
 			return (affinity != null) ? with(tags).pick(affinity) : with(tags).pick();
 		}
-		return without(refusing).pick(tags, Set.of(), affinity);
+		return without(rejecting).pick(tags, Set.of(), affinity);
 	}
 
 	/** Return the nodes with the identity that a call requires, or all nodes. */
@@ -112,18 +112,18 @@ final class Candidates {
 		return index;
 	}
 
-	private Candidates without(Set<String> refusing) {
+	private Candidates without(Set<String> rejecting) {
 		Others known = this.others;
-		if (known == null || known.refusing() != refusing) {
-			known = new Others(refusing, replaceBy(
-					this.all.stream().filter((candidate) -> !refusing.contains(candidate.node().id())).toList()));
+		if (known == null || known.rejecting() != rejecting) {
+			known = new Others(rejecting, replaceBy(
+					this.all.stream().filter((candidate) -> !rejecting.contains(candidate.node().id())).toList()));
 			this.others = known;
 		}
 		return known.candidates();
 	}
 
 	/**
-	 * Choose a node that is certainly not silent.
+	 * Choose a node that is certainly responsive.
 	 * @param tags the tags that it must have
 	 * @param avoided the ids of the nodes that must not be chosen
 	 * @return its connection, or null when no such node is connected
@@ -141,8 +141,8 @@ final class Candidates {
 	/**
 	 * Return the first connection to a certain node, if it is still being opened.
 	 */
-	List<Mono<Void>> firstAnswers(String id) {
-		return withId(id).map(NodeConnection::firstAnswer).filter(Objects::nonNull).toList();
+	List<Mono<Void>> firstResponses(String id) {
+		return withId(id).map(NodeConnection::firstResponse).filter(Objects::nonNull).toList();
 	}
 
 	private Stream<NodeConnection> withId(String id) {
@@ -151,13 +151,13 @@ final class Candidates {
 
 	/**
 	 * Return the first connections that are still being opened. Each completes when the
-	 * node has answered.
+	 * node has responded.
 	 * @param tags the tags that the nodes must have
-	 * @param refusing the ids of the nodes that have refused the call
+	 * @param rejecting the ids of the nodes that have rejected the call
 	 */
-	List<Mono<Void>> firstAnswers(Map<String, String> tags, Set<String> refusing) {
-		return tagged(tags).filter((candidate) -> !refusing.contains(candidate.node().id()))
-			.map(NodeConnection::firstAnswer)
+	List<Mono<Void>> firstResponses(Map<String, String> tags, Set<String> rejecting) {
+		return tagged(tags).filter((candidate) -> !rejecting.contains(candidate.node().id()))
+			.map(NodeConnection::firstResponse)
 			.filter(Objects::nonNull)
 			.toList();
 	}
@@ -174,7 +174,7 @@ final class Candidates {
 	}
 
 	private static @Nullable String opening(NodeConnection candidate) {
-		return (candidate.firstAnswer() != null)
+		return (candidate.firstResponse() != null)
 				? "The connection to %s is still being opened.".formatted(candidate.node().label()) : null;
 	}
 
@@ -220,9 +220,9 @@ final class Candidates {
 	/**
 	 * The nodes that are left for some calls.
 	 *
-	 * @param refusing the ids of the others
+	 * @param rejecting the ids of the others
 	 */
-	private record Others(Set<String> refusing, Candidates candidates) {
+	private record Others(Set<String> rejecting, Candidates candidates) {
 
 	}
 

@@ -54,7 +54,7 @@ public final class DirectorNodes extends PollingMembership {
 	 * Start to look up the directors of another region.
 	 * @param directors their names or IP addresses, and ports
 	 * @param region the name of the region
-	 * @param patience how long they may be silent before calls to them fail
+	 * @param patience how long they may be unresponsive before calls to them fail
 	 */
 	public DirectorNodes(List<HostAndPort> directors, @Nullable String region, @Nullable Duration patience) {
 		this.directors = List.copyOf(directors);
@@ -110,8 +110,8 @@ public final class DirectorNodes extends PollingMembership {
 	}
 
 	/**
-	 * Return how long the directors may be silent before calls to them fail, or null for
-	 * as long as their connection allows.
+	 * Return how long the directors may be unresponsive before calls to them fail, or
+	 * null for as long as their connection allows.
 	 */
 	@Nullable Duration patience() {
 		return this.patience;

@@ -24,31 +24,31 @@ import io.rpcnet.internal.wire.WireErrors;
  * change while it runs. A new connection may lead to its successor, and starts without
  * knowledge.
  * <p>
- * The node is only asked if a call needs to know. Thread-safe.
+ * The node is only asked if a call needs them. Thread-safe.
  */
 final class KnownMethods {
 
 	private static final Logger logger = LoggerFactory.getLogger(KnownMethods.class);
 
-	/** How long calls wait for a node to tell its methods. */
+	/** How long calls wait for a node to list its methods. */
 	static final Duration PATIENCE = Duration.ofSeconds(5);
 
-	/** A node that refuses more methods is asked for those that it has. */
+	/** A node that rejects more methods is asked for those that it has. */
 	private static final int MANY = 16;
 
 	/** Limited, as the routes of forwarded calls come from the network. */
-	private static final int MAX_REFUSED = 1000;
+	private static final int MAX_REJECTED = 1000;
 
 	private final RSocket node;
 
 	private final Runnable changed;
 
-	private final AtomicBoolean asked = new AtomicBoolean();
+	private final AtomicBoolean requested = new AtomicBoolean();
 
-	private final CompletableFuture<Void> told = new CompletableFuture<>();
+	private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
-	/** The methods that it has refused, until it tells which ones it has. */
-	private final Set<NodeMethod> refused = ConcurrentHashMap.newKeySet();
+	/** The methods that it has rejected, until it lists which ones it has. */
+	private final Set<NodeMethod> rejected = ConcurrentHashMap.newKeySet();
 
 	private volatile @Nullable Set<NodeMethod> listed;
 
@@ -68,36 +68,36 @@ final class KnownMethods {
 		Set<NodeMethod> known = this.listed;
 		// A director may forward a contract that it does not export itself
 		return (known != null) ? !known.contains(method) && known.contains(method.any())
-				: this.refused.contains(method);
+				: this.rejected.contains(method);
 	}
 
-	/** Return whether the node may still tell which methods it has. */
+	/** Return whether the node may still list which methods it has. */
 	boolean isUnsure() {
 		return this.unsure;
 	}
 
-	/** Record that the node has refused a call because it does not have the method. */
-	void refuse(NodeMethod method) {
-		if (this.listed == null && this.refused.size() < MAX_REFUSED && this.refused.add(method)) {
+	/** Record that the node has rejected a call because it does not have the method. */
+	void reject(NodeMethod method) {
+		if (this.listed == null && this.rejected.size() < MAX_REJECTED && this.rejected.add(method)) {
 			this.changed.run();
 		}
-		if (this.refused.size() > MANY) {
+		if (this.rejected.size() > MANY) {
 			ask();
 		}
 	}
 
 	/**
 	 * Ask the node for its methods, once.
-	 * @return completes when it has told them, or is not expected to any more
+	 * @return completes when it has listed them, or is not expected to any more
 	 */
 	Mono<Void> ask() {
-		if (this.asked.compareAndSet(false, true)) {
+		if (this.requested.compareAndSet(false, true)) {
 			NodeCatalog.request(this.node)
 				.retryWhen(Retry.backoff(10, Duration.ofSeconds(1)).filter(KnownMethods::isBusy))
 				.subscribe(this::learn, this::giveUp);
 			Schedulers.parallel().schedule(this::settle, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
 		}
-		return Mono.fromFuture(this.told, true);
+		return Mono.fromFuture(this.settled, true);
 	}
 
 	private static boolean isBusy(Throwable failure) {
@@ -117,7 +117,7 @@ final class KnownMethods {
 	private void settle() {
 		this.unsure = false;
 		this.changed.run();
-		this.told.complete(null);
+		this.settled.complete(null);
 	}
 
 }

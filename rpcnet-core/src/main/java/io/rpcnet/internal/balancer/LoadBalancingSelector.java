@@ -76,7 +76,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	private volatile boolean served;
 
 	/**
-	 * Create a selector that knows no node yet.
+	 * Create a selector that has no node yet.
 	 * @param contract the contract that nodes must export; {@link #ANY_VERSION} stands
 	 * for all of its versions
 	 * @param waitForWorker how long a call waits for a node; null for the default
@@ -133,7 +133,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	/**
-	 * Return whether a node has a version of the contract, as far as membership tells.
+	 * Return whether a node has a version of the contract, according to membership.
 	 */
 	boolean exports(Node node, int version) {
 		return version == ANY_VERSION || isFixed() || Contract.isBuiltIn(this.contract.name())
@@ -239,7 +239,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 */
 	public Mono<Void> awaitCertificates() {
 		return (this.rule == null) ? Mono.empty()
-				: Mono.defer(() -> Mono.when(this.candidates.firstAnswers(Map.of(), Set.of()))).take(waitTime());
+				: Mono.defer(() -> Mono.when(this.candidates.firstResponses(Map.of(), Set.of()))).take(waitTime());
 	}
 
 	private List<Node> drainingNodes() {
@@ -254,10 +254,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return this.candidates.all().stream().filter(NodeConnection::isUsable).toList();
 	}
 
-	/** Return whether a node is connected that is not silent. */
+	/** Return whether a responsive node is connected. */
 	public boolean isServed() {
 		NodeConnection any = pick(Map.of(), Set.of(), null);
-		return any != null && !any.isSilent();
+		return any != null && !any.isUnresponsive();
 	}
 
 	/** Return whether a node exports the contract, or has exported it before. */
@@ -288,15 +288,15 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, Set<String> failing,
 			@Nullable String affinity) {
 		if (affinity != null && isOfDirectors() && !this.affinityReported.getAndSet(true)) {
 			logger.warn("Calls to '{}' have an affinity key, which directors ignore when they select a worker. "
 					+ "Select workers by tags, or call them as a member of the cluster", this.contract.name());
 		}
 		NodeConnection other = failing.isEmpty() ? null
-				: this.candidates.pick(ofNodes(tags), union(refusing, failing), affinity);
-		return (other != null) ? other : this.candidates.pick(ofNodes(tags), refusing, affinity);
+				: this.candidates.pick(ofNodes(tags), union(rejecting, failing), affinity);
+		return (other != null) ? other : this.candidates.pick(ofNodes(tags), rejecting, affinity);
 	}
 
 	static Set<String> union(Set<String> ids, Set<String> others) {
@@ -313,18 +313,18 @@ public final class LoadBalancingSelector implements NodeSelector {
 	/**
 	 * Choose a node, and wait for one if there is none.
 	 * <p>
-	 * The time limit starts when this node has joined the cluster, or knows that it is
-	 * alone. Unless the limit is below the default, the call also waits for members and
-	 * servers of dns: addresses that are connected to for the first time, which takes
+	 * The time limit starts when this node has joined the cluster, or has found that it
+	 * is alone. Unless the limit is below the default, the call also waits for members
+	 * and servers of dns: addresses that are connected to for the first time, which takes
 	 * long on a busy machine, and for DNS caches to return the successor of a server that
 	 * has just ended.
 	 * @param tags the tags that it must have
-	 * @param refusing the ids of the nodes that have refused the call
+	 * @param rejecting the ids of the nodes that have rejected the call
 	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
 	 */
-	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing) {
-		return await(tags, () -> pick(tags, refusing, null),
-				() -> this.candidates.firstAnswers(ofNodes(tags), refusing));
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting) {
+		return await(tags, () -> pick(tags, rejecting, null),
+				() -> this.candidates.firstResponses(ofNodes(tags), rejecting));
 	}
 
 	/** Wait until a selector finds a node, without a time limit. */
@@ -334,7 +334,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Wait for the node with the given id. */
 	Mono<NodeConnection> pickOrWait(String id) {
-		return await(Map.of(), () -> pick(id), () -> this.candidates.firstAnswers(id));
+		return await(Map.of(), () -> pick(id), () -> this.candidates.firstResponses(id));
 	}
 
 	private Mono<NodeConnection> await(Map<String, String> tags, Supplier<@Nullable NodeConnection> selector,
@@ -342,7 +342,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 		if (this.connections.isClosed() || neverComes() != null) {
 			return Mono.error(() -> none(tags, Duration.ZERO));
 		}
-		// No event tells that membership has started
+		// No event signals that membership has started
 		this.connections.refresh();
 		Mono<NodeConnection> picked = this.waiting.add(selector);
 		long began = System.nanoTime();
@@ -357,10 +357,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 	}
 
 	@Override
-	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		Mono<NodeConnection> any = pickOrWait(tags, refusing);
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
+		Mono<NodeConnection> any = pickOrWait(tags, rejecting);
 		return (affinity != null)
-				? any.map((found) -> Objects.requireNonNullElse(pick(tags, refusing, affinity), found)) : any;
+				? any.map((found) -> Objects.requireNonNullElse(pick(tags, rejecting, affinity), found)) : any;
 	}
 
 	private Duration waitTime() {
@@ -385,14 +385,14 @@ public final class LoadBalancingSelector implements NodeSelector {
 			return Mono.empty();
 		}
 		return isFixed() ? Flux.defer(() -> Flux.fromStream(this.connections.names(this)))
-			.flatMap((name) -> Mono.delay(name.staleFor()).then(untilAnswered(coming)))
-			.then() : untilAnswered(coming);
+			.flatMap((name) -> Mono.delay(name.staleFor()).then(untilResponded(coming)))
+			.then() : untilResponded(coming);
 	}
 
-	private static Mono<Void> untilAnswered(Supplier<List<Mono<Void>>> coming) {
+	private static Mono<Void> untilResponded(Supplier<List<Mono<Void>>> coming) {
 		return Mono.defer(() -> {
 			List<Mono<Void>> now = coming.get();
-			return now.isEmpty() ? Mono.empty() : Mono.when(now).then(untilAnswered(coming));
+			return now.isEmpty() ? Mono.empty() : Mono.when(now).then(untilResponded(coming));
 		});
 	}
 

@@ -22,7 +22,7 @@ public record MemberConnector(RpcConnectionFactory factory, @Nullable CachedToke
 	/**
 	 * Connect to a node.
 	 * @param verifiedHost the name that its certificate must be for, or null for any
-	 * @param trusted tells by the names in its certificate whether it may get the token
+	 * @param trusted decides by the names in its certificate whether it may get the token
 	 */
 	public Mono<RSocket> connect(String address, @Nullable String verifiedHost, Predicate<List<String>> trusted) {
 		return (this.token == null) ? this.factory.connect(address, verifiedHost, null, trusted)

@@ -17,9 +17,9 @@ import io.rpcnet.internal.log.Printable;
  * Finds the node for each call of one method. During a rolling update, nodes of the same
  * contract may lack it.
  * <p>
- * A node that lacks the method refuses the call, which then goes elsewhere. One-way calls
- * cannot be refused, so they only go to nodes that certainly have the method, and to
- * those that do not tell.
+ * A node that lacks the method rejects the call, which then goes elsewhere. One-way calls
+ * cannot be rejected, so they only go to nodes that certainly have the method, and to
+ * those that do not list their methods.
  */
 public final class MethodAwareSelector implements NodeSelector {
 
@@ -53,9 +53,9 @@ public final class MethodAwareSelector implements NodeSelector {
 	}
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, Set<String> failing,
 			@Nullable String affinity) {
-		return this.nodes.pick(tags, withUnfit(refusing), failing, affinity);
+		return this.nodes.pick(tags, withUnfit(rejecting), failing, affinity);
 	}
 
 	@Override
@@ -63,8 +63,8 @@ public final class MethodAwareSelector implements NodeSelector {
 		return this.nodes.pickResponsive(tags, withUnfit(avoided));
 	}
 
-	private Set<String> withUnfit(Set<String> refusing) {
-		return refusing.isEmpty() ? unfit() : LoadBalancingSelector.union(refusing, unfit());
+	private Set<String> withUnfit(Set<String> rejecting) {
+		return rejecting.isEmpty() ? unfit() : LoadBalancingSelector.union(rejecting, unfit());
 	}
 
 	private Set<String> unfit() {
@@ -120,7 +120,7 @@ public final class MethodAwareSelector implements NodeSelector {
 
 	private Mono<Void> settled(NodeConnection candidate) {
 		// A node that is connected to for the first time may be the only one
-		Mono<Void> first = candidate.firstAnswer();
+		Mono<Void> first = candidate.firstResponse();
 		Mono<Void> connected = (first != null) ? first.take(KnownMethods.PATIENCE) : Mono.empty();
 		return this.oneWay ? connected.then(Mono.defer(() -> ask(candidate))) : connected;
 	}
@@ -133,7 +133,7 @@ public final class MethodAwareSelector implements NodeSelector {
 		}
 		List<NodeConnection> all = this.workers.candidates().all();
 		if (!told) {
-			// The others are probably of an earlier version, too
+			// The others are probably also of an earlier version
 			all.forEach(MethodAwareSelector::ask);
 			return known.ask()
 				.then(Mono
@@ -144,33 +144,33 @@ public final class MethodAwareSelector implements NodeSelector {
 			ask(called);
 		}
 		else {
-			known.refuse(this.method);
+			known.reject(this.method);
 		}
 		return all.stream().anyMatch(this::isFit) ? Mono.just(true) : findFit(Map.of()).thenReturn(true);
 	}
 
 	@Override
-	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
 		return Mono.defer(() -> {
-			// If all nodes lack the method, one of them is called, and says so
-			NodeConnection any = this.nodes.pick(tags, refusing, affinity);
+			// If all nodes lack the method, one of them is called, and rejects the call
+			NodeConnection any = this.nodes.pick(tags, rejecting, affinity);
 			Mono<NodeConnection> found = (any != null) ? Mono.just(any)
-					: this.nodes.pickOrWait(tags, refusing, affinity);
-			return this.oneWay ? found.flatMap((node) -> fit(node, tags, refusing, affinity)) : found;
+					: this.nodes.pickOrWait(tags, rejecting, affinity);
+			return this.oneWay ? found.flatMap((node) -> fit(node, tags, rejecting, affinity)) : found;
 		});
 	}
 
-	private Mono<NodeConnection> fit(NodeConnection found, Map<String, String> tags, Set<String> refusing,
+	private Mono<NodeConnection> fit(NodeConnection found, Map<String, String> tags, Set<String> rejecting,
 			@Nullable String affinity) {
 		if (!isUnfit(found)) {
 			return Mono.just(found);
 		}
 		if (found.directors() != null) {
-			return this.workers.await(() -> pick(tags, refusing, affinity))
+			return this.workers.await(() -> pick(tags, rejecting, affinity))
 				.take(NodeConnection.SETTLING)
 				.defaultIfEmpty(found);
 		}
-		return findFit(tags).then(Mono.fromSupplier(() -> pick(tags, refusing, affinity)))
+		return findFit(tags).then(Mono.fromSupplier(() -> pick(tags, rejecting, affinity)))
 			.switchIfEmpty(Mono.error(this::missing));
 	}
 

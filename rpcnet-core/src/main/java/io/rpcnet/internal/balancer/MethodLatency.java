@@ -8,22 +8,22 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.RpcStatus;
 
 /**
- * How long the answers of one method take. Each call is compared with it, so that a node
- * does not count as slow for having received the slow method.
+ * How long the responses of one method take. Each call is compared with it, so that a
+ * node does not count as slow for having received the slow method.
  * <p>
  * Several event loops write the mean, and may lose an update: see {@link NodeLoad}.
  */
 public final class MethodLatency {
 
-	/** The statuses that a node which is out of order answers with, often at once. */
+	/** The statuses that a node which is out of order responds with, often at once. */
 	private static final Set<RpcStatus> FAILURES = EnumSet.of(RpcStatus.UNAVAILABLE, RpcStatus.ABORTED,
 			RpcStatus.INTERNAL, RpcStatus.RESOURCE_EXHAUSTED, RpcStatus.DEADLINE_EXCEEDED, RpcStatus.UNAUTHENTICATED,
 			RpcStatus.PERMISSION_DENIED);
 
-	/** Differences of less than a millisecond say more about threads than about nodes. */
+	/** Differences of less than a millisecond depend more on threads than on nodes. */
 	private static final double NOISE_NANOS = 1e6;
 
-	/** About so many answers decide. */
+	/** The mean is over about this many responses. */
 	private static final int AVERAGED = 100;
 
 	/** So many times what was expected, a single call counts at most. */
@@ -33,17 +33,17 @@ public final class MethodLatency {
 
 	private final boolean responding;
 
-	/** The natural logarithm of the time that an answer takes on a node like others. */
+	/** The natural logarithm of the time that a response takes on a node like others. */
 	private double usual;
 
-	/** The mean time of answers, in nanoseconds. */
+	/** The mean time of responses, in nanoseconds. */
 	private double mean;
 
-	private int answers;
+	private int responses;
 
 	/**
 	 * Create the latency of a method.
-	 * @param responding whether the method has responses; without them, success says
+	 * @param responding whether the method has responses; without them, success reveals
 	 * nothing about a node
 	 */
 	public MethodLatency(boolean responding) {
@@ -65,41 +65,41 @@ public final class MethodLatency {
 		}
 		if (failure == null) {
 			if (this.responding) {
-				answered(node.load(), nanos, now);
+				responded(node.load(), nanos, now);
 			}
 		}
 		else if (!FAILURES.contains(failure)) {
-			endedWithoutAnswer(node.load(), nanos, now);
+			endedWithoutResponse(node.load(), nanos, now);
 		}
 		else if (!node.isRetired()) {
-			// A node that drains refuses calls, and may come back
+			// A node that drains rejects calls, and may come back
 			node.load().failed(now);
 			node.load().endedEarly(Math.max(0, this.mean - nanos), now);
 		}
 	}
 
-	private void answered(NodeLoad load, long nanos, long now) {
-		this.answers = Math.min(this.answers + 1, AVERAGED);
+	private void responded(NodeLoad load, long nanos, long now) {
+		this.responses = Math.min(this.responses + 1, AVERAGED);
 		double surprise = surprise(load, nanos);
 		// What is due to the node does not change what is usual, or nodes that get few
 		// calls would be compared with the past
-		this.usual += surprise * Math.max(1.0 / this.answers, load.share(now));
-		this.mean += (Math.min(nanos, (this.answers > 1) ? MOST * (this.mean + NOISE_NANOS) : nanos) - this.mean)
-				/ this.answers;
-		load.answered((this.answers > 1) ? surprise : 0, now);
+		this.usual += surprise * Math.max(1.0 / this.responses, load.share(now));
+		this.mean += (Math.min(nanos, (this.responses > 1) ? MOST * (this.mean + NOISE_NANOS) : nanos) - this.mean)
+				/ this.responses;
+		load.responded((this.responses > 1) ? surprise : 0, now);
 	}
 
 	/** An error may come at once, and must never make the node look faster. */
-	private void endedWithoutAnswer(NodeLoad load, long nanos, long now) {
-		if (this.answers > 0 && surprise(load, nanos) > 0) {
-			answered(load, nanos, now);
+	private void endedWithoutResponse(NodeLoad load, long nanos, long now) {
+		if (this.responses > 0 && surprise(load, nanos) > 0) {
+			responded(load, nanos, now);
 		}
 		load.endedEarly(Math.max(0, this.mean - nanos), now);
 	}
 
 	private double surprise(NodeLoad load, long nanos) {
 		double surprise = Math.log(nanos + NOISE_NANOS) - this.usual - load.slowness();
-		return (this.answers > 1) ? Math.max(-MOST_SURPRISE, Math.min(MOST_SURPRISE, surprise)) : surprise;
+		return (this.responses > 1) ? Math.max(-MOST_SURPRISE, Math.min(MOST_SURPRISE, surprise)) : surprise;
 	}
 
 }

@@ -65,15 +65,15 @@ public final class NodeConnection {
 
 	private final AtomicInteger inFlight = new AtomicInteger();
 
-	/** Completed when the node first answers, or is no longer expected to. */
-	private final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
+	/** Completed when the node first responds, or is no longer expected to. */
+	private final CompletableFuture<Void> firstResponse = new CompletableFuture<>();
 
 	private final long created = System.nanoTime();
 
 	private volatile @Nullable RSocket socket;
 
 	/** Belongs to the socket. */
-	private volatile @Nullable PendingResponses awaited;
+	private volatile @Nullable PendingResponses pending;
 
 	/** Belongs to the socket. */
 	private volatile @Nullable KnownMethods methods;
@@ -169,7 +169,7 @@ public final class NodeConnection {
 		return this.monitor;
 	}
 
-	/** Return how fast the node answers, which successors share. */
+	/** Return how fast the node responds, which successors share. */
 	NodeLoad load() {
 		return this.load;
 	}
@@ -193,14 +193,15 @@ public final class NodeConnection {
 	/**
 	 * Return what a call can wait for while the node is connected to for the first time.
 	 * @return completes on an event loop, after waiting calls have got the open
-	 * connection; null when the node has answered before, or has been silent for too long
+	 * connection; null when the node has responded before, or has been unresponsive for
+	 * too long
 	 */
-	@Nullable Mono<Void> firstAnswer() {
-		return (!this.retired && !this.firstAnswer.isDone()) ? Mono.fromFuture(this.firstAnswer, true) : null;
+	@Nullable Mono<Void> firstResponse() {
+		return (!this.retired && !this.firstResponse.isDone()) ? Mono.fromFuture(this.firstResponse, true) : null;
 	}
 
 	private void opened(RSocket opened) {
-		this.awaited = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.patience() : null,
+		this.pending = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.patience() : null,
 				this.listener::doubted);
 		this.methods = new KnownMethods(opened, this.listener::changed);
 		RpcConnectionFactory.countCalls(opened, this::inFlight);
@@ -221,7 +222,7 @@ public final class NodeConnection {
 		if (!this.retired) {
 			this.backoff.opened();
 			this.listener.opened();
-			completeFirstAnswer();
+			completeFirstResponse();
 			NoticeReader.of(opened).expiring().subscribe(null, null, () -> expires(opened));
 			identify(opened).subscribe((director) -> identified(opened, director));
 			if (this.directors != null && !this.timer.isShuttingDown()) {
@@ -259,9 +260,9 @@ public final class NodeConnection {
 			.then();
 	}
 
-	private void completeFirstAnswer() {
-		if (!this.firstAnswer.isDone()) {
-			execute(() -> this.firstAnswer.complete(null));
+	private void completeFirstResponse() {
+		if (!this.firstResponse.isDone()) {
+			execute(() -> this.firstResponse.complete(null));
 		}
 	}
 
@@ -275,7 +276,7 @@ public final class NodeConnection {
 
 	/**
 	 * Return the connection that follows this one, whose node drains. It connects after a
-	 * delay, and may be used once the node no longer says that it drains.
+	 * delay, and may be used once the node no longer reports that it drains.
 	 */
 	NodeConnection afterDrain() {
 		this.backoff.ends();
@@ -296,7 +297,7 @@ public final class NodeConnection {
 	private NodeConnection successor(Backoff backoff) {
 		NodeConnection successor = new NodeConnection(this.node, this.connector, this.timer, this.listener,
 				this.monitor, this.directors, backoff, this.load);
-		successor.firstAnswer.complete(null);
+		successor.firstResponse.complete(null);
 		successor.serverNames = this.serverNames;
 		return successor;
 	}
@@ -351,14 +352,14 @@ public final class NodeConnection {
 		if (TlsFailures.isUnexpected(failure) && !found.equals(told)) {
 			logger.warn("Rejected a server: {}", found);
 		}
-		if (!isSilence(failure) || System.nanoTime() - this.created > LONGEST_ATTEMPT.toNanos()) {
-			completeFirstAnswer();
+		if (!isTimeout(failure) || System.nanoTime() - this.created > LONGEST_ATTEMPT.toNanos()) {
+			completeFirstResponse();
 		}
 		later(this::start);
 	}
 
-	// No answer yet: the machine may just be busy
-	private static boolean isSilence(Throwable failure) {
+	// No response yet: the machine may just be busy
+	private static boolean isTimeout(Throwable failure) {
 		return failure instanceof TimeoutException || failure instanceof ConnectTimeoutException
 				|| failure instanceof SslHandshakeTimeoutException;
 	}
@@ -394,31 +395,33 @@ public final class NodeConnection {
 		return current != null && !this.retired && !current.isDisposed();
 	}
 
-	/** Return whether the connection can be used, and its node is not silent. */
+	/** Return whether the connection can be used, and its node is responsive. */
 	boolean isResponsive() {
-		return isUsable() && !isSilent();
+		return isUsable() && !isUnresponsive();
 	}
 
-	/** Return whether the node has fallen silent while calls waited for it. */
-	public boolean isSilent() {
-		PendingResponses current = this.awaited;
-		return current != null && current.isSilent();
+	/** Return whether the node has become unresponsive while calls waited for it. */
+	public boolean isUnresponsive() {
+		PendingResponses current = this.pending;
+		return current != null && current.isUnresponsive();
 	}
 
-	/** Return whether the node is silent, or might be about to fall silent. */
+	/**
+	 * Return whether the node is unresponsive, or might be about to become unresponsive.
+	 */
 	public boolean isDoubtful() {
-		PendingResponses current = this.awaited;
+		PendingResponses current = this.pending;
 		return current != null && current.isDoubtful();
 	}
 
 	/** Return the attempts that wait for the node, or null before it is connected. */
 	@Nullable PendingResponses pendingResponses() {
-		return this.awaited;
+		return this.pending;
 	}
 
-	/** Find out whether the node speaks, although no call waits for it. */
+	/** Find out whether the node responds, although no call waits for it. */
 	void probe() {
-		PendingResponses current = this.awaited;
+		PendingResponses current = this.pending;
 		if (current != null && isUsable()) {
 			current.probe();
 		}
@@ -470,7 +473,7 @@ public final class NodeConnection {
 	/** Take no new calls, and close the connection after the last one. */
 	void retire() {
 		this.retired = true;
-		completeFirstAnswer();
+		completeFirstResponse();
 		closeWhenIdle();
 	}
 
@@ -507,7 +510,7 @@ public final class NodeConnection {
 		default void lost(NodeConnection connection) {
 		}
 
-		/** The node might be about to fall silent. */
+		/** The node might be about to become unresponsive. */
 		default void doubted() {
 		}
 

@@ -16,7 +16,7 @@ public interface NodeConnector {
 	/**
 	 * Open a connection.
 	 * @param fixed the fixed address, or null for other nodes
-	 * @param trusted tells by the names in its certificate whether the node may get the
+	 * @param trusted decides by the names in its certificate whether the node may get the
 	 * application's token in SETUP
 	 */
 	Mono<RSocket> connect(String address, @Nullable FixedAddress fixed, Predicate<List<String>> trusted);

@@ -107,18 +107,18 @@ final class NodeGroup {
 	}
 
 	private @Nullable NodeConnection anyFrom(int start) {
-		NodeConnection silent = null;
+		NodeConnection unresponsive = null;
 		for (int i = 0; i < this.nodes.length; i++) {
 			NodeConnection candidate = this.nodes[(start + i) % this.nodes.length];
 			if (candidate.isResponsive()) {
 				return candidate;
 			}
-			if (silent == null && candidate.isUsable()) {
-				silent = candidate;
+			if (unresponsive == null && candidate.isUsable()) {
+				unresponsive = candidate;
 			}
 		}
-		// If all nodes are silent, this one or the network is more likely at fault
-		return silent;
+		// If all nodes are unresponsive, this one or the network is more likely at fault
+		return unresponsive;
 	}
 
 }

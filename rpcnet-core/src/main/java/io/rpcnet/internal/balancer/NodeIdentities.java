@@ -14,7 +14,7 @@ import io.rpcnet.internal.cluster.AttachedMembers;
  * the names in its certificate. A member chooses its tags itself, so it cannot have a
  * name that is granted to attached workers.
  *
- * @param reserved tells whether a name is granted to attached workers
+ * @param reserved tests whether a name is granted to attached workers
  */
 public record NodeIdentities(Predicate<String> reserved) {
 

@@ -3,17 +3,17 @@ package io.rpcnet.internal.balancer;
 import io.rpcnet.internal.net.EventLoops;
 
 /**
- * What this application has learned about one node from its answers. All connections to
+ * What this application has learned about one node from its responses. All connections to
  * the node share it, one after the other.
  * <p>
- * Written by event loops with each answer, and read by {@link NodeShares} some times a
+ * Written by event loops with each response, and read by {@link NodeShares} some times a
  * second. Fields are plain, because a lost update changes little, and an atomic one costs
  * more than choosing the node.
  */
 final class NodeLoad {
 
 	/**
-	 * The most that one answer counts beside those before it. A single one must not
+	 * The most that one response counts beside those before it. A single one must not
 	 * decide, even if the last one was long ago.
 	 */
 	private static final double MOST_SHARE = 0.1;
@@ -21,7 +21,7 @@ final class NodeLoad {
 	/** The least that it counts, however many come in a second. */
 	private static final double LEAST_SHARE = 0.01;
 
-	/** Answers of about this time decide, if there are many. */
+	/** If there are many responses, those of about this time are averaged. */
 	private static final double DECISIVE_NANOS = 5e8;
 
 	/**
@@ -29,7 +29,7 @@ final class NodeLoad {
 	 */
 	private static final double MOST_FAILURES = 0.99;
 
-	/** From this slowness on, fast answers are a sign that the node has recovered. */
+	/** From this slowness on, fast responses are a sign that the node has recovered. */
 	private static final double NOTICEABLE = 0.5;
 
 	/** Without calls, half of what was learned is forgotten after this time. */
@@ -93,8 +93,8 @@ final class NodeLoad {
 	}
 
 	/**
-	 * Return how many times as long as others the node takes to answer, as a natural
-	 * logarithm. In a mean of logarithms, a few very slow answers count less than many
+	 * Return how many times as long as others the node takes to respond, as a natural
+	 * logarithm. In a mean of logarithms, a few very slow responses count less than many
 	 * that are rather slow. Only the difference between two nodes has a meaning.
 	 */
 	double slowness() {
@@ -121,7 +121,7 @@ final class NodeLoad {
 	}
 
 	/**
-	 * Return how much an answer that comes now counts beside those before it.
+	 * Return how much a response that comes now counts beside those before it.
 	 * @param now the time in nanoseconds
 	 */
 	double share(long now) {
@@ -134,7 +134,7 @@ final class NodeLoad {
 	 * natural logarithm
 	 * @param now the time in nanoseconds
 	 */
-	void answered(double surprise, long now) {
+	void responded(double surprise, long now) {
 		if (this.slowness > NOTICEABLE && surprise > -this.slowness / 2) {
 			this.faultAt = now;
 		}
@@ -142,7 +142,7 @@ final class NodeLoad {
 	}
 
 	/**
-	 * Record a failure of the node, which says nothing about its latency.
+	 * Record a failure of the node, which reveals nothing about its latency.
 	 * @param now the time in nanoseconds
 	 */
 	void failed(long now) {
@@ -161,7 +161,7 @@ final class NodeLoad {
 	/**
 	 * Record that an error has ended a call early. The node must not seem less busy than
 	 * others for it.
-	 * @param nanos how much longer an answer would have taken
+	 * @param nanos how much longer a response would have taken
 	 * @param now the time in nanoseconds
 	 */
 	void endedEarly(double nanos, long now) {
@@ -170,8 +170,9 @@ final class NodeLoad {
 	}
 
 	/**
-	 * Return how many more calls would be in flight if errors took as long as answers. By
-	 * Little's law, this is the rate of errors, multiplied by the time that each saves.
+	 * Return how many more calls would be in flight if errors took as long as responses.
+	 * By Little's law, this is the rate of errors, multiplied by the time that each
+	 * saves.
 	 * @param now the time in nanoseconds
 	 */
 	double missing(long now) {

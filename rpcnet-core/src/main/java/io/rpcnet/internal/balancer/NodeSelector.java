@@ -26,24 +26,25 @@ public interface NodeSelector {
 	/**
 	 * Choose a node without waiting.
 	 * @param tags the tags that it must have
-	 * @param refusing the ids of the nodes that have refused the call
+	 * @param rejecting the ids of the nodes that have rejected the call
 	 * @param affinity the key whose node is preferred, or null for any node
 	 * @return its connection, or null when no such node is connected
 	 */
-	default @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return pick(tags, refusing, Set.of(), affinity);
+	default @Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
+		return pick(tags, rejecting, Set.of(), affinity);
 	}
 
 	/**
 	 * Choose a node without waiting, and one that has failed the call only if there is no
 	 * other.
 	 * @param tags the tags that it must have
-	 * @param refusing the ids of the nodes that have refused the call
+	 * @param rejecting the ids of the nodes that have rejected the call
 	 * @param failing the ids of the nodes that have failed it
 	 * @param affinity the key whose node is preferred, or null for any node
 	 * @return its connection, or null when no such node is connected
 	 */
-	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing, @Nullable String affinity);
+	@Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, Set<String> failing,
+			@Nullable String affinity);
 
 	/**
 	 * Choose a node that is known to be responsive.
@@ -56,11 +57,11 @@ public interface NodeSelector {
 	/**
 	 * Choose a node, and wait for one if there is none.
 	 * @param tags the tags that it must have
-	 * @param refusing the ids of the nodes that have refused the call
+	 * @param rejecting the ids of the nodes that have rejected the call
 	 * @param affinity the key whose node is preferred, or null for any node
 	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
 	 */
-	Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity);
+	Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity);
 
 	/**
 	 * Return whether the certificate of a socket may serve the contract. The node may
@@ -73,11 +74,11 @@ public interface NodeSelector {
 	}
 
 	/**
-	 * Find out whether a call was not executed that a node has answered with
+	 * Find out whether a call was not executed that a node has responded with
 	 * UNIMPLEMENTED. Either the node lacks the method, or its handler has failed this
 	 * way.
-	 * @param called the node that has answered
-	 * @param told whether it has told that the call was not executed
+	 * @param called the node that has responded
+	 * @param told whether it has reported that the call was not executed
 	 * @return whether the call was certainly not executed, as soon as it is known which
 	 * node can take it instead
 	 */

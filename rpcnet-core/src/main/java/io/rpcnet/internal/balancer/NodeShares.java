@@ -24,7 +24,7 @@ final class NodeShares {
 	/** Up to so many times the mean latency, nodes are equal. */
 	private static final double SLOW = 2;
 
-	/** Down to this quality, nodes are equal, too. */
+	/** Down to this quality, nodes are also equal. */
 	private static final double SOUND = 0.95;
 
 	/**
@@ -96,7 +96,7 @@ final class NodeShares {
 		return age(balancing) > VALID_NANOS + VALID_NANOS_PER_NODE * this.perCall.length;
 	}
 
-	/** Return whether a node has had a fault that these shares do not know. */
+	/** Return whether a node has had a fault that these shares do not reflect. */
 	boolean isOutdated(NodeLoad chosen, Balancing balancing) {
 		return chosen.isFaultySince(this.createdAt) && age(balancing) > FAULTY_NANOS_PER_NODE * this.perCall.length;
 	}
@@ -119,12 +119,12 @@ final class NodeShares {
 
 	/**
 	 * Return how busy a node is.
-	 * @param inFlight the calls that it has not answered
+	 * @param inFlight the calls that it has not responded to
 	 * @return these and those that errors have ended early, in proportion to its weight
 	 */
 	double load(int node, int inFlight, RandomGenerator random) {
 		double early = this.missing[node];
-		// Rounded at random, as the calls of other nodes are whole numbers, too
+		// Rounded at random, as the calls of other nodes are also whole numbers
 		return (inFlight + ((early > 0) ? (int) (early + random.nextDouble()) : 0)) * this.perCall[node];
 	}
 

@@ -43,7 +43,7 @@ final class OneWayDirectors {
 	}
 
 	private static boolean isConnecting(NodeConnection connection) {
-		return !connection.isUsable() && connection.firstAnswer() != null;
+		return !connection.isUsable() && connection.firstResponse() != null;
 	}
 
 }

@@ -50,7 +50,7 @@ final class Overflow {
 	}
 
 	/**
-	 * Return how long a call takes that is repeated until it succeeds, as a logarithm.
+	 * Return how long a call takes that is retried until it succeeds, as a logarithm.
 	 */
 	private static double effort(NodeLoad load) {
 		return load.slowness() - Math.log(1 - load.failures());

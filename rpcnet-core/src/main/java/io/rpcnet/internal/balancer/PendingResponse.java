@@ -1,14 +1,14 @@
 package io.rpcnet.internal.balancer;
 
 /**
- * An attempt that waits for the answer of a node.
+ * An attempt that waits for the response of a node.
  */
 public interface PendingResponse {
 
-	/** Return whether the attempt is in flight and has no answer yet. */
+	/** Return whether the attempt is in flight and has no response yet. */
 	boolean isWaiting();
 
-	/** React to a node that has fallen silent. May be called several times. */
+	/** React to a node that has become unresponsive. May be called several times. */
 	void nodeIsUnresponsive();
 
 }

@@ -13,16 +13,18 @@ import org.slf4j.LoggerFactory;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 
 /**
- * The attempts that have waited for some time for an answer over one connection. While
- * there are any, the connection is watched. If its node falls silent, they may be sent to
- * other nodes, and new calls avoid it until it speaks again. Thread-safe.
+ * The attempts that have waited for some time for a response over one connection. While
+ * there are any, the connection is watched. If its node becomes unresponsive, they may be
+ * sent to other nodes, and new calls avoid it until it responds again. Thread-safe.
  */
 final class PendingResponses {
 
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.AwaitedAnswers");
 
-	/** The node is silent if it has sent nothing when so many checks have passed. */
+	/**
+	 * The node is unresponsive if it has sent nothing when so many checks have passed.
+	 */
 	private static final int PROBES = 7;
 
 	private final RSocket socket;
@@ -39,19 +41,19 @@ final class PendingResponses {
 
 	private volatile boolean doubtful;
 
-	private volatile boolean silent;
+	private volatile boolean unresponsive;
 
 	/** In nanoseconds of {@code System.nanoTime()}. */
-	private long silentFrom;
+	private long unresponsiveSince;
 
 	private volatile int probes;
 
 	/**
 	 * Create an empty set.
 	 * @param node the name of the node, for the log
-	 * @param patience how long the node may be silent before the connection is closed, or
-	 * null for as long as the connection allows
-	 * @param doubted is run when the node might be about to fall silent
+	 * @param patience how long the node may be unresponsive before the connection is
+	 * closed, or null for as long as the connection allows
+	 * @param doubted is run when the node might be about to become unresponsive
 	 */
 	PendingResponses(RSocket socket, String node, @Nullable Duration patience, Runnable doubted) {
 		this.socket = socket;
@@ -60,17 +62,17 @@ final class PendingResponses {
 		this.doubted = doubted;
 	}
 
-	/** Return whether the node might be about to fall silent. */
+	/** Return whether the node might be about to become unresponsive. */
 	boolean isDoubtful() {
 		return this.doubtful;
 	}
 
-	boolean isSilent() {
-		return this.silent;
+	boolean isUnresponsive() {
+		return this.unresponsive;
 	}
 
-	void add(PendingResponse answer) {
-		this.waiting.add(answer);
+	void add(PendingResponse response) {
+		this.waiting.add(response);
 		watch();
 	}
 
@@ -78,7 +80,7 @@ final class PendingResponses {
 		this.waiting.remove(ended);
 	}
 
-	/** Find out whether the node speaks, although no attempt waits for it. */
+	/** Find out whether the node responds, although no attempt waits for it. */
 	void probe() {
 		this.probes = PROBES;
 		watch();
@@ -86,28 +88,29 @@ final class PendingResponses {
 
 	private void watch() {
 		if (this.watched.compareAndSet(false, true)) {
-			RpcConnectionFactory.watchSilence(this.socket, this::check);
+			RpcConnectionFactory.watchResponsiveness(this.socket, this::check);
 		}
 	}
 
-	private boolean check(boolean doubtful, boolean silent) {
+	private boolean check(boolean doubtful, boolean unresponsive) {
 		boolean doubted = doubtful && !this.doubtful;
 		this.doubtful = doubtful;
 		if (doubted) {
 			this.doubted.run();
 		}
-		if (this.silent != silent) {
-			this.silent = silent;
-			this.silentFrom = System.nanoTime() - RpcConnectionFactory.SILENCE.toNanos();
-			logger.info(silent ? "Node {} is unresponsive: calls go to other nodes until it responds"
+		if (this.unresponsive != unresponsive) {
+			this.unresponsive = unresponsive;
+			this.unresponsiveSince = System.nanoTime() - RpcConnectionFactory.UNRESPONSIVE_AFTER.toNanos();
+			logger.info(unresponsive ? "Node {} is unresponsive: calls go to other nodes until it responds"
 					: "Node {} is responding again", this.node);
 		}
-		this.waiting.removeIf((answer) -> !answer.isWaiting());
-		if (silent && this.patience != null && System.nanoTime() - this.silentFrom >= this.patience.toNanos()) {
+		this.waiting.removeIf((response) -> !response.isWaiting());
+		if (unresponsive && this.patience != null
+				&& System.nanoTime() - this.unresponsiveSince >= this.patience.toNanos()) {
 			this.socket.dispose();
 			return false;
 		}
-		if (silent) {
+		if (unresponsive) {
 			this.waiting.forEach(PendingResponse::nodeIsUnresponsive);
 			return true;
 		}

@@ -13,7 +13,7 @@ import reactor.core.scheduler.Schedulers;
  */
 public abstract class PeriodicLookup implements AutoCloseable {
 
-	private final AtomicBoolean asked = new AtomicBoolean();
+	private final AtomicBoolean requested = new AtomicBoolean();
 
 	private final Disposable.Swap looking = Disposables.swap();
 
@@ -31,7 +31,7 @@ public abstract class PeriodicLookup implements AutoCloseable {
 	 * Look for nodes soon, because they may have changed. Returns at once.
 	 */
 	public final void refreshSoon() {
-		if (!this.looking.isDisposed() && this.asked.compareAndSet(false, true)) {
+		if (!this.looking.isDisposed() && this.requested.compareAndSet(false, true)) {
 			Schedulers.boundedElastic()
 				.schedule(this::look, Math.max(0, this.nextLook - System.nanoTime()), TimeUnit.NANOSECONDS);
 		}
@@ -44,7 +44,7 @@ public abstract class PeriodicLookup implements AutoCloseable {
 
 	private synchronized void look() {
 		this.nextLook = System.nanoTime() + pause().toNanos();
-		this.asked.set(false);
+		this.requested.set(false);
 		if (!this.looking.isDisposed()) {
 			refresh();
 		}

@@ -33,7 +33,7 @@ public abstract class PollingMembership extends PeriodicLookup
 	private volatile Map<String, Node> nodes = Map.of();
 
 	/**
-	 * Replace the nodes, and tell the listeners what has changed. A node with another
+	 * Replace the nodes, and notify the listeners of each change. A node with another
 	 * description has left and joined.
 	 * @param found the nodes by id
 	 */

@@ -49,7 +49,8 @@ final class Rendezvous {
 	}
 
 	/**
-	 * Return the node of a key, or its next node if that one is overloaded or silent.
+	 * Return the node of a key, or its next node if that one is overloaded or
+	 * unresponsive.
 	 * @return null when no node is connected
 	 */
 	@Nullable NodeConnection pick(String key) {
@@ -94,7 +95,9 @@ final class Rendezvous {
 				&& calls > 2 * Arrays.stream(this.nodes).mapToInt(NodeConnection::inFlight).average().orElse(0);
 	}
 
-	/** Fowler, Noll and Vo's hash. {@code String.hashCode()} is equal for many texts. */
+	/**
+	 * Fowler, Noll and Vo's hash. {@code String.hashCode()} is equal for many strings.
+	 */
 	private static long hash(String text) {
 		long hash = 0xcbf29ce484222325L;
 		for (int i = 0; i < text.length(); i++) {

@@ -8,7 +8,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Chooses a certain node, as a broadcast does with one node after the other. Its calls go
- * nowhere else, whatever the node answers.
+ * nowhere else, whatever its response is.
  *
  * @param workers the nodes of the contract
  * @param id the id of the node
@@ -21,7 +21,7 @@ public record SingleNodeSelector(LoadBalancingSelector workers, String id) imple
 	}
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, Set<String> failing,
 			@Nullable String affinity) {
 		return this.workers.pick(this.id);
 	}
@@ -32,7 +32,7 @@ public record SingleNodeSelector(LoadBalancingSelector workers, String id) imple
 	}
 
 	@Override
-	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
 		return this.workers.pickOrWait(this.id);
 	}
 

@@ -41,7 +41,7 @@ public final class WaitingCalls {
 		for (Waiting call : this.waiting.toArray(new Waiting[0])) {
 			NodeConnection picked = pick(call);
 			if (picked != null) {
-				// In a task of its own: an exception of its caller must not affect the
+				// In a separate task: an exception of its caller must not affect the
 				// others
 				picked.execute(() -> call.sink.success(picked));
 			}

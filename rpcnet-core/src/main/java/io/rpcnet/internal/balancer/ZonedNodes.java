@@ -41,8 +41,8 @@ final class ZonedNodes {
 			return chosen;
 		}
 		NodeConnection other = this.far.pick();
-		if (chosen == null || other == null || chosen.isSilent() || other.isSilent()) {
-			return unlessSilent(chosen, other);
+		if (chosen == null || other == null || chosen.isUnresponsive() || other.isUnresponsive()) {
+			return preferResponsive(chosen, other);
 		}
 		if (this.balancing.isByCost()) {
 			this.overflow.compare(chosen.load(), other.load(), this.balancing.clock().getAsLong());
@@ -55,14 +55,15 @@ final class ZonedNodes {
 	 */
 	@Nullable NodeConnection pick(String key) {
 		NodeConnection chosen = this.near.pick(key);
-		return (chosen != null && !chosen.isSilent()) ? chosen : unlessSilent(chosen, this.far.pick(key));
+		return (chosen != null && !chosen.isUnresponsive()) ? chosen : preferResponsive(chosen, this.far.pick(key));
 	}
 
-	private static @Nullable NodeConnection unlessSilent(@Nullable NodeConnection near, @Nullable NodeConnection far) {
+	private static @Nullable NodeConnection preferResponsive(@Nullable NodeConnection near,
+			@Nullable NodeConnection far) {
 		if (near == null || far == null) {
 			return (near != null) ? near : far;
 		}
-		return (near.isSilent() && !far.isSilent()) ? far : near;
+		return (near.isUnresponsive() && !far.isUnresponsive()) ? far : near;
 	}
 
 }

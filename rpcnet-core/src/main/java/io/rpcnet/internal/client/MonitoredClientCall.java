@@ -224,7 +224,7 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 			monitor.firstItem(now - this.startedAt);
 			Attempt last = lastAttempt();
 			if (last != null) {
-				last.answered(this.method.latency(), null, now);
+				last.responded(this.method.latency(), null, now);
 			}
 		}
 		monitor.item();

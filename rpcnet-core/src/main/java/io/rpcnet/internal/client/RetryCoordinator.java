@@ -122,7 +122,7 @@ final class RetryCoordinator {
 		}
 		RpcStatus status = ClientFailures.decode(this.call, failure).status();
 		if (reason == RetryReason.UNEXECUTED) {
-			failed.attempt().answered(latency(), status, System.nanoTime());
+			failed.attempt().responded(latency(), status, System.nanoTime());
 		}
 		else {
 			failed.attempt().ended(latency(), status, System.nanoTime());
@@ -290,7 +290,7 @@ final class RetryCoordinator {
 		}
 		if (alone) {
 			unresponsive.abandon();
-			unresponsive.attempt().answered(latency(), RpcStatus.CANCELLED, System.nanoTime());
+			unresponsive.attempt().responded(latency(), RpcStatus.CANCELLED, System.nanoTime());
 		}
 		this.call.recordRetry(RetryReason.SILENT);
 		send(next, other);
@@ -367,7 +367,7 @@ final class RetryCoordinator {
 		for (AttemptSender sender : left) {
 			sender.abandon();
 			if (sender.attempt() != decisive) {
-				sender.attempt().answered(latency(), RpcStatus.CANCELLED, now);
+				sender.attempt().responded(latency(), RpcStatus.CANCELLED, now);
 			}
 		}
 	}

@@ -16,7 +16,7 @@ import io.rpcnet.internal.settings.BoundProperties;
  * Boot Admin expects it below {@code /actuator} on the application's web server, so only
  * deviations are published.
  *
- * @param environment the settings and the port of the actuator
+ * @param environment the properties and the port of the actuator
  * @param metadata receives the entries; those of the application are not replaced
  */
 public record ActuatorEntries(Environment environment, NodeMetadata metadata) {
@@ -47,7 +47,7 @@ public record ActuatorEntries(Environment environment, NodeMetadata metadata) {
 		}
 	}
 
-	// Without its own settings, the actuator uses those of the web server
+	// Without its own properties, the actuator uses those of the web server
 	private @Nullable String scheme() {
 		return !BoundProperties.areSet("management.server.ssl", this.environment) ? null
 				: this.environment.getProperty("management.server.ssl.enabled", Boolean.class, true) ? "https" : "http";
@@ -64,7 +64,7 @@ public record ActuatorEntries(Environment environment, NodeMetadata metadata) {
 				: address.contains(":") ? "[" + number.getHostAddress() + "]" : address;
 	}
 
-	// Only the settings that match the kind of web application are expected to be set
+	// Only the properties that match the kind of web application are expected to be set
 	private String path(String... settings) {
 		return Stream.of(settings)
 			.map((setting) -> clean(this.environment.getProperty(setting, "")))

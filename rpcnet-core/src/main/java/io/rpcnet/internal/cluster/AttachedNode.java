@@ -26,7 +26,7 @@ public final class AttachedNode implements OwnNode, ChangeableDescription {
 
 	/**
 	 * Create the description.
-	 * @param template this node as its settings describe it
+	 * @param template this node as its properties describe it
 	 * @param contributors returns the contributors to the description, called at the
 	 * start
 	 */
@@ -37,7 +37,7 @@ public final class AttachedNode implements OwnNode, ChangeableDescription {
 	}
 
 	/**
-	 * Add what the contributors know, now that all beans exist.
+	 * Add the metadata of the contributors, now that all beans exist.
 	 * @param listener is run after each change
 	 */
 	public synchronized void start(Runnable listener) {

@@ -13,7 +13,7 @@ import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 
 /**
- * Reads the settings of a node that is attached to directors.
+ * Reads the properties of a node that is attached to directors.
  */
 public final class AttachedSettingsReader {
 
@@ -23,7 +23,7 @@ public final class AttachedSettingsReader {
 	}
 
 	/**
-	 * Reject settings that contradict each other.
+	 * Reject properties that contradict each other.
 	 * @throws FailureAnalyzedException if this node is also to be a member, or no worker
 	 */
 	public static void check(Environment environment) {

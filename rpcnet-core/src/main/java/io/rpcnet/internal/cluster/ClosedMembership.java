@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Membership that no other node can join, such as that of a test. A call that no member
- * can answer then fails at once.
+ * can serve then fails at once.
  */
 public interface ClosedMembership {
 

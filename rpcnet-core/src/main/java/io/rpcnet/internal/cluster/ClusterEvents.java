@@ -74,7 +74,7 @@ public final class ClusterEvents {
 			});
 		}
 		catch (RejectedExecutionException ex) {
-			// Membership has ended, so nobody needs the event
+			// Membership has ended, so no listener needs the event
 		}
 	}
 

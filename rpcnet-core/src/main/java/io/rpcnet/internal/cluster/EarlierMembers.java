@@ -5,8 +5,8 @@ import java.util.List;
 import io.rpcnet.internal.net.HostAndPort;
 
 /**
- * Knows earlier addresses of members, through which a node can join when its seeds do not
- * return.
+ * Provides earlier addresses of members, through which a node can join when its seeds do
+ * not return.
  */
 @FunctionalInterface
 public interface EarlierMembers {

@@ -18,9 +18,9 @@ import io.rpcnet.cluster.NodeFailed;
 import io.rpcnet.internal.net.HostAndPort;
 
 /**
- * Remembers members that disappeared without leaving. They may live on behind a failed
- * network, so this node asks them from time to time, and a split cluster comes together
- * without a seed. Thread-safe.
+ * Remembers members that disappeared without leaving. They may still be alive behind a
+ * failed network, so this node asks them from time to time, and a split cluster comes
+ * together without a seed. Thread-safe.
  */
 final class LostMembers implements EarlierMembers {
 

@@ -16,7 +16,7 @@ import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.tls.TlsContext;
 
 /**
- * Reads the settings of membership, and rejects impossible values.
+ * Reads the properties of membership, and rejects impossible values.
  */
 public final class MembershipSettingsReader {
 
@@ -84,7 +84,7 @@ public final class MembershipSettingsReader {
 	}
 
 	/**
-	 * Reject impossible settings of readiness, which nodes without a cluster have, too.
+	 * Reject impossible readiness properties, which nodes without a cluster also have.
 	 */
 	public static void check(ClusterProperties.Readiness settings) {
 		if (settings.minWorkers() != null && settings.minWorkers() < 0) {

@@ -14,7 +14,7 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeState;
 
 /**
- * Creates the description of this node from settings and contributors.
+ * Creates the description of this node from properties and contributors.
  */
 public final class NodeDescriber {
 
@@ -22,8 +22,8 @@ public final class NodeDescriber {
 	}
 
 	/**
-	 * Read the description from the settings of an application.
-	 * @param properties the settings of the node
+	 * Read the description from the properties of an application.
+	 * @param properties the properties of the node
 	 * @param environment has name and version of the application
 	 * @return a node with a new id, in the state {@link NodeState#STARTING}
 	 */
@@ -52,7 +52,7 @@ public final class NodeDescriber {
 
 	/**
 	 * Add what the parts of an application contribute.
-	 * @param node the node as its settings describe it
+	 * @param node the node as its properties describe it
 	 * @param contributors add addresses, contracts, tags and entries
 	 * @return the node in the state {@link NodeState#UP}
 	 */

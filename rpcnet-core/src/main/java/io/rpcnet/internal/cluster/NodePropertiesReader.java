@@ -13,7 +13,7 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.log.Printable;
 
 /**
- * Reads the settings of this node, and rejects impossible values.
+ * Reads the properties of this node, and rejects impossible values.
  */
 public final class NodePropertiesReader {
 

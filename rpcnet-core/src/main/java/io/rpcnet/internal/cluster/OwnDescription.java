@@ -14,7 +14,7 @@ import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeState;
 
 /**
- * The description that this node publishes: its settings, later changes, and the
+ * The description that this node publishes: its properties, later changes, and the
  * additions of each {@link NodeMetadataContributor}.
  */
 final class OwnDescription {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cluster.Node;
 
 /**
- * Knows which members this node cannot connect to for calls. A member can be visible by
+ * Tracks which members this node cannot connect to for calls. A member can be visible by
  * gossip and still be unreachable, because gossip has its own port.
  * <p>
  * A member that no client needs counts as reachable, because connections are opened for

@@ -37,8 +37,8 @@ import io.rpcnet.internal.thread.DaemonThreads;
 /**
  * Cluster membership with the SWIM protocol, as implemented by ScaleCube.
  * <p>
- * Events of the engine go through a queue to a view, which answers all questions about
- * the cluster; the engine itself is never asked. The id of a node stays the same for the
+ * Events of the engine go through a queue to a view, which serves all queries about the
+ * cluster; the engine itself is never asked. The id of a node stays the same for the
  * lifetime of this object, while the engine's id changes with each start.
  *
  * @see "A. Das, I. Gupta, A. Motivala, SWIM: Scalable Weakly-consistent Infection-style
@@ -83,7 +83,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 
 	/**
 	 * Create membership that has not started.
-	 * @param template this node as its settings describe it
+	 * @param template this node as its properties describe it
 	 * @param contributors returns the contributors to the description, called at the
 	 * start
 	 * @param portListener receives the port once it is bound

@@ -34,7 +34,7 @@ import io.rpcnet.internal.net.HostAndPort;
  * seconds to those that are not members, so that a partitioned cluster merges again.
  * Names are resolved each time.
  * <p>
- * Each SYNC is answered with the whole member list, and a headless service makes every
+ * The response to each SYNC is the whole member list, and a headless service makes every
  * member a seed. So only three random addresses get one, and twice as many in each
  * further round that this node stays alone.
  */
@@ -136,7 +136,7 @@ final class SeedJoiner {
 	}
 
 	/**
-	 * Return the problem of each seed, in sentences; null if this node has nobody to
+	 * Return the problem of each seed, in sentences; null if this node has no seed to
 	 * join.
 	 */
 	@Nullable String describeSeeds() {

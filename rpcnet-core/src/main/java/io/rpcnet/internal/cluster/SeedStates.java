@@ -113,11 +113,12 @@ final class SeedStates {
 
 	/**
 	 * Describe the state of the first few addresses, with one sentence for each.
-	 * @param silence the sentence for an address that accepts SYNC but sends no SYNC_ACK
+	 * @param noResponse the sentence for an address that accepts SYNC but sends no
+	 * SYNC_ACK
 	 */
-	synchronized String describe(String silence) {
+	synchronized String describe(String noResponse) {
 		return addresses().limit(MOST_SHOWN)
-			.map((entry) -> entry.getKey() + " " + entry.getValue().describe(silence))
+			.map((entry) -> entry.getKey() + " " + entry.getValue().describe(noResponse))
 			.collect(Collectors.joining(" "));
 	}
 
@@ -128,8 +129,8 @@ final class SeedStates {
 		private int syncsSent;
 
 		// A peer that rejects this node's certificate accepts one SYNC before it closes
-		private String describe(String silence) {
-			return (this.obstacle != null && this.syncsSent < 2) ? this.obstacle : silence;
+		private String describe(String noResponse) {
+			return (this.obstacle != null && this.syncsSent < 2) ? this.obstacle : noResponse;
 		}
 
 	}

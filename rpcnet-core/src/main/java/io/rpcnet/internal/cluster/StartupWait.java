@@ -83,7 +83,7 @@ record StartupWait(MembershipSettings settings, ClusterView view) {
 						+ "a seed, as the first node must, set 'rpcnet.cluster.startup' to 'wait' or 'lazy'.");
 	}
 
-	// In the notation of settings, such as 1m30s
+	// In the notation of properties, such as 1m30s
 	private String timeout() {
 		return this.settings.startupTimeout().toString().substring("PT".length()).toLowerCase(Locale.ROOT);
 	}

@@ -5,7 +5,7 @@ import java.util.List;
 import io.rpcnet.cluster.Node;
 
 /**
- * Members that are suspected of having failed, because they did not answer in time. They
+ * Members that are suspected of having failed, because they did not respond in time. They
  * stay members until they refute the suspicion or are removed. Thread-safe; no method
  * blocks.
  */
@@ -23,7 +23,7 @@ public interface Suspects {
 	long suspicions();
 
 	/**
-	 * Return how often a suspected member has answered that it lives.
+	 * Return how often a suspected member has refuted the suspicion.
 	 */
 	long refutations();
 

@@ -1,5 +1,5 @@
 /**
- * Knows the members, and describes this node to them. Open {@link ScaleCubeMembership}
+ * Tracks the members, and describes this node to them. Open {@link ScaleCubeMembership}
  * first. ScaleCube is called the engine here.
  */
 @NullMarked

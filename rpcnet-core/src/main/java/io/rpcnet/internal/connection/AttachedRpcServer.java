@@ -16,7 +16,7 @@ import io.rpcnet.internal.tls.TlsContext;
 
 /**
  * Serves calls over connections that this node opens to directors. It has no listener, so
- * it can be behind firewalls and address translation that let nothing in.
+ * it can be behind firewalls and NAT that let nothing in.
  */
 public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 
@@ -105,7 +105,7 @@ public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 	 * How to connect to directors.
 	 *
 	 * @param loops the event loops of the connections
-	 * @param directors the addresses of directors, or of a balancer before them
+	 * @param directors the addresses of directors, or of a load balancer in front of them
 	 * @param tls the TLS context, or null for plain text
 	 * @param verifyHostNames whether a director's certificate must match the configured
 	 * host

@@ -20,7 +20,7 @@ import io.rpcnet.internal.wire.MetadataEntry;
 
 /**
  * What a worker sends in SETUP to be called over the connection that it opens. A director
- * that agrees answers with a SETUP of its own. From then on it is the client of the
+ * that agrees responds with a SETUP of its own. From then on it is the client of the
  * connection, and the worker is the server.
  *
  * @param node the description of the worker, as members send it
@@ -99,7 +99,7 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 			return setup ? SetupFrameCodec.metadata(frame) : null;
 		}
 		catch (RuntimeException ex) {
-			// What reads the frame next says what is wrong with it
+			// What reads the frame next reports what is wrong with it
 			return null;
 		}
 	}

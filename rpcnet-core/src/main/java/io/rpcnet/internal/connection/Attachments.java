@@ -16,7 +16,7 @@ public interface Attachments {
 	FrameLimits limits();
 
 	/**
-	 * Take over a connection, or refuse and close it. Called on its event loop.
+	 * Take over a connection, or reject and close it. Called on its event loop.
 	 * @param connection the connection, on which this side is the client now
 	 * @param worker the worker
 	 * @param request what it has sent

@@ -8,16 +8,16 @@ import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.RpcPeer;
 
 /**
- * Accepts or refuses a connection when its SETUP frame has been received.
+ * Accepts or rejects a connection when its SETUP frame has been received.
  */
 @FunctionalInterface
 public interface ConnectionAcceptor {
 
 	/**
-	 * Accept or refuse a connection. Called on its event loop.
+	 * Accept or reject a connection. Called on its event loop.
 	 * @param setup the SETUP payload; released by the caller
 	 * @param peer the peer
-	 * @return the handler of the peer's requests. An error refuses the connection, and
+	 * @return the handler of the peer's requests. An error rejects the connection, and
 	 * its message is sent to the peer
 	 */
 	Mono<RSocket> accept(ConnectionSetupPayload setup, RpcPeer peer);

@@ -24,7 +24,7 @@ final class ConnectionAdmission {
 
 	private final WarningThrottle warnings;
 
-	private final WarningThrottle refusals;
+	private final WarningThrottle rejections;
 
 	private final AtomicInteger open = new AtomicInteger();
 
@@ -37,12 +37,12 @@ final class ConnectionAdmission {
 	 * Create the limit.
 	 * @param max the highest number of open connections
 	 * @param logger logs connections that are closed because of the limit
-	 * @param refusals logs connections that are closed because of their peer
+	 * @param rejections logs connections that are closed because of their peer
 	 */
-	ConnectionAdmission(int max, Logger logger, WarningThrottle refusals) {
+	ConnectionAdmission(int max, Logger logger, WarningThrottle rejections) {
 		this.max = max;
 		this.warnings = new WarningThrottle(logger);
-		this.refusals = refusals;
+		this.rejections = rejections;
 	}
 
 	/**
@@ -63,7 +63,7 @@ final class ConnectionAdmission {
 		if (oldest == null) {
 			return false;
 		}
-		this.refusals.warn("Closing the connection with {}: {}", oldest.getValue().remoteAddress(),
+		this.rejections.warn("Closing the connection with {}: {}", oldest.getValue().remoteAddress(),
 				"no TLS handshake yet, and %d connections are open, the limit set by 'rpcnet.server.max-connections'"
 					.formatted(this.max));
 		oldest.getValue().close();

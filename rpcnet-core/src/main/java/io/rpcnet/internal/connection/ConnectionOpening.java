@@ -34,15 +34,15 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 
 	private final Duration idleTimeout;
 
-	private final WarningThrottle refusals;
+	private final WarningThrottle rejections;
 
 	ConnectionOpening(ServerTransport.ConnectionAcceptor acceptor, FrameConnection connection, boolean encrypted,
-			Duration idleTimeout, WarningThrottle refusals) {
+			Duration idleTimeout, WarningThrottle rejections) {
 		this.acceptor = acceptor;
 		this.connection = connection;
 		this.encrypted = encrypted;
 		this.idleTimeout = idleTimeout;
-		this.refusals = refusals;
+		this.rejections = rejections;
 	}
 
 	@Override
@@ -75,7 +75,7 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 		RpcPeer peer = peer(context.channel());
 		this.acceptor.apply(this.connection)
 			.contextWrite((reactor) -> reactor.put(RpcPeer.class, peer).put(FrameConnection.class, this.connection))
-			.subscribe(null, this::refused);
+			.subscribe(null, this::rejected);
 		context.pipeline().remove(this);
 	}
 
@@ -86,7 +86,7 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 		return new RpcPeer(channel.remoteAddress(), RpcPeer.certificate(channel), channel.eventLoop());
 	}
 
-	private void refused(Throwable failure) {
+	private void rejected(Throwable failure) {
 		logger.debug("Closing the connection with {}", this.connection.remoteAddress(), UserCodeErrors.logged(failure));
 		if (failure instanceof TimeoutException) {
 			warn("no SETUP within 'rpcnet.server.setup-timeout'");
@@ -95,7 +95,7 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 	}
 
 	private void warn(String reason) {
-		this.refusals.warn("Closing the connection with {}: {}", this.connection.remoteAddress(), reason);
+		this.rejections.warn("Closing the connection with {}: {}", this.connection.remoteAddress(), reason);
 	}
 
 }

@@ -18,7 +18,7 @@ import io.rpcnet.internal.wire.FramePayloads;
  * Prepares a connection for calls when its SETUP frame has been received and accepted.
  * Registers it for notices, and starts its maximum age.
  *
- * @param acceptor accepts or refuses the connection
+ * @param acceptor accepts or rejects the connection
  * @param limits the limits of the listener's connections
  * @param notices sends drain notices to the clients that accept them
  * @param directors announces the directors, or null if this node is not a director

@@ -30,9 +30,10 @@ import io.rpcnet.internal.wire.WireErrors;
 final class DirectorLink {
 
 	/**
-	 * A link that is silent for longer has broken: see {@link UnresponsivePeerDetector}.
+	 * A link that is unresponsive for longer has broken: see
+	 * {@link UnresponsivePeerDetector}.
 	 */
-	private static final int SILENT_CHECKS = 12;
+	private static final int UNRESPONSIVE_CHECKS = 12;
 
 	private static final int KEEPALIVE_MILLIS = 20_000;
 
@@ -54,7 +55,7 @@ final class DirectorLink {
 
 	private byte[] description;
 
-	private int silentChecks;
+	private int unresponsiveChecks;
 
 	private DirectorLink(FrameConnection connection, ServerTransport.ConnectionAcceptor acceptor, Listener listener,
 			byte[] description) {
@@ -115,7 +116,7 @@ final class DirectorLink {
 				.put(FrameConnection.class, this.connection)
 				.put(DirectorLink.class, this))
 			.subscribe(null, (failure) -> this.connection.dispose());
-		UnresponsivePeerDetector.start(this.connection, this::checkSilence);
+		UnresponsivePeerDetector.start(this.connection, this::checkResponsiveness);
 		this.listener.confirmed(this);
 	}
 
@@ -131,12 +132,12 @@ final class DirectorLink {
 	}
 
 	// Closed early, so that another link can be opened as soon as the network is back
-	private boolean checkSilence(boolean doubtful, boolean silent) {
-		this.silentChecks = silent ? this.silentChecks + 1 : 0;
-		if (this.silentChecks >= SILENT_CHECKS) {
+	private boolean checkResponsiveness(boolean doubtful, boolean unresponsive) {
+		this.unresponsiveChecks = unresponsive ? this.unresponsiveChecks + 1 : 0;
+		if (this.unresponsiveChecks >= UNRESPONSIVE_CHECKS) {
 			this.connection.abort();
 		}
-		return this.silentChecks < SILENT_CHECKS;
+		return this.unresponsiveChecks < UNRESPONSIVE_CHECKS;
 	}
 
 	/**

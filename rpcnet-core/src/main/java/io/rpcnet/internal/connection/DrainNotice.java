@@ -17,7 +17,7 @@ import io.rpcnet.internal.wire.MetadataEntry;
  * some RSocket implementations fail on the first METADATA_PUSH.
  * <p>
  * A notice for one connection has a second entry, without content. A client that does not
- * know this entry treats the notice as a drain, and connects again.
+ * support this entry treats the notice as a drain, and connects again.
  */
 final class DrainNotice {
 

@@ -23,7 +23,10 @@ import io.rpcnet.internal.frame.FrameConnection;
  */
 public final class DrainNotices {
 
-	/** How long a drain waits for a silent client, unless this node is attached to it. */
+	/**
+	 * How long a drain waits for an unresponsive client, unless this node is attached to
+	 * it.
+	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	/** Marks a connection that was told of no drain yet. */
@@ -37,8 +40,8 @@ public final class DrainNotices {
 	/**
 	 * Send notices to all clients that accept them, and to those that connect later.
 	 * @param left returns the time left until connections are closed
-	 * @return tells whether the connected clients have received the notice, so that their
-	 * last requests have arrived. For one thread at a time
+	 * @return reports whether the connected clients have received the notice, so that
+	 * their last requests have arrived. For one thread at a time
 	 */
 	public BooleanSupplier begin(Supplier<Duration> left) {
 		// Set this before reading the connections. add() does the reverse, so that no

@@ -7,7 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.rsocket.frame.FrameLengthCodec;
 
 /**
- * Lets somebody look at the first frame of a connection before it is read, and removes
+ * Lets a callback inspect the first frame of a connection before it is read, and removes
  * itself.
  */
 class FirstFrame extends ChannelInboundHandlerAdapter {
@@ -66,7 +66,7 @@ class FirstFrame extends ChannelInboundHandlerAdapter {
 		/**
 		 * Decide who handles a frame.
 		 * @param frame the frame, valid until this method returns
-		 * @return whether it was handled here, so that nobody else gets it
+		 * @return whether it was handled here, so that no other handler gets it
 		 */
 		boolean isTaken(ChannelHandlerContext context, ByteBuf frame);
 

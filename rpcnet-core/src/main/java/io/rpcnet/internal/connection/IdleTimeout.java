@@ -14,8 +14,8 @@ import io.rpcnet.internal.frame.FrameConnection;
 /**
  * Closes a connection that has been idle for a while. Runs on its event loop.
  * <p>
- * KEEPALIVE from the peer counts as activity, our own does not: otherwise a silent peer
- * would stay connected forever. Sent frames count once the network has taken them.
+ * KEEPALIVE from the peer counts as activity, our own does not: otherwise an unresponsive
+ * peer would stay connected forever. Sent frames count once the network has taken them.
  */
 final class IdleTimeout implements Runnable {
 

@@ -13,7 +13,7 @@ import io.rpcnet.internal.frame.FrameLimits;
  * @param maxConnections the highest number of open connections
  * @param handshakeTimeout the time for the TLS handshake
  * @param setupTimeout the time for SETUP after the handshake
- * @param idleTimeout how long a connection may be silent
+ * @param idleTimeout how long a connection may be idle
  * @param maxConnectionAge the age at which a connection is replaced, or null for no limit
  */
 public record ListenerLimits(FrameLimits frames, int maxConnections, Duration handshakeTimeout, Duration setupTimeout,

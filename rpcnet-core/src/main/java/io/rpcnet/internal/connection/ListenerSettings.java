@@ -19,7 +19,7 @@ import io.rpcnet.internal.tls.TlsContext;
  * @param limits the limits of connections
  * @param onBound receives the port that was bound
  * @param attachments decides about workers that want to be called over their connections,
- * or null to refuse them
+ * or null to reject them
  */
 public record ListenerSettings(InetSocketAddress address, boolean anyPortWhenTaken, @Nullable String advertisedHost,
 		@Nullable Integer advertisedPort, @Nullable TlsContext tls, ListenerLimits limits, IntConsumer onBound,

@@ -37,7 +37,7 @@ final class NettyServerTransport implements ServerTransport<NettyListener> {
 
 	private final ListenerSettings settings;
 
-	private final WarningThrottle refusals = new WarningThrottle(logger);
+	private final WarningThrottle rejections = new WarningThrottle(logger);
 
 	private final ConnectionAdmission admission;
 
@@ -45,7 +45,7 @@ final class NettyServerTransport implements ServerTransport<NettyListener> {
 		this.loops = loops;
 		this.address = address;
 		this.settings = settings;
-		this.admission = new ConnectionAdmission(settings.limits().maxConnections(), logger, this.refusals);
+		this.admission = new ConnectionAdmission(settings.limits().maxConnections(), logger, this.rejections);
 	}
 
 	@Override
@@ -95,7 +95,7 @@ final class NettyServerTransport implements ServerTransport<NettyListener> {
 	private void addHandlers(Channel channel, ConnectionAcceptor acceptor) {
 		TlsContext tls = this.settings.tls();
 		ListenerLimits limits = this.settings.limits();
-		FrameConnection connection = new FrameConnection(channel, limits.frames(), this.refusals);
+		FrameConnection connection = new FrameConnection(channel, limits.frames(), this.rejections);
 		if (tls != null) {
 			SslHandler handler = tls.newServerHandler(channel);
 			handler.setHandshakeTimeoutMillis(Math.max(1, limits.handshakeTimeout().toMillis()));
@@ -107,7 +107,7 @@ final class NettyServerTransport implements ServerTransport<NettyListener> {
 				.addLast(new AttachmentOpening(this.settings.attachments(), tls != null, limits.setupTimeout()));
 		}
 		channel.pipeline()
-			.addLast(new ConnectionOpening(acceptor, connection, tls != null, limits.idleTimeout(), this.refusals),
+			.addLast(new ConnectionOpening(acceptor, connection, tls != null, limits.idleTimeout(), this.rejections),
 					new ConnectionEnd(connection, true), connection);
 	}
 

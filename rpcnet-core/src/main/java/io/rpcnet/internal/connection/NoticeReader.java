@@ -8,7 +8,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Receives a server's notices. The client's responder, which answers no requests.
+ * Receives a server's notices. The client's responder, which handles no requests.
  *
  * @see DrainNotices
  * @see DirectorNotices

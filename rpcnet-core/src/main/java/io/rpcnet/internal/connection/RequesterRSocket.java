@@ -56,7 +56,7 @@ class RequesterRSocket extends RSocketProxy {
 	}
 
 	/**
-	 * Create another requester of the same connection, with notices of its own.
+	 * Create another requester of the same connection, with separate notices.
 	 */
 	RequesterRSocket(RequesterRSocket shared) {
 		this(shared.source, shared.connection, shared.requester, new NoticeReader());

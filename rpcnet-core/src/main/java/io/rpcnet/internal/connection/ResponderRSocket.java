@@ -45,11 +45,11 @@ final class ResponderRSocket extends RSocketProxy {
 		return payload.data().readableBytes() > FrameLimits.FRAGMENT_SIZE;
 	}
 
-	private <T> Mono<T> counted(Payload request, Mono<T> answer) {
+	private <T> Mono<T> counted(Payload request, Mono<T> response) {
 		int size = request.data().readableBytes();
 		return Mono.defer(() -> {
 			Runnable end = this.connection.memory().use(size);
-			return answer.doFinally((signal) -> end.run());
+			return response.doFinally((signal) -> end.run());
 		});
 	}
 

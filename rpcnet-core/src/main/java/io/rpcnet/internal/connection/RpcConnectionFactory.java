@@ -36,8 +36,8 @@ import io.rpcnet.internal.wire.OwnedPayload;
  * @param tls returns the TLS context for a new connection, or null for plain text
  * @param dataMimeType the MIME type of payloads, sent in SETUP
  * @param keepaliveInterval the time between two KEEPALIVE frames
- * @param keepaliveMaxLifetime how long a server may be silent before its connection is
- * closed
+ * @param keepaliveMaxLifetime how long a server may be unresponsive before its connection
+ * is closed
  * @param limits the limits of what servers may send
  * @param introduction returns how this node introduces itself on a new connection
  */
@@ -45,27 +45,30 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		Duration keepaliveInterval, Duration keepaliveMaxLifetime, FrameLimits limits,
 		Supplier<CallerIntroduction> introduction) {
 
-	/** How long a server has sent nothing when {@link #watchSilence} calls it silent. */
-	public static final Duration SILENCE = UnresponsivePeerDetector.SILENCE;
+	/**
+	 * How long a server has sent nothing when {@link #watchResponsiveness} calls it
+	 * unresponsive.
+	 */
+	public static final Duration UNRESPONSIVE_AFTER = UnresponsivePeerDetector.UNRESPONSIVE_AFTER;
 
 	private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final int MAX_FRAGMENTED_ANSWERS = 10_000;
+	private static final int MAX_FRAGMENTED_RESPONSES = 10_000;
 
 	/**
-	 * Return the limits for answers.
+	 * Return the limits for responses.
 	 * @param maxPayloadSize the largest payload accepted from a server, in bytes
 	 * @return the limits
 	 */
 	public static FrameLimits clientLimits(int maxPayloadSize) {
-		return FrameLimits.ofClient(FrameLengthCodec.FRAME_LENGTH_MASK, maxPayloadSize, MAX_FRAGMENTED_ANSWERS);
+		return FrameLimits.ofClient(FrameLengthCodec.FRAME_LENGTH_MASK, maxPayloadSize, MAX_FRAGMENTED_RESPONSES);
 	}
 
 	/**
 	 * Open a connection to a node. Its certificate may be for any host.
 	 * @param address {@code host:port}, an IPv6 host in brackets
 	 * @return the connection, once the server has accepted the certificate and SETUP. An
-	 * error if the server refuses, or does not answer within a few seconds
+	 * error if the server rejects, or does not respond within a few seconds
 	 * @throws IllegalArgumentException if the address is malformed
 	 */
 	public Mono<RSocket> connect(String address) {
@@ -225,12 +228,12 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	}
 
 	/**
-	 * Watch whether the server of a connection is silent, as a frozen process is.
+	 * Watch whether the server of a connection is unresponsive, as a frozen process is.
 	 * @param connection the connection, opened by any factory
 	 * @param listener called four times a second on the connection's event loop, until it
 	 * returns false or the connection is closed
 	 */
-	public static void watchSilence(RSocket connection, SilenceListener listener) {
+	public static void watchResponsiveness(RSocket connection, ResponsivenessListener listener) {
 		if (connection instanceof RequesterRSocket requester) {
 			UnresponsivePeerDetector.start(requester.connection(), listener);
 		}
@@ -260,19 +263,19 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	}
 
 	/**
-	 * Is told whether the server of a connection is silent.
+	 * Is notified whether the server of a connection is unresponsive.
 	 */
 	@FunctionalInterface
-	public interface SilenceListener {
+	public interface ResponsivenessListener {
 
 		/**
 		 * Handle the present state.
 		 * @param doubtful whether the server was asked with KEEPALIVE, and has not
-		 * answered yet
-		 * @param silent whether it has not answered for a second
+		 * responded yet
+		 * @param unresponsive whether it has not responded for a second
 		 * @return whether to continue watching
 		 */
-		boolean check(boolean doubtful, boolean silent);
+		boolean check(boolean doubtful, boolean unresponsive);
 
 	}
 

@@ -145,7 +145,7 @@ public final class WorkerLink {
 
 	/**
 	 * Lease the connection. The caller must dispose the lease.
-	 * @param whileDraining whether a worker that drains is wanted, too
+	 * @param whileDraining whether a worker that drains is also wanted
 	 * @return the lease, or null if the link cannot be used
 	 */
 	public synchronized @Nullable RSocket lease(boolean whileDraining) {

@@ -43,7 +43,7 @@ interface AnyContract {
 
 	/**
 	 * Return the methods of a contract. Their name is {@code *}, because real names come
-	 * from the network, and meters must not have a tag for each of them.
+	 * from the network, and metrics must not have a tag for each of them.
 	 */
 	static Map<Interaction, ContractMethod> methods(String contract) {
 		Map<Interaction, ContractMethod> methods = new EnumMap<>(Interaction.class);

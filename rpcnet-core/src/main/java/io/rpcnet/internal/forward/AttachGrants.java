@@ -15,7 +15,7 @@ import io.rpcnet.internal.tls.ChainCertificate;
 
 /**
  * The contracts that attached workers may serve, by the names in their certificates. A
- * lookup takes no longer if each worker has a grant of its own.
+ * lookup takes no longer if each worker has a separate grant.
  */
 public final class AttachGrants {
 

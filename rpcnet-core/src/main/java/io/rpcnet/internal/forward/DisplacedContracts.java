@@ -45,7 +45,7 @@ final class DisplacedContracts {
 
 	/**
 	 * Return the number of these contracts that still have no worker. Without calls,
-	 * nothing else tells that one is back.
+	 * nothing else shows that one is back.
 	 */
 	int count() {
 		return (int) this.workers.values().stream().filter((selector) -> !selector.isServed()).count();

@@ -51,7 +51,7 @@ final class FollowedContracts {
 
 	/**
 	 * Create the list, and follow the permanent contracts.
-	 * @param forwarded tells which contracts may be forwarded
+	 * @param forwarded selects which contracts may be forwarded
 	 * @param permanent the contracts that are followed even if no node exports them
 	 */
 	FollowedContracts(ForwardingClient client, Predicate<String> forwarded, Set<String> permanent) {

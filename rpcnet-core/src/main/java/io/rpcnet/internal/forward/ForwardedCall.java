@@ -80,7 +80,7 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 	}
 
 	private void call(Interaction interaction, Object argument, CoreSubscriber<?> actual) {
-		boolean unanswered = interaction == Interaction.FIRE_AND_FORGET && !this.request.metadata().oneWay();
+		boolean withoutResponse = interaction == Interaction.FIRE_AND_FORGET && !this.request.metadata().oneWay();
 		ClientMethod method = null;
 		CorePublisher<Object> results;
 		@Nullable CallSpan span;
@@ -90,12 +90,12 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 			ClientCall call = ClientCall.of(method, new Object[] { argument }, this.request);
 			results = switch (interaction) {
 				case FIRE_AND_FORGET, REQUEST_RESPONSE ->
-					unanswered ? reportingLoss(new ClientCallMono(call), method) : new ClientCallMono(call);
+					withoutResponse ? reportingLoss(new ClientCallMono(call), method) : new ClientCallMono(call);
 				default -> ClientCallFlux.of(call);
 			};
 		}
 		catch (Throwable ex) {
-			if (unanswered) {
+			if (withoutResponse) {
 				this.client.reportDropped(method, this.request, ex);
 			}
 			Operators.error(actual, ForwardedResponses.failure(ex, this.request));

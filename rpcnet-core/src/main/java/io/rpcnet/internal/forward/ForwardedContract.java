@@ -57,8 +57,8 @@ final class ForwardedContract {
 	 * Create the contract.
 	 * @param name the name of the contract
 	 * @param selector finds the node for each call of this region's clients
-	 * @param retry says when repeatable calls are sent again. Others are only if they
-	 * were not executed
+	 * @param retry determines when repeatable calls are retried. Others are retried only
+	 * if they were not executed
 	 * @param tracer creates the spans of its calls
 	 * @param vouchers supplies what attached workers get instead of a token, or null if
 	 * they get the token
@@ -68,7 +68,7 @@ final class ForwardedContract {
 		this.selector = selector;
 		this.immediateSelector = new ImmediateSelector(selector.workers());
 		this.settings = settings(retry.limitedTo(1));
-		// The caller repeats the call, too
+		// The caller also retries the call
 		this.repeatable = settings(retry.limitedTo(2));
 		this.tracer = tracer;
 		this.vouchers = vouchers;

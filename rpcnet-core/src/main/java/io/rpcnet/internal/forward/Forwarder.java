@@ -127,7 +127,7 @@ public final class Forwarder implements RouteForwarder {
 		return identity != null && !Contract.isBuiltIn(request.route()) && this.grants.covers(identity);
 	}
 
-	// This node exports the contract, too, but must not respond in the worker's place
+	// This node also exports the contract, but must not respond in the worker's place
 	private RSocket attachedReceiver(ForwardedRequest request) {
 		if (!isForwarded(request.contract())) {
 			throw new RpcException(RpcStatus.UNIMPLEMENTED,

@@ -204,8 +204,8 @@ public final class ForwardingClient {
 			.nodes()
 			.stream()
 			.anyMatch((node) -> node.contracts().contains(requested));
-		// A node that has another version says which ones there are. Names that no member
-		// has exported share one entry
+		// A node that has another version reports which ones there are. Names that no
+		// member has exported share one entry
 		ForwardedContract contract = contract(exported ? requested : new NodeContract(
 				follows(request.contract()) ? request.contract() : UNKNOWN, LoadBalancingSelector.ANY_VERSION));
 		contract.use();

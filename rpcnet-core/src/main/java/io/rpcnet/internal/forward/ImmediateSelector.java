@@ -20,9 +20,9 @@ import io.rpcnet.internal.wire.NotExecutedException;
 record ImmediateSelector(LoadBalancingSelector workers) implements NodeSelector {
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, Set<String> failing,
 			@Nullable String affinity) {
-		return this.workers.pick(tags, refusing, failing, affinity);
+		return this.workers.pick(tags, rejecting, failing, affinity);
 	}
 
 	@Override
@@ -31,7 +31,7 @@ record ImmediateSelector(LoadBalancingSelector workers) implements NodeSelector 
 	}
 
 	@Override
-	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
 		return Mono.error(() -> NotExecutedException.withoutWorker(this.workers.contract(), null));
 	}
 

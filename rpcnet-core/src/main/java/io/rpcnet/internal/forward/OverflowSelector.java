@@ -50,9 +50,9 @@ public final class OverflowSelector implements NodeSelector {
 	}
 
 	@Override
-	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> refusing, Set<String> failing,
+	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, Set<String> failing,
 			@Nullable String affinity) {
-		return orElsewhere(this.workers.pick(tags, refusing, failing, affinity), refusing, failing);
+		return orElsewhere(this.workers.pick(tags, rejecting, failing, affinity), rejecting, failing);
 	}
 
 	@Override
@@ -60,16 +60,16 @@ public final class OverflowSelector implements NodeSelector {
 		return orElsewhere(this.workers.pickResponsive(tags, avoided), avoided, Set.of());
 	}
 
-	private @Nullable NodeConnection orElsewhere(@Nullable NodeConnection worker, Set<String> refusing,
+	private @Nullable NodeConnection orElsewhere(@Nullable NodeConnection worker, Set<String> rejecting,
 			Set<String> failing) {
-		if (worker != null && !worker.isSilent()) {
+		if (worker != null && !worker.isUnresponsive()) {
 			if (this.displaced) {
 				this.displaced = false;
 				this.regions.displacedContracts().remove(this.workers);
 			}
 			return worker;
 		}
-		NodeConnection director = this.regions.pick(refusing, failing);
+		NodeConnection director = this.regions.pick(rejecting, failing);
 		if (director == null) {
 			return worker;
 		}
@@ -81,14 +81,14 @@ public final class OverflowSelector implements NodeSelector {
 	}
 
 	@Override
-	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> refusing, @Nullable String affinity) {
-		return Mono.firstWithSignal(this.workers.pickOrWait(tags, refusing, affinity)
-			.onErrorResume((failure) -> Mono.justOrEmpty(this.regions.pick(refusing, Set.of()))
-				.switchIfEmpty(Mono.error(() -> none(failure, refusing)))), this.regions.await(refusing));
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
+		return Mono.firstWithSignal(this.workers.pickOrWait(tags, rejecting, affinity)
+			.onErrorResume((failure) -> Mono.justOrEmpty(this.regions.pick(rejecting, Set.of()))
+				.switchIfEmpty(Mono.error(() -> none(failure, rejecting)))), this.regions.await(rejecting));
 	}
 
-	private RpcException none(Throwable failure, Set<String> refusing) {
-		return new RpcException(RpcStatus.UNAVAILABLE, failure.getMessage() + this.regions.describe(refusing));
+	private RpcException none(Throwable failure, Set<String> rejecting) {
+		return new RpcException(RpcStatus.UNAVAILABLE, failure.getMessage() + this.regions.describe(rejecting));
 	}
 
 	@Override

@@ -17,9 +17,9 @@ public record OverflowSettings(Predicate<String> contracts, List<Region> regions
 	 * Another region.
 	 *
 	 * @param name its name
-	 * @param directors the addresses of its directors, or of a balancer before them, as
-	 * host:port
-	 * @param key the prefix of its settings, for messages
+	 * @param directors the addresses of its directors, or of a load balancer in front of
+	 * them, as host:port
+	 * @param key the prefix of its properties, for messages
 	 * @param bundle the SSL bundle for connections to it, or null for that of the client
 	 */
 	public record Region(String name, List<String> directors, String key, @Nullable String bundle) {

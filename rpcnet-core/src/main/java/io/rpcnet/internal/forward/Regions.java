@@ -81,16 +81,16 @@ public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 
 	/**
 	 * Choose a director of the first region that is connected.
-	 * @param refusing the names of regions and the ids of directors that have refused the
-	 * call
+	 * @param rejecting the names of regions and the ids of directors that have rejected
+	 * the call
 	 * @param failing the ids of directors that have failed it, and that are chosen only
 	 * if there is no other
 	 * @return its connection, or null when there is none
 	 */
-	@Nullable NodeConnection pick(Set<String> refusing, Set<String> failing) {
+	@Nullable NodeConnection pick(Set<String> rejecting, Set<String> failing) {
 		if (this.open) {
 			for (Connected region : this.regions) {
-				NodeConnection picked = refusing.contains(region.name()) ? null : region.pick(refusing, failing);
+				NodeConnection picked = rejecting.contains(region.name()) ? null : region.pick(rejecting, failing);
 				if (picked != null) {
 					return picked;
 				}
@@ -102,8 +102,8 @@ public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 	/**
 	 * Wait until {@link #pick} finds a director, without a time limit.
 	 */
-	Mono<NodeConnection> await(Set<String> refusing) {
-		return this.waiting.add(() -> pick(refusing, Set.of()));
+	Mono<NodeConnection> await(Set<String> rejecting) {
+		return this.waiting.add(() -> pick(rejecting, Set.of()));
 	}
 
 	@Override
@@ -130,12 +130,12 @@ public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 
 	/**
 	 * Explain why none of the regions takes a call.
-	 * @param refusing the names of those that have refused it
+	 * @param rejecting the names of those that have rejected it
 	 */
-	String describe(Set<String> refusing) {
+	String describe(Set<String> rejecting) {
 		StringBuilder text = new StringBuilder();
 		for (Region region : all()) {
-			if (refusing.contains(region.name())) {
+			if (rejecting.contains(region.name())) {
 				text.append(" The region '%s' has no worker for it either.".formatted(region.name()));
 			}
 			else if (!region.connected()) {
@@ -176,9 +176,10 @@ public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 			return new Connected(name, connections, new LoadBalancingSelector(ANY, connections, null, List.of()));
 		}
 
-		private @Nullable NodeConnection pick(Set<String> refusing, Set<String> failing) {
-			NodeConnection picked = this.selector.pick(Map.of(), refusing, failing, null);
-			return (picked == null || !picked.isDoubtful()) ? picked : this.selector.pickResponsive(Map.of(), refusing);
+		private @Nullable NodeConnection pick(Set<String> rejecting, Set<String> failing) {
+			NodeConnection picked = this.selector.pick(Map.of(), rejecting, failing, null);
+			return (picked == null || !picked.isDoubtful()) ? picked
+					: this.selector.pickResponsive(Map.of(), rejecting);
 		}
 
 		private Mono<byte[]> query(InternalRequest request) {

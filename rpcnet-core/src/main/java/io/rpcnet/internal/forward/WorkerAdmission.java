@@ -25,8 +25,8 @@ import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.tls.CertificateNames;
 
 /**
- * Turns what an attached worker says about itself into the node that the director sees.
- * Its identity comes from its certificate, and its contracts must be granted.
+ * Turns what an attached worker reports about itself into the node that the director
+ * sees. Its identity comes from its certificate, and its contracts must be granted.
  *
  * @param grants the contracts that workers may serve
  * @param warnings receives the contracts that are not granted

@@ -57,7 +57,7 @@ final class CachingMetadataStore implements MetadataStore {
 	private final Map<Member, FirstRequest> strangers = new HashMap<>();
 
 	// True if the member has changed since its metadata was requested
-	private final Map<Member, Boolean> asked = new HashMap<>();
+	private final Map<Member, Boolean> requested = new HashMap<>();
 
 	/**
 	 * Create a store.
@@ -82,7 +82,7 @@ final class CachingMetadataStore implements MetadataStore {
 			if (known.isEmpty()) {
 				return this.strangers.computeIfAbsent(member, FirstRequest::new).share();
 			}
-			ask(member);
+			refresh(member);
 			return Mono.just(known.get());
 		});
 	}
@@ -113,41 +113,42 @@ final class CachingMetadataStore implements MetadataStore {
 		return Mono.when(this.strangers.values().stream().map((first) -> first.response.onErrorComplete()).toList());
 	}
 
-	private void ask(Member member) {
-		if (this.asked.replace(member, true) == null) {
-			this.asked.put(member, false);
+	private void refresh(Member member) {
+		if (this.requested.replace(member, true) == null) {
+			this.requested.put(member, false);
 			this.store.fetchMetadata(member)
-				.subscribe((answer) -> answered(member, answer), (ex) -> unanswered(member, ex));
+				.subscribe((response) -> responded(member, response), (ex) -> failed(member, ex));
 		}
 	}
 
-	private void answered(Member member, ByteBuffer answer) {
-		boolean changedSince = Boolean.TRUE.equals(this.asked.remove(member));
+	private void responded(Member member, ByteBuffer response) {
+		boolean changedSince = Boolean.TRUE.equals(this.requested.remove(member));
 		this.store.metadata(member).ifPresent((before) -> {
-			this.store.updateMetadata(member, answer);
-			if (!answer.equals(before)) {
-				this.listener.accept(MembershipEvent.createUpdated(member, before, answer, System.currentTimeMillis()));
+			this.store.updateMetadata(member, response);
+			if (!response.equals(before)) {
+				this.listener
+					.accept(MembershipEvent.createUpdated(member, before, response, System.currentTimeMillis()));
 			}
 			if (changedSince) {
-				ask(member);
+				refresh(member);
 			}
 		});
 	}
 
-	private void unanswered(Member member, Throwable cause) {
+	private void failed(Member member, Throwable cause) {
 		if (this.store.metadata(member).isPresent()) {
 			warn(member, cause);
-			this.engine.schedule(() -> askAgain(member), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+			this.engine.schedule(() -> retry(member), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		else {
-			this.asked.remove(member);
+			this.requested.remove(member);
 		}
 	}
 
-	private void askAgain(Member member) {
-		this.asked.remove(member);
+	private void retry(Member member) {
+		this.requested.remove(member);
 		if (this.store.metadata(member).isPresent()) {
-			ask(member);
+			refresh(member);
 		}
 	}
 
@@ -229,7 +230,7 @@ final class CachingMetadataStore implements MetadataStore {
 
 		private void refreshIfOutdated(Member member) {
 			if (this.outdated) {
-				ask(member);
+				refresh(member);
 			}
 		}
 

@@ -45,7 +45,7 @@ final class GossipConnection {
 
 	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-	// A peer that crashed with its machine, or is cut off, acknowledges nothing. By
+	// A peer that crashed with its machine, or is partitioned, acknowledges nothing. By
 	// default the kernel would retry for a quarter of an hour
 	private static final Duration UNACKNOWLEDGED_TIMEOUT = Duration.ofSeconds(10);
 
@@ -131,14 +131,14 @@ final class GossipConnection {
 		this.used = System.nanoTime();
 		if (this.waiting.incrementAndGet() > MAX_WAITING) {
 			this.waiting.decrementAndGet();
-			refuse(frame, done, new IOException("Too many messages are queued for %s".formatted(this.target)));
+			reject(frame, done, new IOException("Too many messages are queued for %s".formatted(this.target)));
 			return;
 		}
 		try {
 			this.loop.execute(() -> sendOnLoop(frame, done));
 		}
 		catch (RejectedExecutionException ex) {
-			refuse(frame, done, ex);
+			reject(frame, done, ex);
 		}
 	}
 
@@ -153,7 +153,7 @@ final class GossipConnection {
 				write(this.ready.getNow(), frame, done);
 			}
 			else {
-				refuse(frame, done, opening.cause());
+				reject(frame, done, opening.cause());
 			}
 		});
 	}
@@ -163,11 +163,11 @@ final class GossipConnection {
 			channel.writeAndFlush(frame).addListener((writing) -> done.accept(writing.cause()));
 		}
 		else {
-			refuse(frame, done, new IOException("%s is reading messages too slowly".formatted(this.target)));
+			reject(frame, done, new IOException("%s is reading messages too slowly".formatted(this.target)));
 		}
 	}
 
-	private static void refuse(ByteBuf frame, Consumer<@Nullable Throwable> done, Throwable cause) {
+	private static void reject(ByteBuf frame, Consumer<@Nullable Throwable> done, Throwable cause) {
 		frame.release();
 		done.accept(cause);
 	}

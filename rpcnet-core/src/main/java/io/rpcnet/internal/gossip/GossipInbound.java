@@ -27,7 +27,7 @@ import io.rpcnet.internal.tls.TlsContext;
 
 /**
  * Sets up incoming connections: TLS, frames, messages. Anything that no member would send
- * closes the connection. Above the limit of connections, the one that has been silent for
+ * closes the connection. Above the limit of connections, the one that has been idle for
  * the longest is closed. Connections without a completed TLS handshake are limited
  * separately, so that strangers cannot displace members. Runs on a single event loop.
  */
@@ -53,7 +53,7 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 
 	private final Set<Channel> handshaking = new LinkedHashSet<>();
 
-	// Longest silence first
+	// Longest idle first
 	private final Set<Channel> established = new LinkedHashSet<>();
 
 	private volatile boolean connected;
@@ -104,12 +104,12 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 		this.connected = true;
 		if (open.size() > this.limit) {
 			Iterator<Channel> first = open.iterator();
-			Channel silent = first.next();
+			Channel idlest = first.next();
 			first.remove();
-			this.warnings.warn(CLOSED, silent.remoteAddress(),
+			this.warnings.warn(CLOSED, idlest.remoteAddress(),
 					"more than %d connections are open, and this connection was idle the longest"
 						.formatted(this.limit));
-			silent.close();
+			idlest.close();
 		}
 	}
 
@@ -133,7 +133,7 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 			int length = content.readableBytes();
 			ValueReader reader = new ValueReader(content, GossipInbound.this.knownMembers);
 			Message message = GossipCodec.decode(content, reader);
-			if (!this.limiter.consume(length, answerSize(message))) {
+			if (!this.limiter.consume(length, responseSize(message))) {
 				context.channel().config().setAutoRead(false);
 			}
 			String objection = reader.objection();
@@ -146,7 +146,7 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 			}
 		}
 
-		private int answerSize(Message message) {
+		private int responseSize(Message message) {
 			KnownMembers named = GossipInbound.this.knownMembers;
 			return (named != null && MembershipProtocolImpl.SYNC.equals(message.qualifier())) ? named.count() : 0;
 		}

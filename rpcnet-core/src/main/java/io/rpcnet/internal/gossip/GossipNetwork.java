@@ -70,8 +70,8 @@ public interface GossipNetwork extends Transport {
 	@Override
 	default Mono<Message> requestResponse(String address, Message request) {
 		String id = request.correlationId();
-		Mono<Message> answer = listen().filter((message) -> id.equals(message.correlationId())).next();
-		return Flux.merge(answer, send(address, request).then(Mono.empty())).next();
+		Mono<Message> response = listen().filter((message) -> id.equals(message.correlationId())).next();
+		return Flux.merge(response, send(address, request).then(Mono.empty())).next();
 	}
 
 }

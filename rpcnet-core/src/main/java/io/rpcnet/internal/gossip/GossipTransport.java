@@ -212,7 +212,7 @@ public final class GossipTransport implements GossipNetwork {
 					sink.success();
 				}
 				else if (!cancelled.get()) {
-					// Reactor would log an error that nobody receives
+					// Reactor would log an error that no subscriber receives
 					sink.error(failure);
 				}
 			});
@@ -324,7 +324,7 @@ public final class GossipTransport implements GossipNetwork {
 		EventLoop loop = eventLoop();
 		if (!loop.inEventLoop() && !loop.isShuttingDown()) {
 			closing.awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
-			// The engine stops its scheduler after this, and must know the outcome of
+			// The engine stops its scheduler after this, and needs the outcome of
 			// each message before
 			loop.submit(() -> {
 			}).awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());

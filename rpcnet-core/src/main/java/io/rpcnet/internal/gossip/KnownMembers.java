@@ -12,7 +12,7 @@ import io.scalecube.cluster.membership.MemberStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows the members of the cluster, and rejects records about them that cannot be true.
+ * Tracks the members of the cluster, and rejects records about them that cannot be true.
  * The engine would accept every record, and would keep some of them for good.
  * <p>
  * A member never changes its address. Its incarnation rises by one each time that it

@@ -12,7 +12,7 @@ import io.scalecube.cluster.Member;
 final class LivenessTracker {
 
 	/** Less than the time in which the engine removes a member that has crashed. */
-	private static final int SILENT_ROUNDS = 4;
+	private static final int QUIET_ROUNDS = 4;
 
 	private final Rounds rounds;
 
@@ -70,7 +70,7 @@ final class LivenessTracker {
 	 * if this node is slow itself.
 	 */
 	boolean isAlive(Member member) {
-		return hasSentSince(member, this.rounds.current() - SILENT_ROUNDS + 1);
+		return hasSentSince(member, this.rounds.current() - QUIET_ROUNDS + 1);
 	}
 
 	/**

@@ -17,12 +17,12 @@ import reactor.core.publisher.Sinks;
 
 /**
  * Probes all members at once when several in a row are unresponsive. The engine probes
- * one member at a time, so a node that is cut off would need half a second for each
- * member to notice.
+ * one member at a time, so an isolated node would need half a second for each member to
+ * notice.
  * <p>
- * Members that stay silent are reported as DEAD, which the engine does not gossip. If
- * they were reported as SUSPECT, a short outage of one node would make all members refute
- * a suspicion. Runs on the thread of the engine.
+ * Members that stay unresponsive are reported as DEAD, which the engine does not gossip.
+ * If they were reported as SUSPECT, a short outage of one node would make all members
+ * refute a suspicion. Runs on the thread of the engine.
  */
 final class PartitionCheck implements FailureDetector {
 
@@ -33,7 +33,7 @@ final class PartitionCheck implements FailureDetector {
 	/** How many members must be suspected without a successful probe in between. */
 	private static final int SUSPECTS = 3;
 
-	/** For how many rounds a silent member is probed. */
+	/** For how many rounds an unresponsive member is probed. */
 	static final int ROUNDS = 12;
 
 	private final FailureDetector detector;
@@ -51,7 +51,7 @@ final class PartitionCheck implements FailureDetector {
 	private final Set<Member> suspects = new HashSet<>();
 
 	// Empty unless a check is running
-	private final Set<Member> silent = new HashSet<>();
+	private final Set<Member> unresponsive = new HashSet<>();
 
 	/**
 	 * Create a check.
@@ -87,22 +87,22 @@ final class PartitionCheck implements FailureDetector {
 		if (event.status() != MemberStatus.SUSPECT) {
 			this.suspects.clear();
 		}
-		else if (this.silent.isEmpty() && this.suspects.add(event.member()) && this.suspects.size() == SUSPECTS) {
+		else if (this.unresponsive.isEmpty() && this.suspects.add(event.member()) && this.suspects.size() == SUSPECTS) {
 			this.suspects.clear();
-			this.silent.addAll(this.members.get());
-			probeSilent(this.rounds.current());
+			this.unresponsive.addAll(this.members.get());
+			probeUnresponsive(this.rounds.current());
 		}
 	}
 
-	private void probeSilent(long firstRound) {
-		this.silent.removeIf((member) -> this.liveness.hasSentSince(member, firstRound));
+	private void probeUnresponsive(long firstRound) {
+		this.unresponsive.removeIf((member) -> this.liveness.hasSentSince(member, firstRound));
 		if (this.rounds.current() - firstRound >= ROUNDS) {
-			this.silent.forEach(this::fail);
-			this.silent.clear();
+			this.unresponsive.forEach(this::fail);
+			this.unresponsive.clear();
 		}
-		else if (!this.silent.isEmpty()) {
-			this.silent.forEach(this.probe);
-			this.rounds.after(1, () -> probeSilent(firstRound));
+		else if (!this.unresponsive.isEmpty()) {
+			this.unresponsive.forEach(this.probe);
+			this.rounds.after(1, () -> probeUnresponsive(firstRound));
 		}
 	}
 

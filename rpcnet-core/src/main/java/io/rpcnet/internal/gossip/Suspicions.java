@@ -26,7 +26,7 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Record that a member has said that it lives.
+	 * Record that a member has refuted the suspicion.
 	 */
 	void refuted(Member member) {
 		if (this.suspects.remove(member.id()) != null) {
@@ -63,7 +63,7 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Return how often a suspected member has said that it lives.
+	 * Return how often a suspected member has refuted the suspicion.
 	 */
 	public long refutations() {
 		return this.refutations.sum();

@@ -29,7 +29,7 @@ public final class AdvertisedAddress {
 	}
 
 	/**
-	 * Return whether a text is a host without a port.
+	 * Return whether a string is a host without a port.
 	 * @param text the text
 	 * @return whether it is a name or an IP address, in brackets or not
 	 */

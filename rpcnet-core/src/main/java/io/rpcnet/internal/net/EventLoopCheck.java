@@ -20,7 +20,7 @@ public final class EventLoopCheck {
 
 	private final Duration limit;
 
-	private final Map<String, Question> open = new LinkedHashMap<>();
+	private final Map<String, Probe> open = new LinkedHashMap<>();
 
 	/**
 	 * Create a check.
@@ -38,31 +38,31 @@ public final class EventLoopCheck {
 	public synchronized List<String> stuck(Map<String, Executor> loops) {
 		this.open.keySet().retainAll(loops.keySet());
 		loops.forEach((name, loop) -> this.open.compute(name,
-				(key, asked) -> (asked != null && !asked.answer().isDone()) ? asked : Question.to(loop)));
+				(key, probe) -> (probe != null && !probe.task().isDone()) ? probe : Probe.to(loop)));
 		return this.open.entrySet()
 			.stream()
-			.filter((asked) -> !asked.getValue().isAnsweredWithin(this.limit))
+			.filter((probe) -> !probe.getValue().isDoneWithin(this.limit))
 			.map(Map.Entry::getKey)
 			.toList();
 	}
 
-	private record Question(long askedAt, CompletableFuture<Void> answer) {
+	private record Probe(long sentAt, CompletableFuture<Void> task) {
 
-		private static Question to(Executor loop) {
+		private static Probe to(Executor loop) {
 			long now = System.nanoTime();
 			try {
-				return new Question(now, CompletableFuture.runAsync(() -> {
+				return new Probe(now, CompletableFuture.runAsync(() -> {
 				}, loop));
 			}
 			catch (RejectedExecutionException ex) {
 				// A loop that has ended counts as stuck
-				return new Question(now, CompletableFuture.failedFuture(ex));
+				return new Probe(now, CompletableFuture.failedFuture(ex));
 			}
 		}
 
-		private boolean isAnsweredWithin(Duration limit) {
+		private boolean isDoneWithin(Duration limit) {
 			try {
-				this.answer.get(Math.max(0, this.askedAt + limit.toNanos() - System.nanoTime()), TimeUnit.NANOSECONDS);
+				this.task.get(Math.max(0, this.sentAt + limit.toNanos() - System.nanoTime()), TimeUnit.NANOSECONDS);
 				return true;
 			}
 			catch (TimeoutException | ExecutionException ex) {

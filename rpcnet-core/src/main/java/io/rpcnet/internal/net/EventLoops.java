@@ -47,7 +47,7 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * A group of event loops and the channel types for it: epoll where its native library
- * loads, NIO elsewhere. Reactor knows the threads as non-blocking, so {@code block()} on
+ * loads, NIO elsewhere. Reactor treats the threads as non-blocking, so {@code block()} on
  * one of them fails instead of stalling all its connections. They are daemon threads.
  */
 public class EventLoops implements Suspendable, AutoCloseable {

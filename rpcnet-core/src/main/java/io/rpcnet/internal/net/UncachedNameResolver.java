@@ -28,7 +28,7 @@ import org.springframework.core.NestedExceptionUtils;
  * Resolves names without the JVM's cache, which keeps addresses for 30 seconds and an
  * unknown name for ten. Nodes often come and go within that time.
  *
- * @param eventLoop receives the answers of the name servers
+ * @param eventLoop receives the responses of the name servers
  * @param servers returns the name servers to ask
  */
 public record UncachedNameResolver(EventLoop eventLoop, Supplier<DnsServerAddressStreamProvider> servers) {
@@ -61,14 +61,15 @@ public record UncachedNameResolver(EventLoop eventLoop, Supplier<DnsServerAddres
 			.cnameCache(NoopDnsCnameCache.INSTANCE)
 			.queryTimeoutMillis(TIMEOUT.toMillis())
 			.build()) {
-			Future<List<InetAddress>> answer = resolver.resolveAll(host);
-			if (!answer.awaitUninterruptibly(LONGEST_LOOKUP.toMillis())) {
+			Future<List<InetAddress>> response = resolver.resolveAll(host);
+			if (!response.awaitUninterruptibly(LONGEST_LOOKUP.toMillis())) {
 				throw new UnknownHostException("The lookup timed out");
 			}
-			if (!answer.isSuccess()) {
-				throw new UnknownHostException(NestedExceptionUtils.getMostSpecificCause(answer.cause()).getMessage());
+			if (!response.isSuccess()) {
+				throw new UnknownHostException(
+						NestedExceptionUtils.getMostSpecificCause(response.cause()).getMessage());
 			}
-			return answer.getNow();
+			return response.getNow();
 		}
 	}
 

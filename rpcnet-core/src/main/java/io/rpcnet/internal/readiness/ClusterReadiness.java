@@ -107,8 +107,8 @@ public final class ClusterReadiness implements SmartLifecycle {
 	/**
 	 * Create the readiness of a node that is not a member of a cluster.
 	 * @param contracts the names of the application's contracts that it exports
-	 * @param cluster the settings, of which {@code readiness} is used
-	 * @param node the settings of this node
+	 * @param cluster the properties, of which {@code readiness} is used
+	 * @param node the properties of this node
 	 * @return its readiness
 	 */
 	public static ClusterReadiness alone(Collection<String> contracts, ClusterProperties cluster, NodeProperties node) {
@@ -193,7 +193,7 @@ public final class ClusterReadiness implements SmartLifecycle {
 
 	/**
 	 * Decide whether this node is ready now.
-	 * @return the decision, with the figures behind it
+	 * @return the decision, with the numbers behind it
 	 */
 	public synchronized Judgement judge() {
 		View now = this.view.get();

@@ -32,7 +32,7 @@ import io.rpcnet.internal.readiness.ExpectedNodes.Loss;
 
 /**
  * Finds out whether this node sees a majority of the expected nodes. If it does not for
- * some seconds, it is probably cut off from the others.
+ * some seconds, a network partition has probably isolated it.
  * <p>
  * Nodes that have left are not expected until they return, so that a restart does not
  * count. Until a member has seen a majority, the cluster is still starting. A node that
@@ -84,7 +84,7 @@ public final class Majority implements AutoCloseable {
 	}
 
 	/**
-	 * Start to watch the cluster, if the settings say how many nodes to expect.
+	 * Start to watch the cluster, if the settings specify how many nodes to expect.
 	 * @param publisher receives {@link PartitionBegan} and {@link PartitionEnded}
 	 * @param clock the time in nanoseconds, from any origin
 	 */
@@ -112,7 +112,7 @@ public final class Majority implements AutoCloseable {
 	}
 
 	private void changed(ClusterEvent event) {
-		// Workers that are attached to this node alone say nothing about the others
+		// Workers that are attached to this node alone reveal nothing about the others
 		if (AttachedMembers.isAttached(event.node())) {
 			return;
 		}

@@ -1,6 +1,6 @@
 /**
- * Decides whether this node is ready, and whether it is cut off from the other members.
- * Open {@link ClusterReadiness} first.
+ * Decides whether this node is ready, and whether a network partition separates it from
+ * the other members. Open {@link ClusterReadiness} first.
  */
 @NullMarked
 package io.rpcnet.internal.readiness;
