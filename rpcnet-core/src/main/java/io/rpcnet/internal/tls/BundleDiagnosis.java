@@ -60,7 +60,7 @@ record BundleDiagnosis(String bundle, String property, BundleFiles files) {
 	void check(TlsMaterial material, @Nullable ClientAuth clientAuth) {
 		BundleProblem problem = new BundleCheck(this.bundle, material, this.files).find(clientAuth);
 		if (problem != null) {
-			throw unusable(problem, null);
+			throw unusable(problem);
 		}
 	}
 
@@ -73,17 +73,20 @@ record BundleDiagnosis(String bundle, String property, BundleFiles files) {
 
 	private FailureAnalyzedException unusable(Exception cause, String action) {
 		Throwable root = NestedExceptionUtils.getMostSpecificCause(cause);
-		return unusable(new BundleProblem(root.getClass().getSimpleName() + ": " + root.getMessage(), action), cause);
+		FailureAnalyzedException failure = unusable(
+				new BundleProblem(root.getClass().getSimpleName() + ": " + root.getMessage(), action));
+		failure.initCause(cause);
+		return failure;
 	}
 
-	private FailureAnalyzedException unusable(BundleProblem problem, @Nullable Exception cause) {
+	private FailureAnalyzedException unusable(BundleProblem problem) {
 		List<BundleProblem> found = this.files.problems(this.bundle);
 		List<BundleProblem> reported = found.isEmpty() ? List.of(problem) : found;
 		return new FailureAnalyzedException(
 				"The SSL bundle '%s', named by the property '%s', cannot be used: %s".formatted(this.bundle,
 						this.property,
 						reported.stream().map(BundleProblem::description).collect(Collectors.joining(" "))),
-				reported.stream().map(BundleProblem::action).distinct().collect(Collectors.joining("\n")), cause);
+				reported.stream().map(BundleProblem::action).distinct().collect(Collectors.joining("\n")));
 	}
 
 }

@@ -82,9 +82,10 @@ final class RevokedCertificates {
 	}
 
 	private static FailureAnalyzedException unreadable(IOException cause) {
-		return SerialNumbers.unusable(cause.getMessage() + ".",
-				"Use serial numbers in hexadecimal, as 'openssl x509 -noout -serial' prints them, or files with one serial number per line, such as 'file:/etc/rpcnet/revoked'.",
-				cause);
+		FailureAnalyzedException failure = SerialNumbers.unusable(cause.getMessage() + ".",
+				"Use serial numbers in hexadecimal, as 'openssl x509 -noout -serial' prints them, or files with one serial number per line, such as 'file:/etc/rpcnet/revoked'.");
+		failure.initCause(cause);
+		return failure;
 	}
 
 	private SerialNumbers read() throws IOException {

@@ -83,8 +83,7 @@ final class SerialNumbers {
 					this.invalidLine = unusable("line %d of '%s' is not a serial number.".formatted(number, name),
 							"Write one serial number per line, in hexadecimal, as 'openssl x509 -noout "
 									+ "-serial' prints them. A comment must be on a separate line that starts with "
-									+ "'#'.",
-							null);
+									+ "'#'.");
 				}
 			}
 		}
@@ -99,8 +98,7 @@ final class SerialNumbers {
 		if (this.bytesLeft < 0) {
 			throw unusable("its files are larger than %d MB in total.".formatted(MOST.toMegabytes()),
 					"Remove expired certificates, which are rejected anyway. If too many revoked "
-							+ "certificates remain, replace the certificate authority (CA) that issued them.",
-					null);
+							+ "certificates remain, replace the certificate authority (CA) that issued them.");
 		}
 		// Concatenated files also have byte order marks in the middle
 		return TextFiles.decode(content).replace("\ufeff", "");
@@ -109,9 +107,9 @@ final class SerialNumbers {
 	/**
 	 * Return the exception for an invalid value of the property.
 	 */
-	static FailureAnalyzedException unusable(String problem, String action, @Nullable IOException cause) {
+	static FailureAnalyzedException unusable(String problem, String action) {
 		return new FailureAnalyzedException(
-				"The property 'rpcnet.certificates.revoked' cannot be used: %s".formatted(problem), action, cause);
+				"The property 'rpcnet.certificates.revoked' cannot be used: %s".formatted(problem), action);
 	}
 
 	/**
