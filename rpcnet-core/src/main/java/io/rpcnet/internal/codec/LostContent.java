@@ -5,7 +5,6 @@ import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -163,13 +162,11 @@ final class LostContent {
 
 	private static Map<String, PropertyWriter> properties(ValueSerializer<?> writer) {
 		Map<String, PropertyWriter> properties = new LinkedHashMap<>();
-		Iterator<PropertyWriter> written = writer.properties();
-		while (written.hasNext()) {
-			PropertyWriter property = written.next();
+		writer.properties().forEachRemaining((property) -> {
 			if (!(property instanceof BeanPropertyWriter ordinary) || !ordinary.isUnwrapping()) {
 				properties.put(property.getName(), property);
 			}
-		}
+		});
 		return properties;
 	}
 

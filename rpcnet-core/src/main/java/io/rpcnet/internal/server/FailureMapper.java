@@ -35,10 +35,6 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 
 	private static final Logger logger = LoggerFactory.getLogger(FailureMapper.class);
 
-	public FailureMapper {
-		mappers = List.copyOf(mappers);
-	}
-
 	/**
 	 * Return the failure for the caller. Never throws.
 	 * @param called the method, or null when the route is unknown

@@ -38,10 +38,6 @@ public final class ConnectionCalls {
 		this.all = all;
 	}
 
-	boolean isRejecting() {
-		return this.all.isRejecting();
-	}
-
 	/**
 	 * Give a call a place, and return it for {@link #end}.
 	 */

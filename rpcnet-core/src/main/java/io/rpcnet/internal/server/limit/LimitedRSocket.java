@@ -121,7 +121,7 @@ public final class LimitedRSocket extends RSocketProxy {
 		SlotSubscriber<T> call = new SlotSubscriber<>(actual, this.own, needed, this.calls, single);
 		// Check this after the call is counted. A drain first rejects, then counts, so it
 		// misses no call that is handled
-		if (this.calls.isRejecting() && (request == null || !isBuiltIn(request))) {
+		if (this.calls.all.isRejecting() && (request == null || !isBuiltIn(request))) {
 			call.reject(reject(request, draining()));
 			return;
 		}
