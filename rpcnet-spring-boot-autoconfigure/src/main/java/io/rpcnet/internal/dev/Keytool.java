@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
@@ -100,7 +99,7 @@ final class Keytool {
 		Process process = start(builder);
 		try {
 			if (!process.waitFor(this.timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-				throw failure("did not finish within %s".formatted(this.timeout), null);
+				throw failure("did not finish within %s".formatted(this.timeout));
 			}
 		}
 		catch (InterruptedException ex) {
@@ -111,8 +110,7 @@ final class Keytool {
 			process.destroyForcibly();
 		}
 		if (process.exitValue() != 0) {
-			throw failure("exited with status %d: %s".formatted(process.exitValue(), Files.readString(log).strip()),
-					null);
+			throw failure("exited with status %d: %s".formatted(process.exitValue(), Files.readString(log).strip()));
 		}
 	}
 
@@ -128,9 +126,16 @@ final class Keytool {
 		}
 	}
 
-	private FailureAnalyzedException failure(String what, @Nullable Exception cause) {
-		return new FailureAnalyzedException(
-				"Development certificates cannot be created: '%s' %s".formatted(this.command, what), ACTION, cause);
+	private FailureAnalyzedException failure(String what) {
+		return new FailureAnalyzedException(description(what), ACTION);
+	}
+
+	private FailureAnalyzedException failure(String what, Exception cause) {
+		return new FailureAnalyzedException(description(what), ACTION, cause);
+	}
+
+	private String description(String what) {
+		return "Development certificates cannot be created: '%s' %s".formatted(this.command, what);
 	}
 
 	private CertificateSet read(Path store, char[] password) throws IOException {
