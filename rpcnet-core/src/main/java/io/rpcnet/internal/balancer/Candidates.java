@@ -42,10 +42,6 @@ final class Candidates {
 	/** Kept, because each call of a method that some nodes lack rejects the same ones. */
 	private volatile @Nullable Others others;
 
-	Candidates(List<NodeConnection> all, Balancing balancing) {
-		this(all, balancing, NodeIdentities.UNRESERVED);
-	}
-
 	Candidates(List<NodeConnection> all, Balancing balancing, NodeIdentities identities) {
 		this(List.copyOf(all), balancing, identities, new ConcurrentHashMap<>());
 	}
@@ -100,7 +96,7 @@ final class Candidates {
 			this.byIdentity = known;
 		}
 		Candidates found = known.get(identity);
-		return (found != null) ? found : new Candidates(List.of(), this.balancing);
+		return (found != null) ? found : new Candidates(List.of(), this.balancing, this.identities);
 	}
 
 	private Map<String, Candidates> indexIdentities() {
@@ -108,7 +104,7 @@ final class Candidates {
 		this.all.forEach((candidate) -> this.identities.of(candidate.node())
 			.forEach((identity) -> nodes.computeIfAbsent(identity, (key) -> new ArrayList<>()).add(candidate)));
 		Map<String, Candidates> index = new HashMap<>();
-		nodes.forEach((identity, named) -> index.put(identity, new Candidates(named, this.balancing)));
+		nodes.forEach((identity, named) -> index.put(identity, new Candidates(named, this.balancing, this.identities)));
 		return index;
 	}
 

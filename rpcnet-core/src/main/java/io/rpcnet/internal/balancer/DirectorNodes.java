@@ -60,7 +60,7 @@ public final class DirectorNodes extends PollingMembership {
 		this.directors = List.copyOf(directors);
 		this.region = region;
 		this.patience = patience;
-		begin(INTERVAL);
+		begin(INTERVAL, Duration.ZERO);
 	}
 
 	@Override

@@ -60,7 +60,7 @@ final class DnsServers extends PeriodicLookup {
 		this.connected = connected;
 		this.changed = changed;
 		this.obstacle = "The host name '%s' is still being resolved.".formatted(name.host());
-		begin(INTERVAL);
+		begin(INTERVAL, PAUSE);
 	}
 
 	@Override
@@ -92,11 +92,6 @@ final class DnsServers extends PeriodicLookup {
 			this.addresses = found;
 			this.changed.run();
 		}
-	}
-
-	@Override
-	Duration pause() {
-		return PAUSE;
 	}
 
 	/** Look up the name soon if one of its servers drains or is lost. */

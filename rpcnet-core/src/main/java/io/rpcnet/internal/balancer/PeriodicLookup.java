@@ -17,12 +17,16 @@ public abstract class PeriodicLookup implements AutoCloseable {
 
 	private final Disposable.Swap looking = Disposables.swap();
 
+	private volatile Duration pause = Duration.ZERO;
+
 	private volatile long nextLook = System.nanoTime();
 
 	/**
 	 * Look for nodes now and then at intervals.
+	 * @param pause how long {@link #refreshSoon()} waits after the last lookup has begun
 	 */
-	protected final void begin(Duration interval) {
+	protected final void begin(Duration interval, Duration pause) {
+		this.pause = pause;
 		this.looking.update(Schedulers.boundedElastic()
 			.schedulePeriodically(this::refreshSoon, 0, interval.toMillis(), TimeUnit.MILLISECONDS));
 	}
@@ -37,13 +41,8 @@ public abstract class PeriodicLookup implements AutoCloseable {
 		}
 	}
 
-	/** Return how long {@link #refreshSoon()} waits after the last look has begun. */
-	Duration pause() {
-		return Duration.ZERO;
-	}
-
 	private synchronized void look() {
-		this.nextLook = System.nanoTime() + pause().toNanos();
+		this.nextLook = System.nanoTime() + this.pause.toNanos();
 		this.requested.set(false);
 		if (!this.looking.isDisposed()) {
 			refresh();

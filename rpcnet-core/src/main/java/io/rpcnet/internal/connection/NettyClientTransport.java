@@ -60,24 +60,13 @@ record NettyClientTransport(EventLoops loops, String host, int port, @Nullable T
 		ChannelFuture connecting = NettyThreadLocals.removeAfter(() -> bootstrap.connect(address));
 		connecting.addListener((ChannelFuture connected) -> {
 			if (connected.isSuccess()) {
-				initializer.handshake(connected.channel())
-					.addListener((Future<Channel> handshake) -> finish(handshake, initializer, sink));
+				initializer.awaitHandshake(connected.channel(), sink);
 			}
 			else {
 				sink.error(connected.cause());
 			}
 		});
 		sink.onCancel(() -> connecting.channel().close());
-	}
-
-	private static void finish(Future<Channel> handshake, ConnectionInitializer initializer,
-			MonoSink<FrameConnection> sink) {
-		if (handshake.isSuccess()) {
-			sink.success(initializer.connection);
-		}
-		else {
-			sink.error(handshake.cause());
-		}
 	}
 
 	private final class ConnectionInitializer extends ChannelInitializer<Channel> {
@@ -103,10 +92,18 @@ record NettyClientTransport(EventLoops loops, String host, int port, @Nullable T
 					: context.newClientHandler(channel);
 		}
 
-		private Future<Channel> handshake(Channel channel) {
+		private void awaitHandshake(Channel channel, MonoSink<FrameConnection> sink) {
 			// Not read from the pipeline: a failed handshake removes the handler from it
-			return (this.handler != null) ? this.handler.handshakeFuture()
+			Future<Channel> handshake = (this.handler != null) ? this.handler.handshakeFuture()
 					: channel.eventLoop().newSucceededFuture(channel);
+			handshake.addListener((done) -> {
+				if (done.isSuccess()) {
+					sink.success(this.connection);
+				}
+				else {
+					sink.error(done.cause());
+				}
+			});
 		}
 
 	}

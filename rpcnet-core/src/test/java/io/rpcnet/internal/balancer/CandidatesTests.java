@@ -25,7 +25,7 @@ class CandidatesTests {
 
 	@Test
 	void noneAreNoChoice() {
-		Candidates none = new Candidates(List.of(), Balancing.PLAIN);
+		Candidates none = new Candidates(List.of(), Balancing.PLAIN, NodeIdentities.UNRESERVED);
 		assertThat(none.pick(Map.of(), Set.of(), null)).isNull();
 		assertThat(none.pick(Map.of("gpu", "true"), Set.of(), null)).isNull();
 	}
@@ -33,9 +33,12 @@ class CandidatesTests {
 	@Test
 	void oneIsChosenWhileItIsConnected() {
 		NodeConnection connected = connected(Map.of());
-		assertThat(new Candidates(List.of(connected), Balancing.PLAIN).pick(Map.of(), Set.of(), null))
+		assertThat(new Candidates(List.of(connected), Balancing.PLAIN, NodeIdentities.UNRESERVED).pick(Map.of(),
+				Set.of(), null))
 			.isSameAs(connected);
-		assertThat(new Candidates(List.of(unconnected()), Balancing.PLAIN).pick(Map.of(), Set.of(), null)).isNull();
+		assertThat(new Candidates(List.of(unconnected()), Balancing.PLAIN, NodeIdentities.UNRESERVED).pick(Map.of(),
+				Set.of(), null))
+			.isNull();
 	}
 
 	@Test
@@ -43,7 +46,7 @@ class CandidatesTests {
 		NodeConnection busy = connected(Map.of());
 		NodeConnection idle = connected(Map.of());
 		busy.begin();
-		Candidates candidates = new Candidates(List.of(busy, idle), Balancing.PLAIN);
+		Candidates candidates = new Candidates(List.of(busy, idle), Balancing.PLAIN, NodeIdentities.UNRESERVED);
 		assertThat(IntStream.range(0, 100).mapToObj((i) -> candidates.pick(Map.of(), Set.of(), null)))
 			.containsOnly(idle);
 	}
@@ -51,7 +54,7 @@ class CandidatesTests {
 	@Test
 	void callsAreSpreadNearlyEvenly() {
 		List<NodeConnection> all = IntStream.range(0, 100).mapToObj((i) -> connected(Map.of())).toList();
-		Candidates candidates = new Candidates(all, Balancing.PLAIN);
+		Candidates candidates = new Candidates(all, Balancing.PLAIN, NodeIdentities.UNRESERVED);
 		IntStream.range(0, 10_000).forEach((i) -> candidates.pick(Map.of(), Set.of(), null).begin());
 		assertThat(all).allSatisfy((connection) -> assertThat(connection.inFlight()).isBetween(90, 110));
 	}
@@ -63,7 +66,8 @@ class CandidatesTests {
 			.mapToObj((i) -> (i == 57) ? connected : unconnected())
 			.toList();
 		assertThat(IntStream.range(0, 100)
-			.mapToObj((i) -> new Candidates(all, Balancing.PLAIN).pick(Map.of(), Set.of(), null)))
+			.mapToObj((i) -> new Candidates(all, Balancing.PLAIN, NodeIdentities.UNRESERVED).pick(Map.of(), Set.of(),
+					null)))
 			.containsOnly(connected);
 	}
 
@@ -71,7 +75,7 @@ class CandidatesTests {
 	void onlyThoseWithTheTagsAreChosen() {
 		NodeConnection gpu = connected(Map.of("gpu", "true", "zone", "a"));
 		Candidates candidates = new Candidates(List.of(connected(Map.of()), gpu, connected(Map.of("gpu", "false"))),
-				Balancing.PLAIN);
+				Balancing.PLAIN, NodeIdentities.UNRESERVED);
 		assertThat(IntStream.range(0, 100).mapToObj((i) -> candidates.pick(Map.of("gpu", "true"), Set.of(), null)))
 			.containsOnly(gpu);
 		assertThat(candidates.pick(Map.of("gpu", "true", "zone", "b"), Set.of(), null)).isNull();
@@ -80,7 +84,8 @@ class CandidatesTests {
 	@Test
 	void anyNumberOfTagsCanBeAskedFor() {
 		NodeConnection last = connected(Map.of("shard", "999"));
-		Candidates candidates = new Candidates(List.of(connected(Map.of()), last), Balancing.PLAIN);
+		Candidates candidates = new Candidates(List.of(connected(Map.of()), last), Balancing.PLAIN,
+				NodeIdentities.UNRESERVED);
 		IntStream.range(0, 999)
 			.forEach((i) -> assertThat(candidates.pick(Map.of("shard", "" + i), Set.of(), null)).isNull());
 		assertThat(candidates.pick(Map.of("shard", "999"), Set.of(), null)).isSameAs(last);

@@ -22,7 +22,7 @@ class PeriodicLookupTests {
 	void periodicAndRequestedLookupsShareOneRateLimit() {
 		long began = System.nanoTime();
 		try (Eager membership = new Eager()) {
-			membership.begin(Duration.ofMillis(10));
+			membership.begin(Duration.ofMillis(10), PAUSE);
 			await().atMost(SOON).until(() -> this.lookups.get() > 10);
 		}
 		assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(PAUSE.multipliedBy(10));
@@ -34,11 +34,6 @@ class PeriodicLookupTests {
 		protected void refresh() {
 			PeriodicLookupTests.this.lookups.incrementAndGet();
 			refreshSoon();
-		}
-
-		@Override
-		Duration pause() {
-			return PAUSE;
 		}
 
 	}

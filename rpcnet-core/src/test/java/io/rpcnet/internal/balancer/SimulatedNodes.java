@@ -46,7 +46,7 @@ final class SimulatedNodes {
 
 	SimulatedNodes(RpcClientProperties.LoadBalancing.Strategy strategy, Duration slowStart, @Nullable String zone) {
 		this.balancing = new Balancing(strategy, slowStart.toNanos(), zone, () -> this.now, () -> this.random);
-		this.candidates = new Candidates(List.of(), this.balancing);
+		this.candidates = new Candidates(List.of(), this.balancing, NodeIdentities.UNRESERVED);
 	}
 
 	Simulated add(String label, int weight, double millis) {

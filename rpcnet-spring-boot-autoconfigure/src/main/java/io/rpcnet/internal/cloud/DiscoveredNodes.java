@@ -47,7 +47,7 @@ public final class DiscoveredNodes extends PollingMembership {
 	public DiscoveredNodes(List<ServedContract> contracts, Function<String, List<ServiceInstance>> registry) {
 		this.contracts = List.copyOf(contracts);
 		this.registry = registry;
-		begin(INTERVAL);
+		begin(INTERVAL, Duration.ZERO);
 	}
 
 	@Override
