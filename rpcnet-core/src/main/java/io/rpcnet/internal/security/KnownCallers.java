@@ -1,6 +1,5 @@
 package io.rpcnet.internal.security;
 
-import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -9,8 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.wire.BearerToken;
+
 /**
- * Keeps verified callers by the hashes of their tokens, up to a number of bytes. Removes
+ * Keeps verified callers by their tokens, up to a number of bytes. Removes
  * the callers first that were verified the longest ago. Thread-safe; reading takes no
  * lock, as event loops do it.
  */
@@ -18,10 +19,10 @@ final class KnownCallers {
 
 	private final long limit;
 
-	private final Map<ByteBuffer, KnownCaller> callers = new ConcurrentHashMap<>();
+	private final Map<BearerToken, KnownCaller> callers = new ConcurrentHashMap<>();
 
-	/** The hashes, the oldest first. */
-	private final Set<ByteBuffer> order = new LinkedHashSet<>();
+	/** The tokens, the oldest first. */
+	private final Set<BearerToken> order = new LinkedHashSet<>();
 
 	private long bytes;
 
@@ -33,27 +34,27 @@ final class KnownCallers {
 		this.limit = limit;
 	}
 
-	@Nullable KnownCaller get(ByteBuffer hash) {
-		return this.callers.get(hash);
+	@Nullable KnownCaller get(BearerToken token) {
+		return this.callers.get(token);
 	}
 
 	/**
 	 * Add a caller. Replaces an earlier one with the same token.
 	 */
-	synchronized void put(ByteBuffer hash, KnownCaller caller) {
-		remove(hash);
-		this.order.add(hash);
-		this.callers.put(hash, caller);
+	synchronized void put(BearerToken token, KnownCaller caller) {
+		remove(token);
+		this.order.add(token);
+		this.callers.put(token, caller);
 		this.bytes += caller.bytes();
-		for (Iterator<ByteBuffer> oldest = this.order.iterator(); this.bytes > this.limit && oldest.hasNext();) {
+		for (Iterator<BearerToken> oldest = this.order.iterator(); this.bytes > this.limit && oldest.hasNext();) {
 			forget(oldest.next());
 			oldest.remove();
 		}
 	}
 
-	synchronized void remove(ByteBuffer hash) {
-		if (this.order.remove(hash)) {
-			forget(hash);
+	synchronized void remove(BearerToken token) {
+		if (this.order.remove(token)) {
+			forget(token);
 		}
 	}
 
@@ -63,19 +64,19 @@ final class KnownCallers {
 	 * @return whether any callers are left
 	 */
 	synchronized boolean forgetExpired(long now) {
-		this.order.removeIf((hash) -> {
-			KnownCaller caller = this.callers.get(hash);
+		this.order.removeIf((token) -> {
+			KnownCaller caller = this.callers.get(token);
 			boolean expired = caller == null || caller.expiresAt() <= now;
 			if (expired) {
-				forget(hash);
+				forget(token);
 			}
 			return expired;
 		});
 		return !this.order.isEmpty();
 	}
 
-	private void forget(ByteBuffer hash) {
-		KnownCaller caller = this.callers.remove(hash);
+	private void forget(BearerToken token) {
+		KnownCaller caller = this.callers.remove(token);
 		this.bytes -= (caller != null) ? caller.bytes() : 0;
 	}
 

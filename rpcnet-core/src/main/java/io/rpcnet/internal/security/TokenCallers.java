@@ -94,15 +94,8 @@ public final class TokenCallers implements AutoCloseable {
 	 * @param certificate the verified certificate of the connection, or null without one
 	 */
 	@Nullable KnownCaller known(BearerToken token, @Nullable X509Certificate certificate) {
-		KnownCaller found = this.known.get(hash(token));
-		return (found != null && isValid(found) && found.isFor(certificate)) ? found : null;
-	}
-
-	/**
-	 * Return whether the token of a caller need not be verified again yet.
-	 */
-	boolean isValid(KnownCaller known) {
-		return this.clock.getAsLong() < known.recheckAt();
+		KnownCaller found = this.known.get(token);
+		return (found != null && this.clock.getAsLong() < found.recheckAt() && found.isFor(certificate)) ? found : null;
 	}
 
 	/**
@@ -132,7 +125,7 @@ public final class TokenCallers implements AutoCloseable {
 			.defer(() -> (this.pendingBytes.addAndGet(bytes) <= this.maxPendingBytes) ? decode(key, token)
 					: Mono.error(new RejectedExecutionException()))
 			.onErrorMap(TokenCallers::failure)
-			.onErrorResume(RpcException.class, (failure) -> extend(key, failure))
+			.onErrorResume(RpcException.class, (failure) -> extend(token, key.certificate(), failure))
 			.doFinally((signal) -> {
 				this.pending.remove(key);
 				this.pendingBytes.addAndGet(-bytes);
@@ -143,7 +136,7 @@ public final class TokenCallers implements AutoCloseable {
 	private Mono<KnownCaller> decode(PendingKey key, BearerToken token) {
 		return Mono.defer(() -> this.decoder.decode(token.reveal(), key.certificate()))
 			.subscribeOn(this.threads)
-			.flatMap((jwt) -> read(jwt).map((read) -> remember(key.hash(), token, jwt, read)));
+			.flatMap((jwt) -> read(jwt).map((read) -> remember(token, jwt, read)));
 	}
 
 	// Reactive decoders respond on event loops, which converters must not block
@@ -157,31 +150,31 @@ public final class TokenCallers implements AutoCloseable {
 				"Too many tokens are waiting to be verified: try again later.") : TokenFailures.map(failure);
 	}
 
-	private KnownCaller remember(ByteBuffer hash, BearerToken token, Jwt jwt, VerifiedToken read) {
+	private KnownCaller remember(BearerToken token, Jwt jwt, VerifiedToken read) {
 		long now = this.clock.getAsLong();
 		Instant expires = jwt.getExpiresAt();
 		long end = (expires != null) ? expires.toEpochMilli() : now + LIFE_WITHOUT_EXPIRY;
-		return remember(hash,
+		return remember(token,
 				new KnownCaller(new VerifiedCaller(read.authentication(), read.permissions(), token, null),
 						BoundCertificate.of(jwt), Math.min(end, now + RECHECK_AFTER), end, HeapSize.of(jwt, read)));
 	}
 
-	private KnownCaller remember(ByteBuffer hash, KnownCaller made) {
-		this.known.put(hash, made);
+	private KnownCaller remember(BearerToken token, KnownCaller made) {
+		this.known.put(token, made);
 		tidyLater();
 		return made;
 	}
 
 	// While the issuer cannot be reached, tokens that were verified before stay valid
-	private Mono<KnownCaller> extend(PendingKey key, RpcException failure) {
-		KnownCaller before = this.known.get(key.hash());
+	private Mono<KnownCaller> extend(BearerToken token, @Nullable X509Certificate certificate, RpcException failure) {
+		KnownCaller before = this.known.get(token);
 		long now = this.clock.getAsLong();
-		if (failure.status() == RpcStatus.UNAUTHENTICATED && before != null && before.isFor(key.certificate())) {
-			this.known.remove(key.hash());
+		if (failure.status() == RpcStatus.UNAUTHENTICATED && before != null && before.isFor(certificate)) {
+			this.known.remove(token);
 			return Mono.error(failure);
 		}
 		return (before != null && now < before.expiresAt() && failure.status() != RpcStatus.UNAUTHENTICATED)
-				? Mono.just(remember(key.hash(), before.withRecheckAt(Math.min(before.expiresAt(), now + EXTENSION))))
+				? Mono.just(remember(token, before.withRecheckAt(Math.min(before.expiresAt(), now + EXTENSION))))
 				: Mono.error(failure);
 	}
 
@@ -222,7 +215,7 @@ public final class TokenCallers implements AutoCloseable {
 	/**
 	 * Identifies a pending verification.
 	 *
-	 * @param hash the hash of the token
+	 * @param hash the SHA-256 hash of the token, for which no peer can create collisions
 	 * @param certificate the verified certificate of the connection, or null without one
 	 */
 	private record PendingKey(ByteBuffer hash, @Nullable X509Certificate certificate) {

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.security;
 
-import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -134,13 +133,6 @@ public final class TokenGate implements CallGate {
 
 		private @Nullable Vouched lastVouched;
 
-		private @Nullable BearerToken lastToken;
-
-		/**
-		 * Weak, so that an idle connection does not keep a caller with an expired token.
-		 */
-		private @Nullable WeakReference<KnownCaller> lastCaller;
-
 		private @Nullable Scheduler loop;
 
 		private TokenConnection(RpcPeer peer, @Nullable BearerToken connectionToken, @Nullable Caller authenticated) {
@@ -218,21 +210,8 @@ public final class TokenGate implements CallGate {
 			if (verifier == null) {
 				return rule.isOpen() ? new UnverifiedCaller(sent) : decide(route, rule, sent, withoutIssuer());
 			}
-			KnownCaller known = known(verifier, sent);
+			KnownCaller known = verifier.known(sent, this.peer.certificate());
 			return (known != null) ? decide(route, rule, known.caller()) : null;
-		}
-
-		// Most calls have the same token as the one before: comparing it is cheaper than
-		// hashing
-		private @Nullable KnownCaller known(TokenCallers verifier, BearerToken sent) {
-			KnownCaller known = (this.lastCaller != null) ? this.lastCaller.get() : null;
-			if (known != null && this.lastToken != null && this.lastToken.equals(sent) && verifier.isValid(known)) {
-				return known;
-			}
-			known = verifier.known(sent, this.peer.certificate());
-			this.lastToken = sent;
-			this.lastCaller = (known != null) ? new WeakReference<>(known) : null;
-			return known;
 		}
 
 		@Override

@@ -1,7 +1,11 @@
 package io.rpcnet.internal.wire;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 
 import io.netty.buffer.ByteBuf;
 import io.rsocket.metadata.WellKnownAuthType;
@@ -12,7 +16,7 @@ import io.rsocket.metadata.WellKnownAuthType;
  *
  * @see "RSocket extensions: Authentication"
  */
-public final class BearerToken {
+public final class BearerToken implements Comparable<BearerToken> {
 
 	/**
 	 * Makes a request anonymous, even if its connection has a token. Sent as
@@ -31,7 +35,12 @@ public final class BearerToken {
 	/** The type's length less one, then the type. */
 	private static final byte[] ANONYMOUS = { 8, 'a', 'n', 'o', 'n', 'y', 'm', 'o', 'u', 's' };
 
+	private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
 	private final byte[] text;
+
+	/** Zero until it is needed. A race is harmless. */
+	private int hash;
 
 	private BearerToken(byte[] text) {
 		this.text = text;
@@ -91,15 +100,50 @@ public final class BearerToken {
 		return new String(this.text, StandardCharsets.ISO_8859_1);
 	}
 
+	/**
+	 * Compare in a time that does not depend on where the tokens differ.
+	 */
 	@Override
 	public boolean equals(Object other) {
-		return this == other
-				|| (other instanceof BearerToken token && this.text.length > 0 && Arrays.equals(this.text, token.text));
+		return this == other || (other instanceof BearerToken token && this.text.length > 0
+				&& this.text.length == token.text.length && difference(this.text, token.text) == 0);
 	}
 
+	// MessageDigest.isEqual compares single bytes, which takes a microsecond for a JWT
+	private static long difference(byte[] one, byte[] other) {
+		long difference = 0;
+		int index = 0;
+		for (; index <= one.length - Long.BYTES; index += Long.BYTES) {
+			difference |= (long) LONGS.get(one, index) ^ (long) LONGS.get(other, index);
+		}
+		for (; index < one.length; index++) {
+			difference |= one[index] ^ other[index];
+		}
+		return difference;
+	}
+
+	/**
+	 * Return a checksum, which processors compute quickly. Collisions are easy to create.
+	 */
 	@Override
 	public int hashCode() {
-		return Arrays.hashCode(this.text);
+		int known = this.hash;
+		if (known == 0) {
+			CRC32C checksum = new CRC32C();
+			checksum.update(this.text);
+			known = (int) checksum.getValue();
+			this.hash = known;
+		}
+		return known;
+	}
+
+	/**
+	 * Order tokens, so that a hash table finds a key quickly even among many colliding
+	 * ones. The time depends on the content: use {@link #equals} to check a token.
+	 */
+	@Override
+	public int compareTo(BearerToken other) {
+		return Arrays.compare(this.text, other.text);
 	}
 
 	@Override

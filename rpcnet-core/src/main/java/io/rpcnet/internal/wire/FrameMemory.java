@@ -14,7 +14,8 @@ public final class FrameMemory {
 	 */
 	private static final int SMALL = 256;
 
-	private static final int LONGEST_METADATA = 1024;
+	/** Enough for a JWT with many claims. */
+	private static final int LONGEST_METADATA = 4096;
 
 	private static final FastThreadLocal<FrameMemory> memories = new FastThreadLocal<>() {
 

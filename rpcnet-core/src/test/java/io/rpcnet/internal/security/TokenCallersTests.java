@@ -4,7 +4,10 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -97,6 +100,33 @@ class TokenCallersTests {
 	}
 
 	@Test
+	void tokenIsKnownOnlyIfEveryCharacterIsEqual() {
+		String text = "0123456789abcdefghi";
+		verify(BearerToken.of(text)).block();
+		assertThat(this.verifier.known(BearerToken.of(text), null)).isNotNull();
+		for (int i = 0; i < text.length(); i++) {
+			BearerToken changed = BearerToken.of(text.substring(0, i) + "-" + text.substring(i + 1));
+			assertThat(changed).isNotEqualTo(BearerToken.of(text));
+			assertThat(this.verifier.known(changed, null)).isNull();
+		}
+	}
+
+	@Test
+	void tokenWithTheChecksumOfAKnownTokenIsUnknown() {
+		Map<Integer, BearerToken> seen = new HashMap<>();
+		Random random = new Random(1);
+		BearerToken colliding;
+		BearerToken token;
+		do {
+			token = BearerToken.of(Long.toHexString(random.nextLong() | Long.MIN_VALUE));
+			colliding = seen.put(token.hashCode(), token);
+		}
+		while (colliding == null);
+		verify(token).block();
+		assertThat(this.verifier.known(colliding, null)).isNull();
+	}
+
+	@Test
 	void whenATokenHasExpiredThenItIsForgottenWithoutAnother() {
 		WeakReference<KnownCaller> known = new WeakReference<>(verify(token(1)).block());
 		this.threads.advanceTimeBy(LIFE.plusMinutes(2));
@@ -109,11 +139,10 @@ class TokenCallersTests {
 	@Test
 	void whenAMinuteIsOverThenTheTokenIsLookedAtAgain() {
 		BearerToken token = token(1);
-		KnownCaller known = verify(token).block();
+		verify(token).block();
 		this.failure = new BadJwtException("He was banned meanwhile");
-		assertThat(this.verifier.isValid(known)).isTrue();
+		assertThat(this.verifier.known(token, null)).isNotNull();
 		this.threads.advanceTimeBy(Duration.ofMinutes(1));
-		assertThat(this.verifier.isValid(known)).isFalse();
 		assertThat(this.verifier.known(token, null)).isNull();
 		assertThat(refusal(token)).isEqualTo(RpcStatus.UNAUTHENTICATED);
 	}
