@@ -18,15 +18,12 @@ public final class CborArrayCodec implements ValueCodec {
 
 	private final CborShape[] shapes;
 
-	private final int slots;
-
 	private final int sizeHint;
 
 	private final Supplier<ValueCodec> jackson;
 
 	private CborArrayCodec(List<CborShape> shapes, Supplier<ValueCodec> jackson) {
 		this.shapes = shapes.toArray(CborShape[]::new);
-		this.slots = shapes.stream().mapToInt(CborShape::slots).max().orElse(0);
 		this.sizeHint = shapes.stream().mapToInt(CborShape::sizeHint).sum();
 		this.jackson = jackson;
 	}
@@ -68,7 +65,7 @@ public final class CborArrayCodec implements ValueCodec {
 	public @Nullable Object decode(ByteBuf data) {
 		if (data.hasArray()) {
 			try {
-				return read(new CborInput(data, this.slots));
+				return read(new CborInput(data));
 			}
 			catch (UnusualCborException ex) {
 				// Jackson decodes it, or reports what is wrong

@@ -4,11 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 import io.netty.buffer.ByteBuf;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads CBOR in the forms that {@link CborOutput} writes, and in no others. It also has
- * slots for the components of records that are not complete yet.
+ * Reads CBOR in the forms that {@link CborOutput} writes, and in no others.
  * <p>
  * Any peer may have sent the bytes. An announced length is accepted only if that many
  * bytes follow. If anything is not as expected, Jackson reads the payload from the start.
@@ -27,20 +25,10 @@ public final class CborInput {
 
 	private int depth;
 
-	private long[] numbers;
-
-	private @Nullable Object[] references;
-
-	private int used;
-
-	private int first;
-
-	public CborInput(ByteBuf data, int slots) {
+	public CborInput(ByteBuf data) {
 		this.array = data.array();
 		this.index = data.arrayOffset() + data.readerIndex();
 		this.end = this.index + data.readableBytes();
-		this.numbers = new long[slots];
-		this.references = new @Nullable Object[slots];
 	}
 
 	int readable() {
@@ -67,6 +55,10 @@ public final class CborInput {
 		return false;
 	}
 
+	boolean skipNull() {
+		return skip(CborOutput.NULL);
+	}
+
 	boolean skip(byte[] encoded) {
 		int length = encoded.length;
 		if (length > readable() || !Arrays.equals(this.array, this.index, this.index + length, encoded, 0, length)) {
@@ -74,6 +66,10 @@ public final class CborInput {
 		}
 		this.index += length;
 		return true;
+	}
+
+	void require(byte[] encoded) {
+		UnusualCborException.require(skip(encoded));
 	}
 
 	public long readInteger(long min, long max) {
@@ -186,56 +182,6 @@ public final class CborInput {
 		UnusualCborException.require(bytes <= this.end - at);
 		this.index = at + bytes;
 		return at;
-	}
-
-	/**
-	 * Reserve slots for the components of a record.
-	 * @return the index of the first one
-	 */
-	int takeSlots(int count) {
-		int taken = this.used;
-		this.used += count;
-		if (this.used > this.numbers.length) {
-			this.numbers = Arrays.copyOf(this.numbers, 2 * this.used);
-			this.references = Arrays.copyOf(this.references, 2 * this.used);
-		}
-		return taken;
-	}
-
-	/**
-	 * Free the slots of a record whose components have been read. They can be read, by
-	 * the index of the component, until the next ones are reserved.
-	 * @param taken the index of the first one
-	 */
-	void giveBackSlots(int taken) {
-		this.used = taken;
-		this.first = taken;
-	}
-
-	void setNumber(int slot, long value) {
-		this.numbers[slot] = value;
-	}
-
-	void setReference(int slot, @Nullable Object value) {
-		this.references[slot] = value;
-	}
-
-	// Called by method handles, which CborField looks up by name
-
-	long number(int component) {
-		return this.numbers[this.first + component];
-	}
-
-	float floatNumber(int component) {
-		return Float.intBitsToFloat((int) number(component));
-	}
-
-	double doubleNumber(int component) {
-		return Double.longBitsToDouble(number(component));
-	}
-
-	@Nullable Object reference(int component) {
-		return this.references[this.first + component];
 	}
 
 }

@@ -51,9 +51,4 @@ public final class CborList extends CborShape {
 		return list;
 	}
 
-	@Override
-	public int slots() {
-		return this.element.slots();
-	}
-
 }

@@ -46,9 +46,4 @@ public final class CborMap extends CborShape {
 		return map;
 	}
 
-	@Override
-	public int slots() {
-		return this.value.slots();
-	}
-
 }

@@ -6,17 +6,21 @@ import java.lang.invoke.MethodType;
 import java.util.List;
 
 /**
- * A record, written as a map from the names of its components to their values. Components
- * can be read in any order. The order in which they are written is the fastest.
+ * A record, written as a map from the names of its components to their values. One method
+ * handle writes all components and one reads them, so the JIT compiles them like
+ * handwritten code. Components in another order are left to Jackson.
  */
 public final class CborRecord extends CborShape {
 
-	// One bit of a long marks each component that has been read
-	public static final int MAX_FIELDS = Long.SIZE;
+	// A method handle has at most 255 argument slots, of which a long takes two
+	public static final int MAX_FIELDS = 64;
 
-	private CborField[] fields = {};
+	private MethodHandle writer = MethodHandles
+		.empty(MethodType.methodType(void.class, CborOutput.class, Object.class));
 
-	private MethodHandle constructor = MethodHandles.constant(Object.class, null);
+	private MethodHandle reader = MethodHandles.empty(MethodType.methodType(Object.class, CborInput.class));
+
+	private int count;
 
 	private int sizeHint;
 
@@ -28,85 +32,57 @@ public final class CborRecord extends CborShape {
 	 * @param order for each parameter of the constructor, the index of its field
 	 */
 	public void complete(List<CborField> fields, MethodHandle constructor, int[] order) {
-		this.fields = fields.toArray(CborField[]::new);
-		this.constructor = fromSlots(constructor, this.fields, order);
-		this.sizeHint = 2 + fields.stream().mapToInt((field) -> field.name().length + field.sizeHint()).sum();
+		this.count = fields.size();
+		this.sizeHint = 2 + fields.stream().mapToInt(CborField::sizeHint).sum();
+		this.writer = writer(fields);
+		MethodHandle[] readers = fields.stream().map(CborField::reader).toArray(MethodHandle[]::new);
+		MethodType values = MethodType.methodType(Object.class,
+				fields.stream().<Class<?>>map((field) -> field.reader().type().returnType()).toList());
+		MethodHandle creator = MethodHandles
+			.permuteArguments(constructor.asType(constructor.type().changeReturnType(Object.class)), values, order);
+		// Filters run from left to right, and all get the same input
+		this.reader = MethodHandles.permuteArguments(MethodHandles.filterArguments(creator, 0, readers),
+				this.reader.type(), new int[readers.length]);
 	}
 
-	// The handle reads the arguments from their slots, so that no number is boxed
-	private static MethodHandle fromSlots(MethodHandle constructor, CborField[] fields, int[] order) {
-		MethodHandle[] arguments = new MethodHandle[order.length];
-		for (int i = 0; i < order.length; i++) {
-			MethodHandle slot = MethodHandles.insertArguments(fields[order[i]].fromSlot(), 1, order[i]);
-			arguments[i] = MethodHandles.explicitCastArguments(slot,
-					MethodType.methodType(constructor.type().parameterType(i), CborInput.class));
-		}
-		MethodHandle filtered = MethodHandles.filterArguments(constructor, 0, arguments);
-		return MethodHandles
-			.permuteArguments(filtered, MethodType.methodType(filtered.type().returnType(), CborInput.class),
-					new int[order.length])
-			.asType(MethodType.methodType(Object.class, CborInput.class));
+	// A balanced tree, because the JIT inlines only to a limited depth
+	private static MethodHandle writer(List<CborField> fields) {
+		int half = fields.size() / 2;
+		return (half == 0) ? fields.get(0).writer() : MethodHandles
+			.foldArguments(writer(fields.subList(half, fields.size())), writer(fields.subList(0, half)));
 	}
 
 	@Override
 	void write(CborOutput out, Object value) {
 		out.enter();
 		out.writeByte(CborOutput.MAP + CborOutput.INDEFINITE);
-		for (CborField field : this.fields) {
-			out.writeEncoded(field.name());
-			write(out, field, value);
+		try {
+			this.writer.invokeExact(out, value);
+		}
+		// Also an exception of an accessor, which Jackson will report
+		catch (Throwable ex) {
+			throw UnusualCborException.INSTANCE;
 		}
 		out.writeByte(CborOutput.BREAK);
 		out.leave();
 	}
 
-	private static void write(CborOutput out, CborField field, Object owner) {
-		try {
-			field.write(out, owner);
-		}
-		// An exception of the accessor, which Jackson will report
-		catch (Throwable ex) {
-			throw UnusualCborException.INSTANCE;
-		}
-	}
-
 	@Override
 	Object read(CborInput in) {
 		in.enter();
-		int count = in.readCount(CborOutput.MAP);
-		UnusualCborException.require(count < 0 || count == this.fields.length);
-		int slots = in.takeSlots(this.fields.length);
-		readFields(in, slots);
-		UnusualCborException.require(in.skipEnd(count, this.fields.length));
-		in.giveBackSlots(slots);
+		int announced = in.readCount(CborOutput.MAP);
+		UnusualCborException.require(announced < 0 || announced == this.count);
+		Object value = construct(in);
+		UnusualCborException.require(in.skipEnd(announced, this.count));
 		in.leave();
-		return construct(in);
-	}
-
-	private void readFields(CborInput in, int slots) {
-		long seen = 0;
-		for (int i = 0; i < this.fields.length; i++) {
-			int index = in.skip(this.fields[i].name()) ? i : find(in);
-			UnusualCborException.require((seen & 1L << index) == 0);
-			seen |= 1L << index;
-			this.fields[index].read(in, slots + index);
-		}
-	}
-
-	private int find(CborInput in) {
-		for (int i = 0; i < this.fields.length; i++) {
-			if (in.skip(this.fields[i].name())) {
-				return i;
-			}
-		}
-		throw UnusualCborException.INSTANCE;
+		return value;
 	}
 
 	private Object construct(CborInput in) {
 		try {
-			return (Object) this.constructor.invokeExact(in);
+			return (Object) this.reader.invokeExact(in);
 		}
-		// An exception of the constructor, which Jackson will report
+		// Also an exception of the constructor, which Jackson will report
 		catch (Throwable ex) {
 			throw UnusualCborException.INSTANCE;
 		}
@@ -115,11 +91,6 @@ public final class CborRecord extends CborShape {
 	@Override
 	public int sizeHint() {
 		return this.sizeHint;
-	}
-
-	@Override
-	public int slots() {
-		return this.fields.length;
 	}
 
 }

@@ -32,7 +32,7 @@ public abstract class CborShape {
 	}
 
 	public final @Nullable Object readNullable(CborInput in) {
-		return in.skip(CborOutput.NULL) ? this.absent : read(in);
+		return in.skipNull() ? this.absent : read(in);
 	}
 
 	/**
@@ -52,14 +52,6 @@ public abstract class CborShape {
 	 */
 	public int sizeHint() {
 		return 64;
-	}
-
-	/**
-	 * Return how many slots of {@link CborInput} reading one value takes, without those
-	 * of nested records.
-	 */
-	public int slots() {
-		return 0;
 	}
 
 }

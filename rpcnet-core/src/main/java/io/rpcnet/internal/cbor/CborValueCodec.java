@@ -30,7 +30,7 @@ public record CborValueCodec(CborShape shape, Supplier<ValueCodec> jackson) impl
 	public @Nullable Object decode(ByteBuf data) {
 		if (data.hasArray()) {
 			try {
-				CborInput in = new CborInput(data, this.shape.slots());
+				CborInput in = new CborInput(data);
 				Object value = this.shape.readNullable(in);
 				in.requireEnd();
 				return value;

@@ -37,7 +37,7 @@ final class NodeReader {
 	private int weight;
 
 	private NodeReader(ByteBuf data) {
-		this.in = new CborInput(data, 0);
+		this.in = new CborInput(data);
 	}
 
 	/**

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
- * Keeps verified callers by their tokens, up to a number of bytes. Removes
- * the callers first that were verified the longest ago. Thread-safe; reading takes no
- * lock, as event loops do it.
+ * Keeps verified callers by their tokens, up to a number of bytes. Removes the callers
+ * first that were verified the longest ago. Thread-safe; reading takes no lock, as event
+ * loops do it.
  */
 final class KnownCallers {
 

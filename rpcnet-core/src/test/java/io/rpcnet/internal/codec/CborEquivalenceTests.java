@@ -86,7 +86,7 @@ class CborEquivalenceTests {
 			shape.writeNullable(out, value);
 			byte[] bytes = ByteBufUtil.getBytes(out.toBuffer());
 			assertThat(bytes).isEqualTo(ByteBufUtil.getBytes(jackson.encode(value)));
-			CborInput in = new CborInput(Unpooled.wrappedBuffer(bytes), shape.slots());
+			CborInput in = new CborInput(Unpooled.wrappedBuffer(bytes));
 			Object read = shape.readNullable(in);
 			in.requireEnd();
 			assertThat(render(read)).isEqualTo(render(jackson.decode(Unpooled.wrappedBuffer(bytes))));
@@ -105,8 +105,8 @@ class CborEquivalenceTests {
 			Object value = value(known, 0);
 			byte[] bytes = written(plain, value);
 			assertThat(bytes).isEqualTo(written(shape, value));
-			assertThat(render(plain.readNullable(new CborInput(Unpooled.wrappedBuffer(bytes), plain.slots()))))
-				.isEqualTo(render(shape.readNullable(new CborInput(Unpooled.wrappedBuffer(bytes), shape.slots()))));
+			assertThat(render(plain.readNullable(new CborInput(Unpooled.wrappedBuffer(bytes)))))
+				.isEqualTo(render(shape.readNullable(new CborInput(Unpooled.wrappedBuffer(bytes)))));
 		}
 	}
 
@@ -160,10 +160,9 @@ class CborEquivalenceTests {
 	}
 
 	@Test
-	void fieldsOfAnotherOrderNeedNoJackson() {
+	void fieldsOfAnotherOrderAreRead() {
 		byte[] bytes = mapper.writeValueAsBytes(new Reversed(7, "a"));
-		CborShape shape = shape(mapper.constructType(Small.class));
-		assertThat(shape.readNullable(new CborInput(Unpooled.wrappedBuffer(bytes), shape.slots())))
+		assertThat(codec(mapper.constructType(Small.class)).decode(Unpooled.wrappedBuffer(bytes)))
 			.isEqualTo(new Small("a", 7));
 	}
 
@@ -172,8 +171,7 @@ class CborEquivalenceTests {
 		byte[] bytes = HexFormat.of()
 			.parseHex("b80264" + "74657874" + "7a00000001" + "61" + "666e756d626572" + "1b0000000000000007");
 		CborShape shape = shape(mapper.constructType(Small.class));
-		assertThat(shape.readNullable(new CborInput(Unpooled.wrappedBuffer(bytes), shape.slots())))
-			.isEqualTo(new Small("a", 7));
+		assertThat(shape.readNullable(new CborInput(Unpooled.wrappedBuffer(bytes)))).isEqualTo(new Small("a", 7));
 		assertThat(outcome(codec(mapper.constructType(Small.class)), bytes))
 			.isEqualTo(outcome(new JacksonValueCodec(format, mapper.constructType(Small.class)), bytes));
 	}
