@@ -298,7 +298,9 @@ public final class FrameSender {
 		int length = data.readableBytes();
 		int copied = Math.min(length, FrameLimits.COPY_LIMIT);
 		ByteBuf target = batch(LENGTH_BYTES + beside + copied);
-		target.writeMedium(beside + length).writeInt(streamId).writeShort(typeAndFlags);
+		// The length, the stream id and the type, with as few checked writes as possible
+		target.writeLong((long) (beside + length) << 40 | (long) streamId << 8 | typeAndFlags >> 8)
+			.writeByte(typeAndFlags);
 		if (metadata != null) {
 			target.writeMedium(metadata.readableBytes());
 			metadata.getBytes(metadata.readerIndex(), target, metadata.readableBytes());

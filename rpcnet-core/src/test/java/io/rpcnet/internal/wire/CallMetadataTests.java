@@ -48,6 +48,12 @@ class CallMetadataTests {
 	}
 
 	@Test
+	void entryThatIsCutWithinASurrogatePairIsSent() {
+		ByteBuf written = new RouteMetadata("a.B.c", 0, null).encode("id-1", 1500, Map.of("text/x.title", "\uD83D…"));
+		assertThat(CallMetadata.decode(written).entries()).isEqualTo(Map.of("text/x.title", "?…"));
+	}
+
+	@Test
 	void tagsForADirectorAreRead() {
 		RouteMetadata route = new RouteMetadata("a.B.c", 0, null);
 		ByteBuf written = route.encode("id-1", RouteMetadata.ANY_TIME, null, Map.of("gpu", "true", "zone", "ü"),
