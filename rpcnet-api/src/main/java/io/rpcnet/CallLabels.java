@@ -1,7 +1,6 @@
 package io.rpcnet;
 
 import java.net.SocketAddress;
-import java.util.Collections;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -79,8 +78,7 @@ public record CallLabels(String service, String method, @Nullable String peer, @
 	 * Remove all keys from this thread's MDC.
 	 */
 	public static void clearMdc() {
-		// Cheaper than MDC.clear(), which removes Logback's thread-locals
-		MDC.setContextMap(Collections.emptyMap());
+		MDC.clear();
 	}
 
 	void put(String requestId) {

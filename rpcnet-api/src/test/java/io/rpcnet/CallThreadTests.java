@@ -62,7 +62,7 @@ class CallThreadTests {
 		RpcContext.Scope scope = InternalRpcContext.enter(this.call);
 		MDC.put("order", "17");
 		scope.close();
-		assertThat(MDC.getCopyOfContextMap()).isEmpty();
+		assertThat(MDC.getCopyOfContextMap()).isNullOrEmpty();
 		InternalRpcContext.enter(call("two", "cancel", null));
 		assertThat(MDC.getCopyOfContextMap()).containsOnlyKeys("request_id", "service", "method", "peer");
 	}
