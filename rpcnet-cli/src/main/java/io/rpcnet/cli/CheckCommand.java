@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
@@ -36,12 +38,10 @@ final class CheckCommand {
 	 * @return the worst result
 	 */
 	Check.Result run() {
-		List<Address> responding = checkAddresses();
-		if (responding.isEmpty()) {
-			return this.worst;
-		}
-		try (NodeClient node = this.session.target().connect(responding.get(0))) {
-			checkCluster(node);
+		try (NodeClient node = checkAddresses()) {
+			if (node != null) {
+				checkCluster(node);
+			}
 		}
 		catch (CallFailedException ex) {
 			if (!ex.isUnimplemented()) {
@@ -55,27 +55,33 @@ final class CheckCommand {
 		return this.worst;
 	}
 
-	/** Return the addresses whose nodes respond. */
-	private List<Address> checkAddresses() {
+	/**
+	 * Return the first node that responds, or null. Its connection stays open, because a
+	 * load balancer may send the next one to another node.
+	 */
+	private @Nullable NodeClient checkAddresses() {
 		List<String> unreachable = new ArrayList<>();
 		List<String> unresponsive = new ArrayList<>();
-		List<Address> responding = new ArrayList<>();
+		NodeClient first = null;
 		for (Address address : this.session.target().addresses()) {
-			boolean connected = false;
-			try (NodeClient node = this.session.target().connect(address)) {
-				connected = true;
+			NodeClient node = null;
+			try {
+				node = this.session.target().connect(address);
 				node.request("rpcnet.Health.health", null);
-				responding.add(address);
+				first = (first != null) ? first : node;
 			}
 			catch (CallFailedException ex) {
-				(connected ? unresponsive : unreachable).add(ex.text());
+				((node != null) ? unresponsive : unreachable).add(ex.text());
+			}
+			if (node != null && node != first) {
+				node.close();
 			}
 		}
 		print(new Check("Can the nodes be reached?", unreachable, "A node is down"));
-		if (!responding.isEmpty() || !unresponsive.isEmpty()) {
+		if (first != null || !unresponsive.isEmpty()) {
 			print(new Check("Do they answer?", "Do they respond?", unresponsive, "A node is down"));
 		}
-		return responding;
+		return first;
 	}
 
 	private void checkCluster(NodeClient node) {
