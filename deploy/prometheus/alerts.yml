@@ -33,13 +33,17 @@ groups:
 
       # Fires per director, because the network path to the workers may be blocked for only one director. absent() makes the
       # alert fire when no director reports the metric. Directors are optional, so one must have been a target within the last day,
-      # or kube-state-metrics must report that their Deployment wants replicas. A target in static_configs never disappears.
+      # or kube-state-metrics must report that their Deployment wants replicas, in a namespace with scraped nodes.
+      # A target in static_configs never disappears.
       - alert: LowWorkerCount
         expr: |
           cluster_healthy_workers{job="rpcnet_directors"} < 3
           or (
             absent(cluster_healthy_workers{job="rpcnet_directors"})
-            and on () (count_over_time(up{job="rpcnet_directors"}[1d]) or kube_deployment_spec_replicas{deployment="rpcnet-director"} > 0)
+            and on () (
+              count_over_time(up{job="rpcnet_directors"}[1d])
+              or (kube_deployment_spec_replicas{deployment="rpcnet-director"} > 0 and on (namespace) up{job=~"rpcnet_.*"})
+            )
           )
         for: 1m
         labels:
@@ -130,15 +134,18 @@ groups:
           runbook_url: "https://docs.example.com/rpcnet/runbooks.html#calls-are-blocked-but-gossip-works"
 
       # Workers are members according to gossip, but the node has no RPC connection to them. A peer may export no contract, so
-      # nodes other than directors are compared with the node that reaches the most workers. Comparing over a minute hides that
-      # nodes are scraped at different times.
+      # nodes other than directors are compared with the node of their namespace that reaches the most workers. Comparing over a
+      # minute hides that nodes are scraped at different times.
       - alert: WorkerUnreachable
         expr: |
           sum by (job, instance) (cluster_members{job="rpcnet_directors", role="worker", state="up"})
           - on (job, instance) cluster_healthy_workers > 0
           or (
-            scalar(max(min_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m])))
-            - max by (job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m])) > 0
+            max by (job, instance) (
+              max by (namespace) (min_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m]))
+              - on (namespace) group_right ()
+              max by (namespace, job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m]))
+            ) > 0
             and sum by (job, instance) (cluster_members{role=~"worker|peer", state="up"}) > on (job, instance) cluster_healthy_workers
           )
         for: 1m

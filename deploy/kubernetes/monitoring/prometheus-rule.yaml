@@ -57,7 +57,10 @@ spec:
             cluster_healthy_workers{job="rpcnet_directors"} < 3
             or (
               absent(cluster_healthy_workers{job="rpcnet_directors"})
-              and on () (count_over_time(up{job="rpcnet_directors"}[1d]) or kube_deployment_spec_replicas{deployment="rpcnet-director"} > 0)
+              and on () (
+                count_over_time(up{job="rpcnet_directors"}[1d])
+                or (kube_deployment_spec_replicas{deployment="rpcnet-director"} > 0 and on (namespace) up{job=~"rpcnet_.*"})
+              )
             )
           for: 1m
           labels:
@@ -135,8 +138,11 @@ spec:
             sum by (job, instance) (cluster_members{job="rpcnet_directors", role="worker", state="up"})
             - on (job, instance) cluster_healthy_workers > 0
             or (
-              scalar(max(min_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m])))
-              - max by (job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m])) > 0
+              max by (job, instance) (
+                max by (namespace) (min_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m]))
+                - on (namespace) group_right ()
+                max by (namespace, job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m]))
+              ) > 0
               and sum by (job, instance) (cluster_members{role=~"worker|peer", state="up"}) > on (job, instance) cluster_healthy_workers
             )
           for: 1m

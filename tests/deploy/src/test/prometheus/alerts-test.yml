@@ -197,8 +197,12 @@ tests:
   - name: the Deployment of the directors has had no pods for more than a day, and is then scaled to zero
     interval: 1m
     input_series:
-      - series: 'kube_deployment_spec_replicas{job="kube-state-metrics", deployment="rpcnet-director"}'
+      - series: 'kube_deployment_spec_replicas{job="kube-state-metrics", namespace="shop", deployment="rpcnet-director"}'
         values: '2x10 0x10'
+      - series: 'kube_deployment_spec_replicas{job="kube-state-metrics", namespace="unmonitored", deployment="rpcnet-director"}'
+        values: '2x20'
+      - series: 'up{job="rpcnet_workers", namespace="shop", instance="w1"}'
+        values: '1x20'
     alert_rule_test:
       - alertname: LowWorkerCount
         eval_time: 5m
@@ -246,6 +250,8 @@ tests:
       - series: 'cluster_healthy_workers{job="rpcnet_service_stock", instance="s1"}'
         values: '3+1x20'
       - series: 'cluster_healthy_workers{job="rpcnet_directors", instance="d1"}'
+        values: '100x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_stock", namespace="other-cluster", instance="s9"}'
         values: '100x20'
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertstate="firing"}[10m])
