@@ -11,7 +11,7 @@
 	<artifactId>rpcnet-benchmarks-class-paths</artifactId>
 	<packaging>pom</packaging>
 	<name>RpcNet Benchmarks: Class Paths</name>
-	<description>The classpaths of the applications that benchmarks/start-up and benchmarks/http run.</description>
+	<description>The classpaths of the applications that must have only their own dependencies.</description>
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
@@ -26,6 +26,7 @@
 		<module>rsocket</module>
 		<module>webmvc</module>
 		<module>webflux</module>
+		<module>http-exchange</module>
 	</modules>
 	<build>
 		<plugins>

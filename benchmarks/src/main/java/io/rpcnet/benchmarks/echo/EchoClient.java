@@ -4,7 +4,8 @@ import io.rpcnet.benchmarks.harness.Certificates;
 import io.rpcnet.benchmarks.harness.Completion;
 
 /**
- * The client of a contender. It has one connection, and uses the API that its users see.
+ * The client of a contender. It uses the API that its users see, and has one connection
+ * unless its protocol needs one for each call in flight.
  */
 public interface EchoClient {
 

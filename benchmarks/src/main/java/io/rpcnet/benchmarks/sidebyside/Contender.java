@@ -1,5 +1,6 @@
 package io.rpcnet.benchmarks.sidebyside;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,6 +18,8 @@ import io.rpcnet.benchmarks.echo.FloorServer;
 import io.rpcnet.benchmarks.echo.GrpcBlockingClient;
 import io.rpcnet.benchmarks.echo.GrpcClient;
 import io.rpcnet.benchmarks.echo.GrpcServer;
+import io.rpcnet.benchmarks.echo.HttpExchangeClient;
+import io.rpcnet.benchmarks.echo.HttpExchangeServer;
 import io.rpcnet.benchmarks.echo.Payload;
 import io.rpcnet.benchmarks.echo.RpcNetBlockingClient;
 import io.rpcnet.benchmarks.echo.RpcNetClient;
@@ -27,7 +30,9 @@ import io.rpcnet.benchmarks.echo.SpringServer;
 import io.rpcnet.benchmarks.harness.Observing;
 
 /**
- * Who is compared. To add one, write its server and its client and list them here.
+ * Who is compared. To add one, write its server and its client and list them here. Use
+ * lambdas: a method reference loads its class in each JVM, even if the classpath lacks
+ * its library.
  */
 enum Contender {
 
@@ -39,7 +44,7 @@ enum Contender {
 	BARE_ARRAYS("bare-arrays", () -> new BareServer(true), () -> new BareClient(true),
 			EnumSet.of(Payload.KIB_1, Payload.KIB_64)),
 
-	FLOOR("floor", FloorServer::new, FloorClient::new, EnumSet.allOf(Payload.class)),
+	FLOOR("floor", () -> new FloorServer(), () -> new FloorClient(), EnumSet.allOf(Payload.class)),
 
 	RPCNET("rpcnet", () -> new RpcNetServer(Observing.METERS), () -> new RpcNetClient(Observing.METERS),
 			EnumSet.allOf(Payload.class)),
@@ -57,7 +62,7 @@ enum Contender {
 			() -> new RpcNetClient(Observing.METERS_AND_TOKEN), EnumSet.of(Payload.RECORD)),
 
 	RPCNET_RELAYED("rpcnet-relayed", () -> new RpcNetServer(Observing.METERS_AND_USER_TOKENS),
-			RpcNetRelayingClient::new, EnumSet.of(Payload.RECORD)),
+			() -> new RpcNetRelayingClient(), EnumSet.of(Payload.RECORD)),
 
 	RPCNET_ALL("rpcnet-all", () -> new RpcNetServer(Observing.ALL), () -> new RpcNetClient(Observing.ALL),
 			EnumSet.of(Payload.RECORD)),
@@ -68,21 +73,29 @@ enum Contender {
 	RPCNET_FORWARDED("rpcnet-forwarded", () -> new RpcNetServer(Observing.METERS),
 			() -> new RpcNetClient(Observing.METERS), EnumSet.allOf(Payload.class)),
 
-	RPCNET_BLOCKING("rpcnet-blocking", () -> new RpcNetServer(Observing.METERS), RpcNetBlockingClient::new,
+	RPCNET_BLOCKING("rpcnet-blocking", () -> new RpcNetServer(Observing.METERS), () -> new RpcNetBlockingClient(),
 			EnumSet.of(Payload.RECORD)),
 
-	RPCNET_NONBLOCKING("rpcnet-nonblocking", RpcNetServer::nonBlocking, RpcNetBlockingClient::new,
+	RPCNET_NONBLOCKING("rpcnet-nonblocking", () -> RpcNetServer.nonBlocking(), () -> new RpcNetBlockingClient(),
 			EnumSet.of(Payload.RECORD)),
 
-	SPRING("spring", SpringServer::new, SpringClient::new, EnumSet.allOf(Payload.class)),
+	SPRING("spring", () -> new SpringServer(), () -> new SpringClient(), EnumSet.allOf(Payload.class)),
 
-	GRPC("grpc", GrpcServer::byDefault, () -> new GrpcClient(false), EnumSet.allOf(Payload.class)),
+	GRPC("grpc", () -> GrpcServer.byDefault(), () -> new GrpcClient(false), EnumSet.allOf(Payload.class)),
 
-	GRPC_DIRECT("grpc-direct", GrpcServer::direct, () -> new GrpcClient(true), EnumSet.allOf(Payload.class)),
+	GRPC_DIRECT("grpc-direct", () -> GrpcServer.direct(), () -> new GrpcClient(true), EnumSet.allOf(Payload.class)),
 
-	GRPC_BLOCKING("grpc-blocking", GrpcServer::blocking, GrpcBlockingClient::new, EnumSet.of(Payload.RECORD)),
+	GRPC_BLOCKING("grpc-blocking", () -> GrpcServer.blocking(), () -> new GrpcBlockingClient(),
+			EnumSet.of(Payload.RECORD)),
 
-	ARMERIA("armeria", ArmeriaServer::new, ArmeriaClient::new, EnumSet.allOf(Payload.class));
+	ARMERIA("armeria", () -> new ArmeriaServer(), () -> new ArmeriaClient(), EnumSet.allOf(Payload.class)),
+
+	/**
+	 * Has a separate classpath, because Spring MVC and Tomcat would change what the other
+	 * contenders start.
+	 */
+	HTTP_EXCHANGE("http-exchange", () -> new HttpExchangeServer(), () -> new HttpExchangeClient(),
+			EnumSet.of(Payload.RECORD));
 
 	private final String label;
 
@@ -113,6 +126,15 @@ enum Contender {
 	 */
 	boolean isForwarded() {
 		return this == RPCNET_FORWARDED;
+	}
+
+	/**
+	 * Return how long to call before the compilers are watched. They pause before they
+	 * have optimized all of Tomcat, Spring MVC and the JDK's TLS.
+	 * @return zero for most contenders
+	 */
+	Duration leastWarmUp() {
+		return Duration.ofSeconds((this == HTTP_EXCHANGE) ? 100 : 0);
 	}
 
 	boolean carries(Payload payload) {

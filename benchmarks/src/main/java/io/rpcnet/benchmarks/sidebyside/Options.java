@@ -1,5 +1,7 @@
 package io.rpcnet.benchmarks.sidebyside;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,11 +23,12 @@ import io.rpcnet.benchmarks.harness.Jvm;
  * @param duration how long each measurement takes
  * @param firstWarmUp how long a contender's first warm-up takes at most
  * @param warmUp how long each other warm-up takes at most
+ * @param quick whether time matters more than accuracy
  * @param javaTls whether Java's own TLS takes the place of BoringSSL
  * @param json where to write the results
  */
 record Options(List<Entrant<Contender>> entrants, List<Shape> shapes, int rounds, Duration duration,
-		Duration firstWarmUp, Duration warmUp, boolean javaTls, Path json) {
+		Duration firstWarmUp, Duration warmUp, boolean quick, boolean javaTls, Path json) {
 
 	/**
 	 * Return the options of all JVMs that are measured.
@@ -39,13 +42,12 @@ record Options(List<Entrant<Contender>> entrants, List<Shape> shapes, int rounds
 
 	static Options parse(String[] arguments) {
 		Arguments given = new Arguments(arguments, Set.of("--quick", "--java-tls"),
-				Set.of("--only", "--shapes", "--rounds", "--json"));
+				Set.of("--only", "--shapes", "--rounds", "--json", "--class-paths"));
 		boolean quick = given.has("--quick");
 		List<String> shapes = given.list("--shapes");
-		return new Options(entrants(given.some("--only", Contender.values())),
-				(shapes != null) ? shapes.stream().map(Shape::of).toList() : Shape.ALL,
+		return new Options(entrants(given), (shapes != null) ? shapes.stream().map(Shape::of).toList() : Shape.ALL,
 				given.number("--rounds", 99, quick ? 2 : 3), Duration.ofMillis(quick ? 1500 : 5000),
-				Duration.ofSeconds(quick ? 10 : 60), Duration.ofSeconds(quick ? 3 : 30), given.has("--java-tls"),
+				Duration.ofSeconds(quick ? 10 : 60), Duration.ofSeconds(quick ? 3 : 30), quick, given.has("--java-tls"),
 				Path.of(given.text("--json", "side-by-side.json")));
 	}
 
@@ -54,7 +56,8 @@ record Options(List<Entrant<Contender>> entrants, List<Shape> shapes, int rounds
 	 * table. Earlier commits run the selected contenders of this starter, or the reactive
 	 * one if none is selected.
 	 */
-	private static List<Entrant<Contender>> entrants(List<Contender> selected) {
+	private static List<Entrant<Contender>> entrants(Arguments given) {
+		List<Contender> selected = given.some("--only", Contender.values());
 		Set<Contender> earlier = selected.stream()
 			.filter((contender) -> !Entrant.of(contender).earlier().isEmpty())
 			// Released commits do not have the annotation
@@ -63,13 +66,24 @@ record Options(List<Entrant<Contender>> entrants, List<Shape> shapes, int rounds
 		List<Entrant<Contender>> entrants = new ArrayList<>();
 		for (Contender contender : Contender.values()) {
 			if (selected.contains(contender)) {
-				entrants.add(Entrant.of(contender));
+				entrants.add((contender == Contender.HTTP_EXCHANGE) ? withOwnClassPath(contender, given)
+						: Entrant.of(contender));
 			}
 			if (earlier.isEmpty() ? contender == Contender.RPCNET : earlier.contains(contender)) {
 				entrants.addAll(Entrant.of(contender).earlier());
 			}
 		}
 		return entrants;
+	}
+
+	private static Entrant<Contender> withOwnClassPath(Contender contender, Arguments given) {
+		try {
+			Path classPaths = Path.of(given.text("--class-paths", "class-paths"));
+			return new Entrant<>(contender.toString(), contender, Jvm.classPath(classPaths, contender.toString()));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 }

@@ -48,6 +48,18 @@ final class Pair implements AutoCloseable {
 	}
 
 	/**
+	 * Call without measuring.
+	 * @param shape the load
+	 * @param duration for how long
+	 * @throws Exception if a call failed
+	 */
+	void call(Shape shape, Duration duration) throws Exception {
+		this.client.order("start " + shape);
+		Thread.sleep(duration.toMillis());
+		this.client.order("stop");
+	}
+
+	/**
 	 * Call until the compilers are quiet for a second.
 	 * @param shape the load
 	 * @param longest how long at most

@@ -20,7 +20,9 @@ import io.rpcnet.benchmarks.harness.Tool;
 final class Report {
 
 	private static final List<Contender> REFERENCES = List.of(Contender.BARE, Contender.GRPC_DIRECT, Contender.GRPC,
-			Contender.GRPC_BLOCKING);
+			Contender.GRPC_BLOCKING, Contender.HTTP_EXCHANGE);
+
+	private static final String HEAD = "%-28s%10s%9s%9s%9s%9s%22s%9s%8s%10s%8s%8s%10s%10s%10s%n";
 
 	private final Map<String, Object> root = Surroundings.describe();
 
@@ -48,11 +50,10 @@ final class Report {
 	String add(Shape shape, Map<Entrant<Contender>, List<Measurement>> measured) {
 		StringBuilder table = new StringBuilder(
 				Tool.format("%s, %d outstanding%n", shape.payload(), shape.outstanding()));
-		table.append(Tool.format("%-25s%10s%9s%9s%9s%9s%25s%9s%8s%10s%8s%10s%10s%10s%n", "", "calls/s", "p50 us",
-				"p99 us", "p99.9", "CPU s", "CPU / bare", "/ gRPC-", "/ gRPC", "/ gRPC-", "p99 /", "client", "server",
-				"segments"));
-		table.append(Tool.format("%-25s%10s%9s%9s%9s%9s%25s%9s%8s%10s%8s%10s%10s%10s%n", "", "", "", "", "", "/ 100k",
-				"", "direct", "", "blocking", "bare", "B/call", "B/call", "/ call"));
+		table.append(Tool.format(HEAD, "", "calls/s", "p50 us", "p99 us", "p99.9", "CPU s", "CPU / bare", "/ gRPC-",
+				"/ gRPC", "/ gRPC-", "/ HTTP", "p99 /", "client", "server", "segments"));
+		table.append(Tool.format(HEAD, "", "", "", "", "", "/ 100k", "", "direct", "", "blocking", "", "bare", "B/call",
+				"B/call", "/ call"));
 		measured.forEach((entrant, rounds) -> table.append(row(shape, entrant, rounds, measured)));
 		return table.toString();
 	}
@@ -62,12 +63,12 @@ final class Report {
 		Measurement median = Measurement.median(rounds);
 		Map<String, Object> cpu = new LinkedHashMap<>();
 		for (Contender reference : REFERENCES) {
-			Ratio ratio = Ratio.of(rounds, all.get(Entrant.of(reference)), Measurement::cpuSecondsPer100k);
+			Ratio ratio = Ratio.of(rounds, roundsOf(reference, all), Measurement::cpuSecondsPer100k);
 			if (ratio != null) {
 				cpu.put(reference.toString(), ratio);
 			}
 		}
-		Ratio p99 = Ratio.of(rounds, all.get(Entrant.of(Contender.BARE)), Measurement::p99Micros);
+		Ratio p99 = Ratio.of(rounds, roundsOf(Contender.BARE, all), Measurement::p99Micros);
 		Map<String, Object> result = new LinkedHashMap<>();
 		result.put("payload", shape.payload().toString());
 		result.put("outstanding", shape.outstanding());
@@ -77,11 +78,21 @@ final class Report {
 		result.put("p99RatioToBare", (p99 != null) ? p99 : "");
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return Tool.format("%-25s%10.0f%9.0f%9.0f%9.0f%9.3f%25s%9s%8s%10s%8s%10.0f%10.0f%10.3f%n", entrant,
+		return Tool.format("%-28s%10.0f%9.0f%9.0f%9.0f%9.3f%22s%9s%8s%10s%8s%8s%10.0f%10.0f%10.3f%n", entrant,
 				median.callsPerSecond(), median.p50Micros(), median.p99Micros(), median.p999Micros(),
 				median.cpuSecondsPer100k(), spread(cpu.get("bare")), middle(cpu.get("grpc-direct")),
-				middle(cpu.get("grpc")), middle(cpu.get("grpc-blocking")), middle(p99), median.clientBytesPerCall(),
-				median.serverBytesPerCall(), median.segmentsPerCall());
+				middle(cpu.get("grpc")), middle(cpu.get("grpc-blocking")), middle(cpu.get("http-exchange")),
+				middle(p99), median.clientBytesPerCall(), median.serverBytesPerCall(), median.segmentsPerCall());
+	}
+
+	private static @Nullable List<Measurement> roundsOf(Contender reference,
+			Map<Entrant<Contender>, List<Measurement>> all) {
+		return all.keySet()
+			.stream()
+			.filter((entrant) -> entrant.contender() == reference)
+			.findFirst()
+			.map(all::get)
+			.orElse(null);
 	}
 
 	private static String spread(@Nullable Object ratio) {

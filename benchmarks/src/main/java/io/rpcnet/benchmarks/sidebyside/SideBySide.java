@@ -1,5 +1,6 @@
 package io.rpcnet.benchmarks.sidebyside;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -69,6 +70,11 @@ public final class SideBySide extends Tool {
 		boolean isFirst = !this.pairs.containsKey(entrant);
 		if (isFirst) {
 			this.pairs.put(entrant, new Pair(entrant, this.options.jvmOptions(), certificates));
+			Duration least = entrant.contender().leastWarmUp();
+			if (!least.isZero() && !this.options.quick()) {
+				// Many calling threads would leave the compilers little CPU time
+				pair(entrant).call(new Shape(shape.payload(), 1), least);
+			}
 		}
 		if (!pair(entrant).warmUp(shape, isFirst ? this.options.firstWarmUp() : this.options.warmUp())) {
 			warn("the compilers of %s were still busy when %s was measured".formatted(entrant, shape));
