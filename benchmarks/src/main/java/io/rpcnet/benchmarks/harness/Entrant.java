@@ -101,7 +101,16 @@ public record Entrant<C>(String label, C contender, String classPath) {
 	 * @throws IOException if it cannot be started
 	 */
 	public Jvm start(Class<?> main, List<String> options, Certificates certificates) throws IOException {
-		return new Jvm(main.getSimpleName() + " of " + this.label, options, this.classPath, main,
+		return start(List.of(), main, options, certificates);
+	}
+
+	/**
+	 * Start such a JVM through another program, such as {@code taskset}.
+	 * @param launcher the words of the command before {@code java}
+	 */
+	public Jvm start(List<String> launcher, Class<?> main, List<String> options, Certificates certificates)
+			throws IOException {
+		return new Jvm(main.getSimpleName() + " of " + this.label, launcher, options, this.classPath, main,
 				List.of(this.contender.toString(), certificates.directory().toString()));
 	}
 

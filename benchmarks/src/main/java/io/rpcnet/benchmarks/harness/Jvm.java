@@ -70,8 +70,14 @@ public final class Jvm implements AutoCloseable {
 	 */
 	public Jvm(String name, List<String> options, String classPath, Class<?> main, List<String> arguments)
 			throws IOException {
+		this(name, List.of(), options, classPath, main, arguments);
+	}
+
+	Jvm(String name, List<String> launcher, List<String> options, String classPath, Class<?> main,
+			List<String> arguments) throws IOException {
 		this.name = name;
-		ProcessBuilder builder = new ProcessBuilder(tool("java"));
+		ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(launcher));
+		builder.command().add(tool("java"));
 		builder.command().addAll(options);
 		builder.command().addAll(List.of("-cp", classPath, main.getName()));
 		builder.command().addAll(arguments);

@@ -55,7 +55,8 @@ public final class Surroundings {
 
 	/**
 	 * Measure the CPU use of the whole machine for a second. The load average would still
-	 * show the build that precedes a run.
+	 * show the build that precedes a run. A busy second may be an exception, so up to two
+	 * more follow.
 	 * @return the percentage of all processors
 	 * @throws InterruptedException if the thread is interrupted
 	 */
@@ -63,8 +64,12 @@ public final class Surroundings {
 		var system = ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class);
 		// Each call returns the use since the previous one
 		system.getCpuLoad();
-		Thread.sleep(1000);
-		return 100 * system.getCpuLoad();
+		double percent = 100;
+		for (int second = 0; second < 3 && percent > Validity.MAX_CPU_PERCENT; second++) {
+			Thread.sleep(1000);
+			percent = 100 * system.getCpuLoad();
+		}
+		return percent;
 	}
 
 	private static String processor() {

@@ -15,10 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public abstract class Tool {
 
-	private static final int MAX_STEAL_PERCENT = 5;
-
-	private static final int MAX_CPU_PERCENT = 10;
-
 	private static final StealTime steal = new StealTime();
 
 	private static double cpuPercentAtStart;
@@ -50,15 +46,15 @@ public abstract class Tool {
 			return;
 		}
 		cpuPercentAtStart = Surroundings.measureCpuPercent();
-		if (cpuPercentAtStart > MAX_CPU_PERCENT) {
-			tool.warn(format("CPU use is %.0f%% before the run; use an idle machine for reliable results",
+		if (cpuPercentAtStart > Validity.MAX_CPU_PERCENT) {
+			tool.warn(format("CPU use is %.0f%% before the run; results can only be published from an idle machine",
 					cpuPercentAtStart));
 		}
 		Certificates certificates = Certificates.make(Files.createTempDirectory("rpcnet-benchmarks"));
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> tool.delete(certificates)));
 		tool.measure(certificates);
 		double stolen = steal.percent().orElse(0);
-		if (stolen > MAX_STEAL_PERCENT) {
+		if (stolen > Validity.MAX_STEAL_PERCENT) {
 			tool.warn(format("other virtual machines took %.0f%% of the CPU time; repeat the run later", stolen));
 		}
 		if (tool.problems > 0) {
@@ -119,6 +115,7 @@ public abstract class Tool {
 		ObjectNode root = mapper.valueToTree(results);
 		ObjectNode machine = root.withObjectProperty("machine").put("cpuPercentAtStart", cpuPercentAtStart);
 		steal.percent().ifPresent((percent) -> machine.put("stealPercent", percent));
+		Files.createDirectories(file.resolve("..").normalize());
 		Files.writeString(file, mapper.writeValueAsString(root));
 		System.out.println("Written to " + file);
 	}

@@ -137,6 +137,10 @@ enum Contender {
 		return Duration.ofSeconds((this == HTTP_EXCHANGE) ? 100 : 0);
 	}
 
+	boolean isPublishedBaseline() {
+		return this == BARE || this == GRPC_DIRECT || this == GRPC_BLOCKING || this == HTTP_EXCHANGE;
+	}
+
 	boolean carries(Payload payload) {
 		return this.payloads.contains(payload);
 	}

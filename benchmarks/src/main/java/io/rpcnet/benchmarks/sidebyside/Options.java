@@ -7,12 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Jvm;
+import io.rpcnet.benchmarks.harness.Validity;
 
 /**
  * What is to be run.
@@ -21,59 +20,94 @@ import io.rpcnet.benchmarks.harness.Jvm;
  * @param shapes the loads
  * @param rounds how often each contender is measured, in turn with the others
  * @param duration how long each measurement takes
- * @param firstWarmUp how long a contender's first warm-up takes at most
- * @param warmUp how long each other warm-up takes at most
  * @param quick whether time matters more than accuracy
  * @param javaTls whether Java's own TLS takes the place of BoringSSL
+ * @param pinning the processors of the JVMs
  * @param json where to write the results
  */
-record Options(List<Entrant<Contender>> entrants, List<Shape> shapes, int rounds, Duration duration,
-		Duration firstWarmUp, Duration warmUp, boolean quick, boolean javaTls, Path json) {
+record Options(List<Entrant<Contender>> entrants, List<Shape> shapes, int rounds, Duration duration, boolean quick,
+		boolean javaTls, Pinning pinning, Path json) {
 
 	/**
 	 * Return the options of all JVMs that are measured.
 	 * @return the options
 	 */
 	List<String> jvmOptions() {
-		return this.javaTls
-				? Stream.concat(Jvm.options().stream(), Stream.of("-Dio.netty.handler.ssl.noOpenSsl=true")).toList()
-				: Jvm.options();
+		List<String> options = new ArrayList<>(Jvm.options());
+		if (this.javaTls) {
+			options.add("-Dio.netty.handler.ssl.noOpenSsl=true");
+		}
+		if (this.pinning.isActive()) {
+			// With one processor, the JVM would choose the serial collector
+			options.add("-XX:+UseG1GC");
+		}
+		return options;
+	}
+
+	/**
+	 * Return how long to wait at most until the compilers are idle.
+	 * @param first whether it is the first load of a contender
+	 * @return the duration
+	 */
+	Duration longestWarmUp(boolean first) {
+		return this.quick ? Duration.ofSeconds(first ? 10 : 3) : Duration.ofSeconds(first ? 60 : 30);
 	}
 
 	static Options parse(String[] arguments) {
-		Arguments given = new Arguments(arguments, Set.of("--quick", "--java-tls"),
-				Set.of("--only", "--shapes", "--rounds", "--json", "--class-paths"));
+		Arguments given = new Arguments(arguments, Set.of("--quick", "--java-tls", "--unpinned"),
+				Set.of("--only", "--before-only", "--shapes", "--rounds", "--seconds", "--json", "--class-paths"));
 		boolean quick = given.has("--quick");
 		List<String> shapes = given.list("--shapes");
 		return new Options(entrants(given), (shapes != null) ? shapes.stream().map(Shape::of).toList() : Shape.ALL,
-				given.number("--rounds", 99, quick ? 2 : 3), Duration.ofMillis(quick ? 1500 : 5000),
-				Duration.ofSeconds(quick ? 10 : 60), Duration.ofSeconds(quick ? 3 : 30), quick, given.has("--java-tls"),
+				given.number("--rounds", 99, quick ? 2 : Validity.MIN_ROUNDS),
+				Duration.ofSeconds(given.number("--seconds", 600, quick ? 1 : 2)), quick, given.has("--java-tls"),
+				given.has("--unpinned") ? Pinning.NONE : Pinning.ifPossible(),
 				Path.of(given.text("--json", "side-by-side.json")));
 	}
 
 	/**
 	 * Return the selected contenders and those of earlier commits, in the order of the
-	 * table. Earlier commits run the selected contenders of this starter, or the reactive
-	 * one if none is selected.
+	 * table.
 	 */
 	private static List<Entrant<Contender>> entrants(Arguments given) {
 		List<Contender> selected = given.some("--only", Contender.values());
-		Set<Contender> earlier = selected.stream()
-			.filter((contender) -> !Entrant.of(contender).earlier().isEmpty())
-			// Released commits do not have the annotation
-			.map((contender) -> (contender == Contender.RPCNET_NONBLOCKING) ? Contender.RPCNET_BLOCKING : contender)
-			.collect(Collectors.toSet());
+		List<Contender> earlier = given.has("--before-only") ? beforeOnly(given) : earlier(selected);
 		List<Entrant<Contender>> entrants = new ArrayList<>();
 		for (Contender contender : Contender.values()) {
 			if (selected.contains(contender)) {
 				entrants.add((contender == Contender.HTTP_EXCHANGE) ? withOwnClassPath(contender, given)
 						: Entrant.of(contender));
 			}
-			if (earlier.isEmpty() ? contender == Contender.RPCNET : earlier.contains(contender)) {
+			if (earlier.contains(contender)) {
 				entrants.addAll(Entrant.of(contender).earlier());
 			}
 		}
 		return entrants;
+	}
+
+	private static List<Contender> beforeOnly(Arguments given) {
+		List<Contender> named = given.some("--before-only", Contender.values());
+		if (!named.stream().allMatch(Options::hasEarlier)) {
+			throw new IllegalArgumentException("'--before-only' needs '--before', and contenders of this starter");
+		}
+		return named;
+	}
+
+	/**
+	 * Return the selected contenders of this starter, or the reactive one if none is
+	 * selected.
+	 */
+	private static List<Contender> earlier(List<Contender> selected) {
+		List<Contender> earlier = selected.stream()
+			.filter(Options::hasEarlier)
+			// Released commits do not have the annotation
+			.map((contender) -> (contender == Contender.RPCNET_NONBLOCKING) ? Contender.RPCNET_BLOCKING : contender)
+			.toList();
+		return earlier.isEmpty() ? List.of(Contender.RPCNET) : earlier;
+	}
+
+	private static boolean hasEarlier(Contender contender) {
+		return !Entrant.of(contender).earlier().isEmpty();
 	}
 
 	private static Entrant<Contender> withOwnClassPath(Contender contender, Arguments given) {

@@ -31,11 +31,12 @@ final class Pair implements AutoCloseable {
 
 	private final @Nullable Jvm director;
 
-	Pair(Entrant<Contender> entrant, List<String> options, Certificates certificates) throws IOException {
-		this.server = entrant.start(ServerProcess.class, options, certificates);
-		this.client = entrant.start(ClientProcess.class, options, certificates);
-		this.director = entrant.contender().isForwarded() ? entrant.start(ServerProcess.class, options, certificates)
-				: null;
+	Pair(Entrant<Contender> entrant, Pinning pinning, List<String> options, Certificates certificates)
+			throws IOException {
+		this.server = entrant.start(pinning.launcher(0), ServerProcess.class, options, certificates);
+		this.client = entrant.start(pinning.launcher(1), ClientProcess.class, options, certificates);
+		this.director = entrant.contender().isForwarded()
+				? entrant.start(pinning.launcher(2), ServerProcess.class, options, certificates) : null;
 		try {
 			int port = this.server.ask("start", Integer.class);
 			this.client.order("connect "

@@ -28,26 +28,32 @@ final class Report {
 
 	private final List<Map<String, Object>> results = new ArrayList<>();
 
+	private final Map<String, Integer> discardedRounds = new LinkedHashMap<>();
+
 	Report(Options options) {
 		this.root.put("rounds", options.rounds());
+		this.root.put("discardedRounds", this.discardedRounds);
 		this.root.put("secondsPerRound", options.duration().toMillis() / 1000.0);
 		this.root.put("tls", (options.javaTls() || !OpenSsl.isAvailable()) ? "JDK" : "BoringSSL");
+		this.root.put("pinned", options.pinning().isActive());
+		this.root.put("jvmOptions", options.jvmOptions());
 		this.root.put("results", this.results);
 	}
 
 	String head() {
-		return "%sRounds: %s of %s s; medians, and for CPU the spread of the ratios%nTLS: %s%n".formatted(
-				Surroundings.head(this.root), this.root.get("rounds"), this.root.get("secondsPerRound"),
-				this.root.get("tls"));
+		return "%sRounds: %s of %s s; medians, and for CPU the spread of the ratios%nTLS: %s%nEach JVM pinned to one processor: %s%n"
+			.formatted(Surroundings.head(this.root), this.root.get("rounds"), this.root.get("secondsPerRound"),
+					this.root.get("tls"), this.root.get("pinned"));
 	}
 
 	/**
 	 * Add what was measured of one load.
 	 * @param shape the load
 	 * @param measured the rounds of each contender, as many of each
+	 * @param discarded how many earlier rounds were replaced
 	 * @return the table
 	 */
-	String add(Shape shape, Map<Entrant<Contender>, List<Measurement>> measured) {
+	String add(Shape shape, Map<Entrant<Contender>, List<Measurement>> measured, int discarded) {
 		StringBuilder table = new StringBuilder(
 				Tool.format("%s, %d outstanding%n", shape.payload(), shape.outstanding()));
 		table.append(Tool.format(HEAD, "", "calls/s", "p50 us", "p99 us", "p99.9", "CPU s", "CPU / bare", "/ gRPC-",
@@ -55,6 +61,11 @@ final class Report {
 		table.append(Tool.format(HEAD, "", "", "", "", "", "/ 100k", "", "direct", "", "blocking", "", "bare", "B/call",
 				"B/call", "/ call"));
 		measured.forEach((entrant, rounds) -> table.append(row(shape, entrant, rounds, measured)));
+		if (discarded > 0) {
+			this.discardedRounds.put(shape.toString(), discarded);
+			table.append(
+					Tool.format("%d earlier rounds were replaced, because a baseline varied too much%n", discarded));
+		}
 		return table.toString();
 	}
 

@@ -11,6 +11,7 @@ import io.rpcnet.benchmarks.harness.Certificates;
 import io.rpcnet.benchmarks.harness.Entrant;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.Tool;
+import io.rpcnet.benchmarks.harness.Validity;
 
 /**
  * Measures all contenders in turn, A B A B, and prints what it found.
@@ -61,22 +62,58 @@ public final class SideBySide extends Tool {
 			}
 		}
 		for (int round = 0; round < this.options.rounds(); round++) {
-			measured.entrySet().removeIf((entry) -> !measureOnce(entry.getKey(), shape, entry.getValue()));
+			measureRound(shape, measured);
 		}
-		System.out.println(this.report.add(shape, measured));
+		int discarded = this.options.quick() ? 0 : steady(shape, measured);
+		System.out.println(this.report.add(shape, measured, discarded));
+	}
+
+	private void measureRound(Shape shape, Map<Entrant<Contender>, List<Measurement>> measured) {
+		measured.entrySet().removeIf((entry) -> !measureOnce(entry.getKey(), shape, entry.getValue()));
+	}
+
+	/**
+	 * Replace the oldest round by a new one for as long as a baseline varies too much.
+	 * That takes much less time than another run, whose JVMs must warm up again.
+	 * @return the number of rounds that were replaced, at most all
+	 */
+	private int steady(Shape shape, Map<Entrant<Contender>, List<Measurement>> measured) {
+		int discarded = 0;
+		for (; discarded < this.options.rounds() && !unsteady(measured).isEmpty(); discarded++) {
+			measured.values().forEach((rounds) -> rounds.remove(0));
+			measureRound(shape, measured);
+		}
+		for (Entrant<Contender> baseline : unsteady(measured)) {
+			warn(format("%s with %s varies by more than %.1f times between rounds; repeat the run later", baseline,
+					shape, Validity.MAX_BASELINE_VARIATION));
+		}
+		return discarded;
+	}
+
+	private static List<Entrant<Contender>> unsteady(Map<Entrant<Contender>, List<Measurement>> measured) {
+		return measured.entrySet()
+			.stream()
+			.filter((entry) -> entry.getKey().contender().isPublishedBaseline() && varies(entry.getValue()))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	private static boolean varies(List<Measurement> rounds) {
+		return Validity
+			.variation(rounds.stream().mapToDouble(Measurement::cpuSecondsPer100k)) > Validity.MAX_BASELINE_VARIATION;
 	}
 
 	private void warmUp(Entrant<Contender> entrant, Shape shape, Certificates certificates) throws Exception {
 		boolean isFirst = !this.pairs.containsKey(entrant);
 		if (isFirst) {
-			this.pairs.put(entrant, new Pair(entrant, this.options.jvmOptions(), certificates));
+			this.pairs.put(entrant, new Pair(entrant, this.options.pinning(), this.options.jvmOptions(), certificates));
 			Duration least = entrant.contender().leastWarmUp();
 			if (!least.isZero() && !this.options.quick()) {
 				// Many calling threads would leave the compilers little CPU time
 				pair(entrant).call(new Shape(shape.payload(), 1), least);
 			}
 		}
-		if (!pair(entrant).warmUp(shape, isFirst ? this.options.firstWarmUp() : this.options.warmUp())) {
+		if (!pair(entrant).warmUp(shape, this.options.longestWarmUp(isFirst))) {
 			warn("the compilers of %s were still busy when %s was measured".formatted(entrant, shape));
 		}
 	}
