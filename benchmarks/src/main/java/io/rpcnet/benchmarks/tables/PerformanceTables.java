@@ -4,285 +4,46 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-
-import io.rpcnet.benchmarks.harness.Entrant;
-import io.rpcnet.benchmarks.harness.Pipe;
-import io.rpcnet.benchmarks.harness.Tool;
 
 /**
- * Turns what the other commands have measured into the tables of the guide's page on
- * performance.
+ * Turns what the other commands have measured into the tables of the guide and the
+ * README.
  *
  * @since 0.1.0
  */
 public final class PerformanceTables {
 
-	private static final List<String> COMPARED = List.of("floor", "bare", "rpcnet", "spring", "grpc-direct", "grpc",
-			"armeria");
+	static final String GUIDE = "src-docs/src/docs/asciidoc/_performance-tables.adoc";
 
-	private static final Map<String, String> LOADS = Map.of("record", "record", "1k", "`byte[]` of 1 KB", "64k",
-			"`byte[]` of 64 KB", "stream", "stream of 1 KB items");
-
-	private final Path results;
-
-	private final String earlier;
-
-	private final StringBuilder out = new StringBuilder();
-
-	private PerformanceTables(Path results, String earlier) {
-		this.results = results;
-		this.earlier = earlier;
+	private PerformanceTables() {
 	}
 
 	/**
-	 * Write the tables. Those without results stay as they are.
-	 * @param arguments the folder with the results, and the file to write
+	 * Write the tables or compare two runs. The exit status is 1 if there is a problem.
+	 * @param arguments the directory with the results and that of the repository, or
+	 * {@code --compare} and two files of results
 	 * @throws IOException if a file cannot be read or written
 	 */
 	public static void main(String[] arguments) throws IOException {
-		Path file = Path.of(arguments[1]);
-		String earlier = Files.exists(file) ? Files.readString(file) : "";
-		Files.writeString(file, new PerformanceTables(Path.of(arguments[0]), earlier).tables());
-		System.out.println("Written to " + file.toAbsolutePath().normalize());
+		List<String> problems = arguments[0].equals("--compare")
+				? ReadmeTable.compare(new Run(Path.of(arguments[1])), new Run(Path.of(arguments[2])))
+				: write(Path.of(arguments[0]), Path.of(arguments[1]));
+		problems.forEach((problem) -> System.err.println("performance-tables: " + problem));
+		System.exit(problems.isEmpty() ? 0 : 1);
 	}
 
-	private String tables() throws IOException {
-		this.out.append("// Written by benchmarks/performance-tables\n");
-		part("side-by-side", (root) -> ratios(root) + "\n" + detail(root, "record, 64 in flight"));
-		part("java-tls", "side-by-side-java-tls", this::ratios);
-		part("watching", "side-by-side-watching", this::watching);
-		part("platform-threads", "side-by-side-platform-threads", this::blocking);
-		part("blocking", "side-by-side-blocking", this::blocking);
-		part("http", this::http);
-		part("idle-connections", this::idleConnections);
-		part("start-up", this::startUp);
-		part("overload", this::overload);
-		part("overload-virtual", this::overload);
-		part("fairness", this::fairness);
-		return this.out.toString();
-	}
-
-	private void part(String name, Function<JsonNode, String> table) throws IOException {
-		part(name, name, table);
-	}
-
-	private void part(String name, String file, Function<JsonNode, String> table) throws IOException {
-		Path json = this.results.resolve(file + ".json");
-		if (Files.exists(json)) {
-			JsonNode root = Pipe.JSON.readTree(Files.readString(json));
-			// The guide shows only the current version
-			Stream.of("results", "comparisons")
-				.map(root::get)
-				.filter(ArrayNode.class::isInstance)
-				.forEach((rows) -> ((ArrayNode) rows)
-					.removeIf((row) -> Entrant.isEarlier(row.path("contender").asString())));
-			this.out
-				.append("\n// tag::%s[]\n%s\n%s\n// end::%s[]\n".formatted(name, where(root), table.apply(root), name));
-			return;
+	/**
+	 * Write the tables. Those whose results are missing or rejected stay as they are.
+	 * @return the reasons for which results were rejected
+	 */
+	static List<String> write(Path results, Path repository) throws IOException {
+		List<String> problems = new ArrayList<>(GuideTables.write(results, repository.resolve(GUIDE)));
+		Path readme = results.resolve("side-by-side-readme.json");
+		if (Files.exists(readme)) {
+			problems.addAll(ReadmeTable.write(new Run(readme), repository.resolve("README.md")));
 		}
-		String begin = "// tag::%s[]\n".formatted(name);
-		String end = "// end::%s[]\n".formatted(name);
-		int from = this.earlier.indexOf(begin);
-		this.out.append('\n')
-			.append((from < 0) ? begin + "Not measured.\n" + end
-					: this.earlier.substring(from, this.earlier.indexOf(end, from) + end.length()));
-	}
-
-	private static String where(JsonNode root) {
-		JsonNode machine = root.path("machine");
-		String steal = machine.has("stealPercent") ? number(machine.path("stealPercent"), ", steal time %.0f%%") : "";
-		return "_%s, %s processors, %s, CPU use %s before%s; JDK %s; commit %s, %s_\n".formatted(
-				machine.path("processor").asString(), machine.path("processors").asString(),
-				machine.path("system").asString(), number(machine.path("cpuPercentAtStart"), "%.0f%%"), steal,
-				root.path("jvm").path("version").asString(), root.path("versions").path("rpcnet").asString(),
-				root.path("when").asString().substring(0, 10));
-	}
-
-	private static String table(String columns, List<String> head, List<List<String>> rows) {
-		return "[cols=\"%s\"]\n|===\n| %s\n\n%s\n|===\n".formatted(columns, String.join(" | ", head),
-				rows.stream()
-					.map((row) -> row.stream().map((cell) -> "| " + cell).collect(Collectors.joining("\n")))
-					.collect(Collectors.joining("\n\n")));
-	}
-
-	private static String number(JsonNode value, String format) {
-		return value.isNumber() ? Tool.format(format, value.asDouble()) : "–";
-	}
-
-	private static String ratio(JsonNode ratio) {
-		return ratio.isObject() ? Tool.format("%.2f [.range]#(%.2f–%.2f)#", ratio.path("median").asDouble(),
-				ratio.path("least").asDouble(), ratio.path("most").asDouble()) : "–";
-	}
-
-	private static String load(JsonNode result) {
-		return "%s, %s in flight".formatted(LOADS.get(result.path("payload").asString()),
-				result.path("outstanding").asString());
-	}
-
-	private static @Nullable JsonNode find(JsonNode root, String load, String contender) {
-		for (JsonNode result : root.path("results")) {
-			if (load(result).equals(load) && result.path("contender").asString().equals(contender)) {
-				return result;
-			}
-		}
-		return null;
-	}
-
-	private String ratios(JsonNode root) {
-		Set<String> loads = new LinkedHashSet<>();
-		Set<String> measured = new HashSet<>();
-		root.path("results").forEach((result) -> {
-			loads.add(load(result));
-			measured.add(result.path("contender").asString());
-		});
-		List<String> compared = COMPARED.stream()
-			.filter((contender) -> !contender.equals("bare") && measured.contains(contender))
-			.toList();
-		List<String> head = new ArrayList<>(List.of("Load"));
-		compared.forEach((contender) -> head.add("`" + contender + "`"));
-		List<List<String>> ratios = new ArrayList<>();
-		for (String load : loads) {
-			List<String> row = new ArrayList<>(List.of(load));
-			for (String contender : compared) {
-				JsonNode result = find(root, load, contender);
-				row.add((result != null) ? ratio(result.path("cpuRatioTo").path("bare")) : "–");
-			}
-			ratios.add(row);
-		}
-		return ".CPU per call, relative to `bare`\n" + table("3" + ",2".repeat(compared.size()), head, ratios);
-	}
-
-	private String detail(JsonNode root, String load) {
-		List<List<String>> rows = new ArrayList<>();
-		for (String contender : COMPARED) {
-			JsonNode result = find(root, load, contender);
-			if (result != null) {
-				JsonNode median = result.path("median");
-				rows.add(List.of("`" + contender + "`", number(median.path("callsPerSecond"), "%,.0f"),
-						number(median.path("p50Micros"), "%,.0f"), number(median.path("p99Micros"), "%,.0f"),
-						number(median.path("cpuSecondsPer100k"), "%.2f"),
-						number(median.path("clientBytesPerCall"), "%,.0f"),
-						number(median.path("serverBytesPerCall"), "%,.0f")));
-			}
-		}
-		return rows.isEmpty() ? ""
-				: ".Throughput, latency and allocation: " + load + "\n"
-						+ table("3,2,2,2,3,3,3",
-								List.of("Contender", "Calls/s", "p50 µs", "p99 µs", "CPU s per 100,000 calls",
-										"Client allocation, bytes per call", "Server allocation, bytes per call"),
-								rows);
-	}
-
-	private String watching(JsonNode root) {
-		return results(root, "3,3,2,4", List.of("Load", "Contender", "CPU µs per call", "CPU relative to `bare`"),
-				(result) -> List.of(load(result), "`" + result.path("contender").asString() + "`",
-						Tool.format("%.1f", result.path("median").path("cpuSecondsPer100k").asDouble() * 10),
-						ratio(result.path("cpuRatioTo").path("bare"))));
-	}
-
-	private String blocking(JsonNode root) {
-		List<List<String>> rows = new ArrayList<>();
-		for (JsonNode result : root.path("results")) {
-			if (result.path("contender").asString().endsWith("blocking")) {
-				JsonNode median = result.path("median");
-				rows.add(List.of(load(result), "`" + result.path("contender").asString() + "`",
-						number(median.path("callsPerSecond"), "%,.0f"), number(median.path("p99Micros"), "%,.0f"),
-						number(median.path("cpuSecondsPer100k"), "%.2f"),
-						ratio(result.path("cpuRatioTo").path("grpc-blocking"))));
-			}
-		}
-		return table("4,3,2,2,3,4", List.of("Load", "Contender", "Calls/s", "p99 µs", "CPU s per 100,000 calls",
-				"CPU relative to `grpc-blocking`"), rows);
-	}
-
-	private String http(JsonNode root) {
-		return results(root, "2,2,2,2,2,3",
-				List.of("Web stack", "Method", "Connections", "Controller, µs", "`/rpc`, µs",
-						"`/rpc` relative to the controller"),
-				(result) -> List.of("`" + result.path("stack").asString() + "`", result.path("method").asString(),
-						result.path("connections").asString(), number(result.path("controllerMicros"), "%.0f"),
-						number(result.path("gatewayMicros"), "%.0f"), ratio(result.path("ratio"))));
-	}
-
-	private String idleConnections(JsonNode root) {
-		return results(root, "2,2,2,2,2", List.of("Server", "Heap", "Direct", "Heap + direct", "Off-heap"),
-				(result) -> List.of("`" + result.path("contender").asString() + "`",
-						number(result.path("heap"), "%,.0f"), number(result.path("direct"), "%,.0f"),
-						number(result.path("heapAndDirect"), "%,.0f"), number(result.path("outsideHeap"), "%,.0f")));
-	}
-
-	private String startUp(JsonNode root) {
-		return results(root, "3,4,2,2,2",
-				List.of("Application", "Time until ready, ms", "Added time, ms", "Added CPU, ms", "Added heap, KB"),
-				(result) -> List.of("`" + result.path("contender").asString() + "`", spread(result.path("millis")),
-						number(result.path("addedMillis"), "%.0f"), number(result.path("addedCpuMillis"), "%.0f"),
-						Tool.format("%,.0f", result.path("addedHeap").asDouble() / 1024)))
-				+ startUpComparisons(root.path("comparisons"));
-	}
-
-	private static String startUpComparisons(JsonNode comparisons) {
-		List<List<String>> rows = new ArrayList<>();
-		comparisons.forEach((comparison) -> {
-			JsonNode added = comparison.path("addedMillis");
-			rows.add(List.of("`" + comparison.path("contender").asString() + "`",
-					"`" + comparison.path("baseline").asString() + "`", ratio(comparison.path("ratio")),
-					Tool.format("%.0f [.range]#(%.0f to %.0f)#", added.path("median").asDouble(),
-							added.path("least").asDouble(), added.path("most").asDouble())));
-		});
-		return rows.isEmpty() ? "" : "\n" + table("3,3,4,4",
-				List.of("Application", "Baseline", "Time relative to the baseline", "Difference, ms"), rows);
-	}
-
-	private static String spread(JsonNode ratio) {
-		return Tool.format("%,.0f (%,.0f–%,.0f)", ratio.path("median").asDouble(), ratio.path("least").asDouble(),
-				ratio.path("most").asDouble());
-	}
-
-	private String overload(JsonNode root) {
-		return results(root, "3,2,3,4,4",
-				List.of("Work", "Contender", "Peak goodput, calls/s", "Goodput under overload, relative to peak",
-						"p99 under overload, relative to low load"),
-				(result) -> List.of(result.path("work").asString(), "`" + result.path("contender").asString() + "`",
-						number(result.path("bestGoodput"), "%,.0f"), ratio(result.path("goodputRatio")),
-						ratio(result.path("p99Ratio"))));
-	}
-
-	private String fairness(JsonNode root) {
-		Map<String, String> beside = new LinkedHashMap<>();
-		beside.put("NOTHING", "none");
-		beside.put("DOWNLOAD", "responses of %s MB".formatted(root.path("mebibytes").asString()));
-		beside.put("UPLOAD", "requests of %s MB".formatted(root.path("mebibytes").asString()));
-		beside.put("READ", "a stream of records to the client");
-		beside.put("WRITE", "a stream of records to the server");
-		return results(root, "3,4,2,2,4,2,2,2",
-				List.of("Contender", "Other traffic", "p50 µs", "p99 µs", "p99 relative to no other traffic", "MB/s",
-						"MB ahead", "Records/s"),
-				(result) -> List.of("`" + result.path("contender").asString() + "`",
-						beside.getOrDefault(result.path("beside").asString(), ""),
-						number(result.path("p50Micros"), "%,.0f"), number(result.path("p99Micros"), "%,.0f"),
-						ratio(result.path("p99RatioToAlone")), number(result.path("mebibytesPerSecond"), "%,.0f"),
-						number(result.path("mebibytesAhead"), "%.1f"),
-						number(result.path("recordsPerSecond"), "%,.0f")));
-	}
-
-	private static String results(JsonNode root, String columns, List<String> head,
-			Function<JsonNode, List<String>> row) {
-		List<List<String>> rows = new ArrayList<>();
-		root.path("results").forEach((result) -> rows.add(row.apply(result)));
-		return table(columns, head, rows);
+		return problems;
 	}
 
 }

@@ -1,5 +1,6 @@
 /**
- * {@code benchmarks/performance-tables}: turns results into the tables of the guide.
+ * {@code benchmarks/performance-tables}: turns results into the tables of the guide and
+ * the README.
  */
 
 @NullMarked

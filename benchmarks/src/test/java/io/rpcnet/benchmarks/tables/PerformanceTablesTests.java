@@ -1,0 +1,194 @@
+package io.rpcnet.benchmarks.tables;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.DoubleStream;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.rpcnet.benchmarks.harness.Pipe;
+import io.rpcnet.benchmarks.harness.Ratio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class PerformanceTablesTests {
+
+	private static final String README = "side-by-side-readme.json";
+
+	private static final String OLD_README = "Before\n" + ReadmeTable.BEGIN + "old table\n" + ReadmeTable.END
+			+ "After\n";
+
+	private static final List<String> CONTENDERS = List.of("bare", "rpcnet", "rpcnet-blocking", "grpc", "grpc-direct",
+			"grpc-blocking", "http-exchange");
+
+	private final Map<String, Object> machine = new HashMap<>(
+			Map.of("processor", "Z80", "processors", 2, "cpuPercentAtStart", 10, "stealPercent", 5));
+
+	/** The CPU time in each round, by contender and shape. */
+	private final Map<String, double[]> rounds = new HashMap<>();
+
+	private double median = 0.5;
+
+	private Path directory = Path.of("");
+
+	@BeforeEach
+	void createRepository(@TempDir Path directory) throws IOException {
+		this.directory = directory;
+		Files.createDirectories(directory.resolve(PerformanceTables.GUIDE).resolve("..").normalize());
+		Files.writeString(directory.resolve(PerformanceTables.GUIDE),
+				"// tag::watching[]\nold table\n// end::watching[]\n");
+		Files.writeString(directory.resolve("README.md"), OLD_README);
+		for (String contender : CONTENDERS) {
+			for (String shape : List.of("record:1", "record:64", "64k:1", "64k:64")) {
+				this.rounds.put(contender + ":" + shape, new double[] { 2, 2, 2, 3, 2, 2 });
+			}
+		}
+	}
+
+	@Test
+	void whenRunIsAtAllLimitsThenReadmeShowsEachRatioWithItsRange() throws IOException {
+		assertThat(publish(README)).isEmpty();
+		assertThat(read("README.md")).startsWith("Before\n" + ReadmeTable.BEGIN)
+			.contains(
+					"| reactive, 64 KB | gRPC, tuned with `directExecutor()` | 0.50 (0.40–0.70) | 0.50 (0.40–0.70) |\n")
+			.contains("on Z80 with JDK 17, and with one core for each side")
+			.doesNotContain("old table")
+			.endsWith(ReadmeTable.END + "After\n");
+	}
+
+	@Test
+	void whenRunIsValidThenGuideShowsItsPinningButNoEarlierCommit() throws IOException {
+		this.rounds.put("rpcnet@d319dc4b:record:1", new double[] { 1 });
+		assertThat(publish("side-by-side-watching.json")).isEmpty();
+		assertThat(read(PerformanceTables.GUIDE))
+			.contains("2 processors (one for each JVM)", "| 0.50 [.range]#(0.40–0.70)#")
+			.doesNotContain("old table", "d319dc4b");
+	}
+
+	@Test
+	void whenMachineWasBusyThenTableStays() throws IOException {
+		this.machine.put("cpuPercentAtStart", 11);
+		assertThat(publish("side-by-side-watching.json")).singleElement()
+			.asString()
+			.contains("side-by-side-watching.json: the CPU use before the run was 11.0%", "on an idle machine");
+		assertThat(read(PerformanceTables.GUIDE)).contains("old table");
+	}
+
+	@Test
+	void whenCpuUseIsNotRecordedThenRunIsRejected() throws IOException {
+		this.machine.remove("cpuPercentAtStart");
+		assertThat(publish(README)).singleElement().asString().contains("is not recorded");
+	}
+
+	@Test
+	void whenTimeWasStolenThenReadmeStays() throws IOException {
+		this.machine.put("stealPercent", 6);
+		assertThat(publish(README)).singleElement().asString().contains(README + ": the steal time was 6.0%", "Repeat");
+		assertThat(read("README.md")).isEqualTo(OLD_README);
+	}
+
+	@Test
+	void whenBaselineVariesThenNamesFileCellAndFix() throws IOException {
+		this.rounds.put("grpc-direct:record:1", new double[] { 2, 2, 3.2, 2, 2, 2 });
+		assertThat(publish(README)).singleElement()
+			.asString()
+			.contains(README, "'rpcnet' relative to 'grpc-direct' (record, 1 in flight)", "1.60 times",
+					"Repeat the run");
+		assertThat(read("README.md")).isEqualTo(OLD_README);
+	}
+
+	@Test
+	void whenBaselineOfGuideVariesThenOnlyThatTableIsRejected() throws IOException {
+		this.rounds.put("bare:64k:1", new double[] { 1, 2, 2, 2, 2, 2 });
+		save("side-by-side-blocking.json");
+		assertThat(publish("side-by-side.json")).isNotEmpty()
+			.allMatch((problem) -> problem.contains("side-by-side.json: the baseline of"));
+		assertThat(read(PerformanceTables.GUIDE)).contains("| `http-exchange`", "side-by-side[]\nNot measured.");
+	}
+
+	@Test
+	void whenOtherContenderVariesThenRunIsPublished() throws IOException {
+		this.rounds.put("grpc:record:1", new double[] { 1, 9, 1, 1, 1, 1 });
+		assertThat(publish(README)).isEmpty();
+	}
+
+	@Test
+	void whenRoundsAreFewThenRunIsRejected() throws IOException {
+		this.rounds.replaceAll((key, six) -> new double[] { 2, 2, 2, 2, 2 });
+		assertThat(publish(README)).singleElement().asString().contains("too few rounds (5)", "--rounds 6");
+	}
+
+	@Test
+	void whenCellIsMissingThenReadmeStays() throws IOException {
+		this.rounds.remove("rpcnet:64k:64");
+		assertThat(publish(README)).singleElement().asString().contains("64 KB, 64 in flight) was not measured");
+		assertThat(read("README.md")).isEqualTo(OLD_README);
+	}
+
+	@Test
+	void whenReadmeHasNoMarkersThenNamesThem() throws IOException {
+		Files.writeString(this.directory.resolve("README.md"), "No table");
+		assertThat(publish(README)).singleElement().asString().contains(ReadmeTable.BEGIN.strip());
+	}
+
+	@Test
+	void readmeOfThisRepositoryHasTheMarkers() {
+		assertThat(Path.of("../README.md")).content().containsSubsequence(ReadmeTable.BEGIN, ReadmeTable.END);
+	}
+
+	@Test
+	void whenRatiosRepeatWithinAQuarterThenRunsAgree() throws IOException {
+		Run first = new Run(save("first.json"));
+		this.median = 0.625;
+		assertThat(ReadmeTable.compare(first, new Run(save("second.json")))).isEmpty();
+	}
+
+	@Test
+	void whenRatiosDifferByMoreThenEachIsNamed() throws IOException {
+		Run first = new Run(save("first.json"));
+		this.median = 0.39;
+		assertThat(ReadmeTable.compare(first, new Run(save("second.json")))).hasSize(8)
+			.allMatch((problem) -> problem.contains("0.500 and 0.390 differ by 28%"));
+	}
+
+	@Test
+	void whenSecondRunLacksACellThenRunsDoNotAgree() throws IOException {
+		Run first = new Run(save("first.json"));
+		this.rounds.remove("rpcnet:64k:1");
+		assertThat(ReadmeTable.compare(first, new Run(save("second.json")))).singleElement()
+			.asString()
+			.contains("second.json", "was not measured");
+	}
+
+	private List<String> publish(String file) throws IOException {
+		save(file);
+		return PerformanceTables.write(this.directory, this.directory);
+	}
+
+	private Path save(String file) throws IOException {
+		Map<String, Ratio> ratios = new HashMap<>();
+		CONTENDERS.forEach((baseline) -> ratios.put(baseline, new Ratio(this.median, 0.4, 0.7)));
+		List<Object> results = new ArrayList<>();
+		this.rounds.forEach((key, cpu) -> {
+			String[] parts = key.split(":");
+			results.add(Map.of("contender", parts[0], "payload", parts[1], "outstanding", Integer.parseInt(parts[2]),
+					"median", Map.of("cpuSecondsPer100k", cpu[0]), "cpuRatioTo", ratios, "rounds",
+					DoubleStream.of(cpu).mapToObj((seconds) -> Map.of("cpuSecondsPer100k", seconds)).toList()));
+		});
+		return Files.writeString(this.directory.resolve(file),
+				Pipe.JSON.writeValueAsString(Map.of("when", "2026-12-29T00:00:00Z", "machine", this.machine, "jvm",
+						Map.of("version", "17.0.15+6"), "pinned", true, "tls", "BoringSSL", "results", results)));
+	}
+
+	private String read(String file) throws IOException {
+		return Files.readString(this.directory.resolve(file));
+	}
+
+}
