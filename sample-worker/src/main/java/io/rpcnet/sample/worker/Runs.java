@@ -1,7 +1,12 @@
 package io.rpcnet.sample.worker;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.ObjIntConsumer;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts equal runs of bytes before anything is decoded, because most words of a text
@@ -10,105 +15,122 @@ import java.util.function.ObjIntConsumer;
  */
 final class Runs {
 
-	// Each entry has the start and the end of a run, and how often it occurs
-	private static final int ENTRY = 3;
+	/** For each byte, what it becomes in a run, or zero if it separates runs. */
+	private static final int[] UNITS = new int[256];
 
-	private static final int SMALLEST = 1024;
+	/**
+	 * The hash reads a run as a number in base 255. For runs up to this length, that
+	 * number fits into a {@code long}, so their bytes need not be compared.
+	 */
+	private static final int EXACT_LENGTH = 8;
+
+	static {
+		Arrays.setAll(UNITS,
+				(unit) -> (unit >= 0x80) ? unit : Character.isLetter(unit) ? Character.toLowerCase(unit) : 0);
+	}
+
+	private final List<Run> distinct = new ArrayList<>();
 
 	private final byte[] text;
 
-	/** A hash table with open addressing, in which a free entry has a count of zero. */
-	private int[] table = new int[ENTRY * SMALLEST];
-
-	private int size;
+	/** A hash table with open addressing, at most half full. */
+	private @Nullable Run[] table = new Run[1024];
 
 	Runs(byte[] utf8) {
-		this.text = utf8.clone();
+		byte[] text = utf8.clone();
+		this.text = text;
 		int start = 0;
-		int hash = 0;
-		for (int i = 0; i < this.text.length; i++) {
-			byte unit = this.text[i];
-			// Sets the bit in which letters of ASCII differ from their capitals
-			int lower = unit | 0x20;
-			if (lower >= 'a' && lower <= 'z') {
-				this.text[i] = (byte) lower;
-				hash = 31 * hash + lower;
-			}
-			else if (unit < 0) {
-				hash = 31 * hash + unit;
+		long hash = 0;
+		for (int i = 0; i < text.length; i++) {
+			int unit = UNITS[text[i] & 0xFF];
+			if (unit != 0) {
+				text[i] = (byte) unit;
+				hash = 255 * hash + unit;
 			}
 			else {
-				add(start, i, hash);
+				if (start < i) {
+					add(start, i - start, hash);
+				}
 				start = i + 1;
 				hash = 0;
 			}
 		}
-		add(start, this.text.length, hash);
+		if (start < text.length) {
+			add(start, text.length - start, hash);
+		}
 	}
 
-	private void add(int start, int end, int hash) {
-		if (start == end) {
-			return;
-		}
-		int entry = find(start, end, hash);
-		if (this.table[entry + 2]++ == 0) {
-			this.table[entry] = start;
-			this.table[entry + 1] = end;
-			if (++this.size > this.table.length / ENTRY / 2) {
-				grow();
+	private void add(int start, int length, long hash) {
+		int slot = slot(hash);
+		for (Run run = this.table[slot]; run != null; run = this.table[slot]) {
+			if (run.hash == hash && run.length == length && (length <= EXACT_LENGTH || isAt(run, start))) {
+				run.count++;
+				return;
 			}
+			slot = next(slot);
+		}
+		Run run = new Run(start, length, hash);
+		this.table[slot] = run;
+		this.distinct.add(run);
+		if (2 * this.distinct.size() > this.table.length) {
+			grow();
 		}
 	}
 
-	/** Return where the entry of a run is, or where it belongs. */
-	private int find(int start, int end, int hash) {
-		int entries = this.table.length / ENTRY;
-		int index = (hash ^ hash >>> 16) & entries - 1;
-		while (this.table[ENTRY * index + 2] != 0 && !isSame(ENTRY * index, start, end)) {
-			index = index + 1 & entries - 1;
-		}
-		return ENTRY * index;
+	// Multiplying spreads similar hashes over the table
+	private int slot(long hash) {
+		return (int) (hash * 0x9E3779B97F4A7C15L >>> 32) & this.table.length - 1;
 	}
 
-	private boolean isSame(int entry, int start, int end) {
-		int other = this.table[entry];
-		if (this.table[entry + 1] - other != end - start) {
-			return false;
-		}
-		for (int i = start; i < end; i++) {
-			if (this.text[i] != this.text[other++]) {
-				return false;
-			}
-		}
-		return true;
+	private int next(int slot) {
+		return slot + 1 & this.table.length - 1;
+	}
+
+	private boolean isAt(Run run, int start) {
+		return Arrays.equals(this.text, run.start, run.start + run.length, this.text, start, start + run.length);
 	}
 
 	private void grow() {
-		int[] entries = this.table;
-		this.table = new int[2 * entries.length];
-		for (int entry = 0; entry < entries.length; entry += ENTRY) {
-			if (entries[entry + 2] > 0) {
-				int to = find(entries[entry], entries[entry + 1], hash(entries[entry], entries[entry + 1]));
-				System.arraycopy(entries, entry, this.table, to, ENTRY);
+		this.table = new Run[4 * this.table.length];
+		for (Run run : this.distinct) {
+			int slot = slot(run.hash);
+			while (this.table[slot] != null) {
+				slot = next(slot);
 			}
+			this.table[slot] = run;
 		}
 	}
 
-	private int hash(int start, int end) {
-		int hash = 0;
-		for (int i = start; i < end; i++) {
-			hash = 31 * hash + this.text[i];
-		}
-		return hash;
+	int size() {
+		return this.distinct.size();
 	}
 
-	void forEach(ObjIntConsumer<byte[]> consumer) {
-		for (int entry = 0; entry < this.table.length; entry += ENTRY) {
-			if (this.table[entry + 2] > 0) {
-				consumer.accept(Arrays.copyOfRange(this.text, this.table[entry], this.table[entry + 1]),
-						this.table[entry + 2]);
-			}
+	/**
+	 * Decode each distinct run. Malformed bytes become U+FFFD.
+	 * @param consumer receives the run and how often it occurs
+	 */
+	void forEach(ObjIntConsumer<String> consumer) {
+		for (Run run : this.distinct) {
+			consumer.accept(new String(this.text, run.start, run.length, StandardCharsets.UTF_8), run.count);
 		}
+	}
+
+	private static final class Run {
+
+		private final int start;
+
+		private final int length;
+
+		private final long hash;
+
+		private int count = 1;
+
+		private Run(int start, int length, long hash) {
+			this.start = start;
+			this.length = length;
+			this.hash = hash;
+		}
+
 	}
 
 }

@@ -1,6 +1,5 @@
 package io.rpcnet.sample.worker;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -15,25 +14,26 @@ final class Words {
 	}
 
 	static Map<String, Integer> count(byte[] utf8) {
-		Map<String, Integer> counts = new HashMap<>();
-		new Runs(utf8).forEach((run, times) -> {
-			// Whatever is malformed decodes to U+FFFD, which is no letter and so
-			// separates
-			// words.
-			String text = new String(run, StandardCharsets.UTF_8);
+		Runs runs = new Runs(utf8);
+		// In the order of their hashes, the director finds the words with few cache
+		// misses
+		Map<String, Integer> counts = new HashMap<>(2 * runs.size());
+		runs.forEach((run, times) -> {
 			if (isAscii(run)) {
-				counts.merge(text, times, Integer::sum);
+				counts.merge(run, times, Integer::sum);
 			}
 			else {
-				count(text, times, counts);
+				// U+FFFD, which replaces malformed bytes, is no letter and separates
+				// words
+				count(run, times, counts);
 			}
 		});
 		return counts;
 	}
 
-	private static boolean isAscii(byte[] run) {
-		for (byte unit : run) {
-			if (unit < 0) {
+	private static boolean isAscii(String run) {
+		for (int i = 0; i < run.length(); i++) {
+			if (run.charAt(i) >= 0x80) {
 				return false;
 			}
 		}

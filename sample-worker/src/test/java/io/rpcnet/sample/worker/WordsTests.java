@@ -3,7 +3,9 @@ package io.rpcnet.sample.worker;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,30 @@ class WordsTests {
 	void aWordMayBeAsLongAsTheText() {
 		String word = "\u5B57".repeat(100_000);
 		assertThat(count(word)).isEqualTo(Map.of(word, 1));
+	}
+
+	@Test
+	void wordsWithEqualHashesAreCountedSeparately() {
+		// Each is the other with 'a' and 'b' swapped, which makes all such hashes collide
+		String one = "a";
+		String other = "b";
+		while (one.length() < 1024) {
+			String both = one + other;
+			other += one;
+			one = both;
+		}
+		assertThat(count(one + " " + other + " " + one)).isEqualTo(Map.of(one, 2, other, 1));
+	}
+
+	@Test
+	void manyWordsOfAllLengthsAreCounted() {
+		Random random = new Random(1);
+		StringBuilder text = new StringBuilder();
+		for (int i = 0; i < 200_000; i++) {
+			text.append("abAB\u00e9 ".charAt(random.nextInt(6)));
+		}
+		assertThat(count(text.toString())).hasSizeGreaterThan(5000)
+			.isEqualTo(counts(text.toString().toLowerCase(Locale.ROOT)));
 	}
 
 	private static Map<String, Integer> count(String text) {

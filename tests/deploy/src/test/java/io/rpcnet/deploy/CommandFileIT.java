@@ -41,9 +41,9 @@ class CommandFileIT {
 	@SuppressWarnings("try")
 	void findsTheDemoAndStartsFasterAfterwards() throws Exception {
 		try (KeptCluster cluster = KeptCluster.start(this.directory, new byte[0], "--workers", "1")) {
-			Result called = run("call", "text.WordCount.count", "tea for two", "--timeout", "60");
+			Result called = run("call", "text.WordCount.count", "Tea, tea", "--timeout", "60");
 			assertThat(called.out()).as(called.err())
-				.isEqualTo("{\"worker\":\"worker-1\",\"words\":[\"tea\",\"for\",\"two\"],\"counts\":[1,1,1]}\n");
+				.isEqualTo("{\"worker\":\"worker-1\",\"words\":[\"tea\"],\"counts\":[2]}\n");
 			Awaitility.await().atMost(Duration.ofMinutes(1)).until(this::hasArchive);
 			assertThat(run("--timeout", "60")).satisfies((listed) -> {
 				assertThat(listed.out()).contains("director-1  director  UP", "worker-1    worker    UP");

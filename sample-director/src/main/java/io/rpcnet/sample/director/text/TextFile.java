@@ -79,7 +79,7 @@ final class TextFile {
 	}
 
 	private byte[] next(InputStream in) throws IOException {
-		byte[] piece = in.readNBytes(PIECE);
+		byte[] piece = read(in);
 		if (piece.length + this.undecoded.length == 0) {
 			return NOTHING;
 		}
@@ -93,6 +93,13 @@ final class TextFile {
 		this.size = new Size(this.size.file() + piece.length, this.size.text() + utf8.length);
 		this.doubt = isDoubtful(text) ? charset.name() : null;
 		return utf8;
+	}
+
+	// readNBytes(PIECE) would read 8 KB at a time, and copy it again
+	private static byte[] read(InputStream in) throws IOException {
+		byte[] piece = new byte[PIECE];
+		int length = in.readNBytes(piece, 0, PIECE);
+		return (length < PIECE) ? Arrays.copyOf(piece, length) : piece;
 	}
 
 	// What is UTF-8 already is only decoded to see whether it is. ASCII tells nothing
