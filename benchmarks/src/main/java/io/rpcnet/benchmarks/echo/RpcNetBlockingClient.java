@@ -22,6 +22,8 @@ public final class RpcNetBlockingClient implements EchoClient {
 		this.echo = BootApplications
 			.start(Application.class, certificates, "--spring.grpc.server.enabled=false",
 					"--rpcnet.client.ssl.bundle=node",
+					// The first call is made before there is a connection
+					"--rpcnet.client.wait-for-worker=30s",
 					"--rpcnet.client.contracts.[benchmarks.EchoBlocking].addresses=127.0.0.1:" + port)
 			.getBean(EchoBlocking.class);
 	}

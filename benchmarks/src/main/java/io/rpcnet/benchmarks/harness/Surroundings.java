@@ -29,10 +29,14 @@ public final class Surroundings {
 	 * @return time, machine, JVM and versions
 	 */
 	public static Map<String, Object> describe() {
+		return describe(Jvm.options());
+	}
+
+	public static Map<String, Object> describe(List<String> jvmOptions) {
 		Map<String, Object> root = new LinkedHashMap<>();
 		root.put("when", Instant.now().toString());
 		root.put("machine", machine());
-		root.put("jvm", jvm());
+		root.put("jvm", jvm(jvmOptions));
 		root.put("versions", versions());
 		return root;
 	}
@@ -84,11 +88,11 @@ public final class Surroundings {
 		}
 	}
 
-	private static Map<String, Object> jvm() {
+	private static Map<String, Object> jvm(List<String> options) {
 		Map<String, Object> jvm = new LinkedHashMap<>();
 		jvm.put("name", System.getProperty("java.vm.name"));
 		jvm.put("version", System.getProperty("java.runtime.version"));
-		jvm.put("options", Jvm.options());
+		jvm.put("options", options);
 		jvm.put("virtualThreads", CallerThreads.areVirtual());
 		return jvm;
 	}

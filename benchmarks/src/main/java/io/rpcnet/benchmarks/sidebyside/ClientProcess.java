@@ -94,7 +94,7 @@ public final class ClientProcess {
 			}
 
 		});
-		Object got = answer.get(10, TimeUnit.SECONDS);
+		Object got = answer.get(40, TimeUnit.SECONDS);
 		if (!got.equals(shape.payload().answer())) {
 			throw new IllegalStateException("the answer of %s is wrong: %s".formatted(shape, got));
 		}

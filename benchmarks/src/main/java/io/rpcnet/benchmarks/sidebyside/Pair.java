@@ -25,6 +25,9 @@ final class Pair implements AutoCloseable {
 
 	private static final Duration LEAD = Duration.ofMillis(300);
 
+	/** A pinned JVM cannot leave a processor that other programs keep busy. */
+	private static final Duration START_PATIENCE = Duration.ofMinutes(5);
+
 	private final Jvm server;
 
 	private final Jvm client;
@@ -38,9 +41,11 @@ final class Pair implements AutoCloseable {
 		this.director = entrant.contender().isForwarded()
 				? entrant.start(pinning.launcher(2), ServerProcess.class, options, certificates) : null;
 		try {
-			int port = this.server.ask("start", Integer.class);
-			this.client.order("connect "
-					+ ((this.director != null) ? this.director.ask("forward " + port, Integer.class) : port));
+			int port = this.server.ask("start", Integer.class, START_PATIENCE);
+			if (this.director != null) {
+				port = this.director.ask("forward " + port, Integer.class, START_PATIENCE);
+			}
+			this.client.ask("connect " + port, Boolean.class, START_PATIENCE);
 		}
 		catch (IOException ex) {
 			close();

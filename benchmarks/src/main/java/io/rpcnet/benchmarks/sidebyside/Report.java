@@ -24,19 +24,19 @@ final class Report {
 
 	private static final String HEAD = "%-28s%10s%9s%9s%9s%9s%22s%9s%8s%10s%8s%8s%10s%10s%10s%n";
 
-	private final Map<String, Object> root = Surroundings.describe();
+	private final Map<String, Object> root;
 
 	private final List<Map<String, Object>> results = new ArrayList<>();
 
 	private final Map<String, Integer> discardedRounds = new LinkedHashMap<>();
 
 	Report(Options options) {
+		this.root = Surroundings.describe(options.jvmOptions());
 		this.root.put("rounds", options.rounds());
 		this.root.put("discardedRounds", this.discardedRounds);
 		this.root.put("secondsPerRound", options.duration().toMillis() / 1000.0);
 		this.root.put("tls", (options.javaTls() || !OpenSsl.isAvailable()) ? "JDK" : "BoringSSL");
 		this.root.put("pinned", options.pinning().isActive());
-		this.root.put("jvmOptions", options.jvmOptions());
 		this.root.put("results", this.results);
 	}
 
