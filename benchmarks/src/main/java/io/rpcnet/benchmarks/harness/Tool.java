@@ -115,7 +115,10 @@ public abstract class Tool {
 		ObjectNode root = mapper.valueToTree(results);
 		ObjectNode machine = root.withObjectProperty("machine").put("cpuPercentAtStart", cpuPercentAtStart);
 		steal.percent().ifPresent((percent) -> machine.put("stealPercent", percent));
-		Files.createDirectories(file.resolve("..").normalize());
+		Path directory = file.getParent();
+		if (directory != null && Files.notExists(directory)) {
+			Files.createDirectories(directory);
+		}
 		Files.writeString(file, mapper.writeValueAsString(root));
 		System.out.println("Written to " + file);
 	}
