@@ -124,7 +124,7 @@ final class ConnectionEnd extends ChannelInboundHandlerAdapter {
 	private void look() {
 		// Streams may have come and gone between two looks
 		int newest = this.connection.newestStream();
-		boolean quiet = this.ofServer && newest == this.newestStream && this.connection.isIdle();
+		boolean quiet = this.ofServer && newest == this.newestStream && this.connection.dispatcher().isIdle();
 		this.newestStream = newest;
 		if (quiet || System.nanoTime() - this.latest >= 0) {
 			if (this.looks != null) {

@@ -28,7 +28,7 @@ final class ControlFrames {
 
 	/** Receive the metadata of each METADATA_PUSH, on the event loop. */
 	static void onPush(FrameConnection connection, Consumer<ByteBuf> listener) {
-		connection.observe((frame) -> {
+		connection.dispatcher().observe((frame) -> {
 			if (FrameHeaderCodec.nativeFrameType(frame) == FrameType.METADATA_PUSH) {
 				listener.accept(MetadataPushFrameCodec.metadata(frame));
 			}
@@ -43,7 +43,7 @@ final class ControlFrames {
 	static Mono<Void> roundTrip(FrameConnection connection) {
 		Mono<Void> echoed = Mono.create((sink) -> {
 			ByteBuf mark = Unpooled.copyLong(ThreadLocalRandom.current().nextLong());
-			sink.onDispose(connection.observe((frame) -> {
+			sink.onDispose(connection.dispatcher().observe((frame) -> {
 				if (isEcho(frame, mark)) {
 					sink.success();
 				}

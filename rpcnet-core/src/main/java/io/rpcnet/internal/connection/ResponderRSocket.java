@@ -55,7 +55,7 @@ final class ResponderRSocket extends RSocketProxy {
 
 	@Override
 	public Flux<Payload> requestStream(Payload payload) {
-		int streamId = this.connection.currentStream();
+		int streamId = this.connection.dispatcher().currentStream();
 		Flux<Payload> items = super.requestStream(payload);
 		return new PacedFlux(isLarge(payload) ? counted(payload, items) : items, this.connection.sender(), streamId);
 	}

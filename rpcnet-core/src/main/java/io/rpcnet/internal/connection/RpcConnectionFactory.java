@@ -167,7 +167,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 
 	private Mono<RequesterRSocket> confirm(FrameConnection channel, RSocket rsocket, NoticeReader notices) {
 		RequestResponseRequester requester = requester(channel, rsocket);
-		channel.handleItems(RequestedStreams.of(rsocket));
+		channel.dispatcher().handleItems(RequestedStreams.of(rsocket));
 		ConnectionEnd end = channel.handler(ConnectionEnd.class);
 		// Once replaced, the client closes this connection after its last call
 		channel.execute(() -> end.afterSetup(notices::expire, null));
@@ -175,7 +175,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		// Checked periodically, so that calls need not check
 		long period = this.keepaliveInterval.toNanos();
 		channel.timer().repeat(() -> expireInTime(channel, notices), period, period);
-		return channel.confirmed()
+		return channel.dispatcher().confirmed()
 			.timeout(CONFIRM_TIMEOUT)
 			.thenReturn(new RequesterRSocket(rsocket, channel, requester, notices));
 	}
@@ -193,7 +193,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		}
 		RequestResponseRequester requester = new RequestResponseRequester(channel.sender(), streamIds,
 				FrameLimits.FRAGMENT_SIZE);
-		channel.handleStreams(requester);
+		channel.dispatcher().handleStreams(requester);
 		return requester;
 	}
 

@@ -5,9 +5,7 @@ import java.net.ConnectException;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -23,20 +21,15 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.rsocket.DuplexConnection;
 import io.rsocket.RSocketErrorException;
 import io.rsocket.exceptions.ConnectionErrorException;
-import io.rsocket.exceptions.Exceptions;
-import io.rsocket.frame.CancelFrameCodec;
 import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
-import io.rsocket.frame.KeepAliveFrameCodec;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 
-import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.call.UserCodeErrors;
@@ -44,12 +37,11 @@ import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.TlsFailures;
 import io.rpcnet.internal.wire.FrameAllocator;
-import io.rpcnet.internal.wire.WireErrors;
 
 /**
- * One connection: reads RSocket frames from a Netty channel, passes them to their
- * handlers, and closes the channel once everything is sent. {@link FrameSender} writes
- * the frames.
+ * One connection: reads RSocket frames from a Netty channel, and closes the channel once
+ * everything is sent. {@link FrameDispatcher} passes the received frames to their
+ * handlers, and {@link FrameSender} writes frames.
  * <p>
  * <b>Threads.</b> Everything but {@link #sendFrame} and {@link #dispose} runs on the
  * channel's event loop.
@@ -70,34 +62,19 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private final StreamTable streams;
 
-	private final InboundPacer inbound;
-
 	private final InboundLimits limits;
 
 	private final FrameReader reader;
 
-	private final FrameSender sender;
+	private final FrameDispatcher dispatcher;
 
-	private final ReceivedFrames received = new ReceivedFrames(this, this::handle);
+	private final FrameSender sender;
 
 	private final WarningThrottle warnings;
 
-	private final List<Consumer<ByteBuf>> observers = new CopyOnWriteArrayList<>();
-
 	private final boolean ofClient;
 
-	private final Sinks.Empty<Void> confirmed = Sinks.empty();
-
-	private @Nullable StreamHandler handler;
-
-	private ItemReceivers items = ItemReceivers.NONE;
-
 	private volatile @Nullable Consumer<RpcException> oneWayListener;
-
-	/** Whether this thread is declared to do nothing but handle calls. */
-	private boolean exclusive;
-
-	private boolean firstReceived;
 
 	private boolean hasReceived;
 
@@ -124,7 +101,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.ofClient = limits.areOfClient();
 		this.memory = memory;
 		this.streams = new StreamTable(this, memory, this.ofClient);
-		this.inbound = new InboundPacer(this, this.streams, memory, this::respond);
+		this.dispatcher = new FrameDispatcher(this, this.streams, memory, this.ofClient);
 		this.limits = new InboundLimits(this, this.streams, limits, memory);
 		this.reader = new FrameReader(this, limits.maxFrame(), this.limits, this.streams);
 		this.sender = new FrameSender(channel, this.streams, limits, clock, memory, this::listen,
@@ -137,6 +114,14 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	public FrameSender sender() {
 		return this.sender;
+	}
+
+	/**
+	 * Return the dispatcher of the frames that this connection receives.
+	 * @return the dispatcher
+	 */
+	public FrameDispatcher dispatcher() {
+		return this.dispatcher;
 	}
 
 	/**
@@ -156,17 +141,6 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	}
 
 	/**
-	 * Observe the received frames of stream 0, which belong to the whole connection.
-	 * @param observer sees each frame on the event loop before its handler does, and must
-	 * not change it
-	 * @return removes the observer
-	 */
-	public Runnable observe(Consumer<ByteBuf> observer) {
-		this.observers.add(observer);
-		return () -> this.observers.remove(observer);
-	}
-
-	/**
 	 * Return the memory for payloads, which all connections share.
 	 * @return the memory
 	 */
@@ -182,8 +156,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		EventLoops.beginRead();
 		try {
 			while (in.isReadable() && !this.broken && this.channel.isOpen()) {
-				if (!tryHandleWhole(in)) {
-					setExclusive(false);
+				if (!this.dispatcher.tryHandleWhole(this.reader, in)) {
+					this.dispatcher.setExclusive(false);
 					read(in);
 				}
 			}
@@ -191,30 +165,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		finally {
 			in.release();
 			EventLoops.endRead();
-			setExclusive(false);
-		}
-	}
-
-	private boolean tryHandleWhole(ByteBuf in) {
-		StreamHandler handler = this.handler;
-		if (handler == null || !this.firstReceived || !this.received.areAllWanted()) {
-			return false;
-		}
-		setExclusive(!this.ofClient);
-		try {
-			return this.reader.tryHandle(in, handler, this.items);
-		}
-		catch (Throwable ex) {
-			// The frame is consumed, and its call has ended
-			UserCodeErrors.log(this, ex);
-			return true;
-		}
-	}
-
-	private void setExclusive(boolean exclusive) {
-		if (this.exclusive != exclusive) {
-			this.exclusive = exclusive;
-			InternalRpcContext.setExclusive(exclusive);
+			this.dispatcher.setExclusive(false);
 		}
 	}
 
@@ -229,8 +180,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.sender.received(frame);
 		if (this.limits.admit(frame)) {
 			dropUnwanted(frame);
-			boolean last = this.ofClient && isErrorOfConnection(frame);
-			deliver(frame);
+			boolean last = this.ofClient && FrameDispatcher.isErrorOfConnection(frame);
+			this.dispatcher.deliver(frame);
 			if (last) {
 				// rsocket-java treats the connection as closed, and the server may leave
 				// closing to us
@@ -257,7 +208,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 * and resume it otherwise.
 	 */
 	void listen() {
-		this.channel.config().setAutoRead(!this.sender.isBacklogged() && !this.received.isWaiting());
+		this.channel.config().setAutoRead(!this.sender.isBacklogged() && !this.dispatcher.received().isWaiting());
 	}
 
 	/**
@@ -281,8 +232,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 			close(failure);
 			// Otherwise rsocket-java would hold partial payloads until the peer closes,
 			// too
-			this.received.end(null);
-			closeInbound();
+			this.dispatcher.received().end(null);
+			this.dispatcher.closeInbound();
 		}
 	}
 
@@ -311,108 +262,6 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	public int newestStream() {
 		return this.streams.order().newestRemote();
-	}
-
-	/**
-	 * Return the stream of the frame that rsocket-java is handling on this thread. While
-	 * rsocket-java calls the responder, this is the stream of the request.
-	 * @return its id, 0 for none
-	 */
-	public int currentStream() {
-		return isOnLoop() ? this.received.currentStream() : 0;
-	}
-
-	/**
-	 * Return whether the peer has no open stream. Call on the event loop.
-	 * @return whether closing the connection would interrupt no call of the peer
-	 */
-	public boolean isIdle() {
-		return this.streams.isIdle() && (this.handler == null || this.handler.isIdle());
-	}
-
-	/**
-	 * Pass a frame to its handler as if it had been received. Call on the event loop.
-	 * @param frame the frame, owned by the handler from now on
-	 */
-	void deliver(ByteBuf frame) {
-		confirm(frame);
-		this.received.deliver(frame);
-	}
-
-	private void handle(ByteBuf frame) {
-		int streamId = FrameHeaderCodec.streamId(frame);
-		try {
-			StreamHandler handler = this.handler;
-			if (streamId == 0) {
-				this.observers.forEach((observer) -> observer.accept(frame));
-			}
-			if (streamId == 0 && wantsResponse(frame)) {
-				if (!this.inbound.hold(frame)) {
-					respond(frame);
-				}
-			}
-			else if (handler == null || !handler.tryHandle(frame)) {
-				this.received.pass(frame);
-			}
-		}
-		catch (Throwable ex) {
-			// In a later turn of the event loop, as the stack may be full
-			execute(() -> giveUp(streamId, ex));
-		}
-	}
-
-	private void respond(ByteBuf keepalive) {
-		if (this.ofClient) {
-			// rsocket-java would count the server's own KEEPALIVE as a response to ours,
-			// but it does not show that the server receives anything
-			sendFrame(0,
-					KeepAliveFrameCodec.encode(FrameAllocator.INSTANCE, false, 0, KeepAliveFrameCodec.data(keepalive)));
-		}
-		else {
-			this.received.pass(keepalive);
-		}
-	}
-
-	private static boolean wantsResponse(ByteBuf frame) {
-		return FrameHeaderCodec.nativeFrameType(frame) == FrameType.KEEPALIVE && KeepAliveFrameCodec.respondFlag(frame);
-	}
-
-	// An exception or error of any handler ends its stream on both sides, and nothing
-	// else
-	private void giveUp(int streamId, Throwable thrown) {
-		UserCodeErrors.log(this, thrown);
-		if (streamId == 0) {
-			return;
-		}
-		ByteBuf failure = ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId,
-				WireErrors.encode(WireErrors.disclose(thrown), null));
-		ByteBuf cancellation = CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId);
-		boolean own = this.streams.isLocal(streamId);
-		sendFrame(streamId, own ? cancellation : failure);
-		try {
-			this.received.pass(own ? failure : cancellation);
-		}
-		catch (Throwable ex) {
-			UserCodeErrors.log(this, ex);
-		}
-	}
-
-	/**
-	 * Let a handler take the frames of some streams before rsocket-java. Call this before
-	 * rsocket-java sends a frame or requests any beyond SETUP.
-	 * @param handler the handler
-	 */
-	public void handleStreams(StreamHandler handler) {
-		this.handler = handler;
-	}
-
-	/**
-	 * Pass whole items directly to their receivers. Has an effect only together with
-	 * {@link #handleStreams}, and must be called as early.
-	 * @param items finds the receivers
-	 */
-	public void handleItems(ItemReceivers items) {
-		this.items = items;
 	}
 
 	@Override
@@ -451,22 +300,11 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
 		ClosedChannelException failure = new ClosedChannelException();
-		this.received.end(this.rejecting ? null : failure);
-		closeStreams();
-		closeInbound();
+		this.dispatcher.received().end(this.rejecting ? null : failure);
+		this.dispatcher.closeStreams();
+		this.dispatcher.closeInbound();
 		this.sender.close();
-		this.confirmed.tryEmitError(failure);
-	}
-
-	private void closeInbound() {
-		this.inbound.close();
-		this.streams.close();
-	}
-
-	private void closeStreams() {
-		if (this.handler != null) {
-			this.handler.close();
-		}
+		this.dispatcher.failConfirmation(failure);
 	}
 
 	@Override
@@ -477,7 +315,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 			this.warnings.warn("Closing the connection with {}: {}", remoteAddress(), TlsFailures.describe(cause));
 		}
 		this.broken = true;
-		this.confirmed.tryEmitError(new ConnectException(TlsFailures.describe(cause)).initCause(cause));
+		this.dispatcher.failConfirmation(new ConnectException(TlsFailures.describe(cause)).initCause(cause));
 		context.close();
 	}
 
@@ -552,12 +390,12 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	private void close(RSocketErrorException failure) {
 		this.rejecting = true;
 		GracefulClose.say(this.channel, this.sender, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 0, failure));
-		closeStreams();
+		this.dispatcher.closeStreams();
 	}
 
 	@Override
 	public Flux<ByteBuf> receive() {
-		return this.received;
+		return this.dispatcher.received();
 	}
 
 	@Override
@@ -568,43 +406,6 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	@Override
 	public SocketAddress remoteAddress() {
 		return this.channel.remoteAddress();
-	}
-
-	private void confirm(ByteBuf first) {
-		// A drain notice may come before the response to our first KEEPALIVE, and must be
-		// known before the connection is used
-		if (this.firstReceived || FrameHeaderCodec.frameType(first) == FrameType.METADATA_PUSH) {
-			return;
-		}
-		this.firstReceived = true;
-		if (isErrorOfConnection(first)) {
-			this.confirmed.tryEmitError(Exceptions.from(0, first));
-		}
-		else {
-			this.confirmed.tryEmitEmpty();
-		}
-	}
-
-	private static boolean isErrorOfConnection(ByteBuf frame) {
-		return FrameHeaderCodec.streamId(frame) == 0 && FrameHeaderCodec.nativeFrameType(frame) == FrameType.ERROR;
-	}
-
-	/**
-	 * Return a signal for the first frame from the peer. Only then has the server
-	 * accepted SETUP and our certificate: TLS 1.3 does not tell the client whether its
-	 * certificate was accepted.
-	 * @return completes with the first frame; fails if that frame rejects SETUP, or if
-	 * the connection closes before
-	 */
-	public Mono<Void> confirmed() {
-		return this.confirmed.asMono();
-	}
-
-	/**
-	 * Return whether the stream handler still has to answer a request of the peer.
-	 */
-	boolean handles(int streamId) {
-		return this.handler != null && this.handler.handles(streamId);
 	}
 
 	/**
@@ -630,7 +431,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	public void dispose() {
 		execute(() -> {
 			GracefulClose.say(this.channel, this.sender, null);
-			closeStreams();
+			this.dispatcher.closeStreams();
 		});
 	}
 

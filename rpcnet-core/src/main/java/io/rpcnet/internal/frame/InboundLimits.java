@@ -329,7 +329,7 @@ final class InboundLimits {
 		if (this.streams.partial(streamId) != null && !this.streams.isLocal(streamId)) {
 			// rsocket-java ignores ERROR after the end of the peer's items, and would
 			// hold the fragments
-			this.connection.deliver(CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId));
+			this.connection.dispatcher().deliver(CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId));
 		}
 		this.streams.forget(streamId);
 		int data = frame.readableBytes() - FrameShape.HEADER - Integer.BYTES;
@@ -365,7 +365,7 @@ final class InboundLimits {
 		CustomRSocketException error = new CustomRSocketException(failure.status().errorCode(),
 				WireErrors.data(failure, null));
 		if (this.streams.isLocal(streamId)) {
-			this.connection.deliver(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
+			this.connection.dispatcher().deliver(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
 			if (opened != FrameType.ERROR) {
 				this.connection.sendFrame(streamId, CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId));
 			}
@@ -384,7 +384,7 @@ final class InboundLimits {
 
 	private void rejectRemote(int streamId, FrameType opened, CustomRSocketException error) {
 		boolean request = opened != FrameType.PAYLOAD && opened != FrameType.ERROR;
-		this.connection.deliver(request ? CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId)
+		this.connection.dispatcher().deliver(request ? CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId)
 				: ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
 		if (opened != FrameType.REQUEST_FNF && opened != FrameType.ERROR) {
 			this.connection.sendFrame(streamId, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));

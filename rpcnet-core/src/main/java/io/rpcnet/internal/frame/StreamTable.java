@@ -111,7 +111,7 @@ final class StreamTable {
 	}
 
 	boolean isInUse(int streamId) {
-		return this.partial.containsKey(streamId) || this.remote.isOpen(streamId) || this.connection.handles(streamId);
+		return this.partial.containsKey(streamId) || this.remote.isOpen(streamId) || this.connection.dispatcher().handles(streamId);
 	}
 
 	/**
@@ -247,11 +247,11 @@ final class StreamTable {
 	// its fragments until all responses are sent
 	private void endItems(int streamId) {
 		this.remote.endItems(streamId);
-		this.connection.deliver(PayloadFrameCodec.encodeComplete(FrameAllocator.INSTANCE, streamId));
+		this.connection.dispatcher().deliver(PayloadFrameCodec.encodeComplete(FrameAllocator.INSTANCE, streamId));
 		if (this.partial.containsKey(streamId)) {
 			forget(streamId);
 			// After COMPLETE, a last fragment makes RSocket drop the item
-			this.connection.deliver(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, false, false, true,
+			this.connection.dispatcher().deliver(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, false, false, true,
 					null, Unpooled.EMPTY_BUFFER));
 		}
 	}

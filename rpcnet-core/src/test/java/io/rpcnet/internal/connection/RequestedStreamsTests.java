@@ -212,7 +212,7 @@ class RequestedStreamsTests {
 			this.wire.receive(KeepAliveFrameCodec.encode(ALLOCATOR, false, 0, Unpooled.EMPTY_BUFFER));
 			this.requester = connecting.join();
 			if (!direct) {
-				this.wire.connection().handleItems(ItemReceivers.NONE);
+				this.wire.connection().dispatcher().handleItems(ItemReceivers.NONE);
 			}
 		}
 
