@@ -36,16 +36,16 @@ final class HeapSize {
 	}
 
 	/**
-	 * Estimate the size of a token in bytes.
+	 * Estimate the size of a token and its voucher in bytes.
 	 */
-	static long of(Jwt token, VerifiedToken read) {
+	static long of(Jwt token, VerifiedToken read, @Nullable String voucher) {
 		// The caller also keeps the text of the token to relay it
 		long bytes = TOKEN + 2L * token.getTokenValue().length() + of(token.getClaims()) + of(token.getHeaders());
 		Authentication caller = read.authentication();
 		for (GrantedAuthority granted : caller.getAuthorities()) {
 			bytes += OTHER + of(granted.getAuthority());
 		}
-		return bytes + (long) ENTRY * read.permissions().size();
+		return bytes + of(voucher) + (long) ENTRY * read.permissions().size();
 	}
 
 	private static long of(@Nullable Object value) {

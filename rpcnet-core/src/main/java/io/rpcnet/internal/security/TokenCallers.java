@@ -154,9 +154,10 @@ public final class TokenCallers implements AutoCloseable {
 		long now = this.clock.getAsLong();
 		Instant expires = jwt.getExpiresAt();
 		long end = (expires != null) ? expires.toEpochMilli() : now + LIFE_WITHOUT_EXPIRY;
-		return remember(token,
-				new KnownCaller(new VerifiedCaller(read.authentication(), read.permissions(), token, null),
-						BoundCertificate.of(jwt), Math.min(end, now + RECHECK_AFTER), end, HeapSize.of(jwt, read)));
+		Caller caller = new VerifiedCaller(read.authentication(), read.permissions(), token, null);
+		String voucher = caller.voucher();
+		return remember(token, new KnownCaller(caller, voucher, BoundCertificate.of(jwt),
+				Math.min(end, now + RECHECK_AFTER), end, HeapSize.of(jwt, read, voucher)));
 	}
 
 	private KnownCaller remember(BearerToken token, KnownCaller made) {

@@ -19,13 +19,13 @@ record TokenVouchers(TokenCallers tokens) implements VoucherSource {
 	@Override
 	public @Nullable String now(BearerToken token) {
 		KnownCaller known = this.tokens.known(token, null);
-		return (known != null) ? known.caller().voucher() : null;
+		return (known != null) ? known.voucher() : null;
 	}
 
 	@Override
 	public Mono<String> get(BearerToken token) {
 		return this.tokens.verify(token, null)
-			.<String>mapNotNull((known) -> known.caller().voucher())
+			.<String>mapNotNull(KnownCaller::voucher)
 			.onErrorResume(RpcException.class, (failure) -> Mono
 				.just(Voucher.rejected(failure.status(), String.valueOf(failure.getMessage())).encode()));
 	}
