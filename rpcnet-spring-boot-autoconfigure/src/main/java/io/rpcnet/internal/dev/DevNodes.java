@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +39,13 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 
 	/** Behind the content, because locked bytes cannot be read on Windows. */
 	private static final long LOCKED = Long.MAX_VALUE - 1;
+
+	/**
+	 * The content of the files that this JVM has locked, by file name. They must not be
+	 * opened again: on POSIX systems, closing a file releases all locks that the process
+	 * has on it.
+	 */
+	private static final Map<Path, String> ownFiles = new ConcurrentHashMap<>();
 
 	private final DevCertificates certificates;
 
@@ -86,11 +95,12 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 		List<HostAndPort> others = new ArrayList<>();
 		try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.path(), "*.node")) {
 			for (Path file : files) {
-				if (!isLocked(file)) {
+				String own = ownFiles.get(file.getFileName());
+				if (own == null && !isLocked(file)) {
 					Files.delete(file);
 					continue;
 				}
-				List<String> lines = Files.readAllLines(file);
+				List<String> lines = ((own != null) ? own : Files.readString(file)).lines().toList();
 				HostAndPort address = (lines.size() > 1) ? HostAndPort.parse(lines.get(1)) : null;
 				if (address != null && lines.get(0).equals(namespace)) {
 					others.add(address);
@@ -105,7 +115,7 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 			return channel.tryLock(LOCKED, 1, false) == null;
 		}
 		catch (OverlappingFileLockException ex) {
-			// By another node in this JVM
+			// By a node in another class loader of this JVM
 			return true;
 		}
 	}
@@ -115,6 +125,7 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 		this.file = file;
 		this.channel = channel;
 		channel.lock(LOCKED, 1, false);
+		ownFiles.put(file.getFileName(), content);
 		channel.truncate(0).write(ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8)));
 	}
 
@@ -133,6 +144,7 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 		Path own = this.file;
 		this.channel = null;
 		if (open != null && own != null) {
+			ownFiles.remove(own.getFileName());
 			try (open) {
 				Files.deleteIfExists(own);
 			}

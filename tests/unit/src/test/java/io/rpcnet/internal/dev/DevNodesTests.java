@@ -2,6 +2,7 @@ package io.rpcnet.internal.dev;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,21 @@ class DevNodesTests {
 			assertThat(first.meet("shop", new InetSocketAddress(7001), null)).isEmpty();
 			assertThat(other.meet("bank", new InetSocketAddress(7002), null)).isEmpty();
 			assertThat(second.meet("shop", new InetSocketAddress("127.0.0.1", 7003), null)).containsExactly(at(7001));
+		}
+	}
+
+	@Test
+	void otherProcessFindsAllNodesOfThisJvm() throws Exception {
+		try (DevNodes first = nodes(); DevNodes second = nodes()) {
+			first.meet("shop", new InetSocketAddress(7001), null);
+			second.meet("shop", new InetSocketAddress(7002), null);
+			Process other = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+					"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+					OtherProcess.class.getName(), this.folder.toString())
+				.redirectErrorStream(true)
+				.start();
+			assertThat(other.getInputStream()).asString(StandardCharsets.UTF_8)
+				.contains("127.0.0.1:7001", "127.0.0.1:7002");
 		}
 	}
 
@@ -88,6 +104,22 @@ class DevNodesTests {
 		try (Stream<Path> files = Files.list(this.folder.resolve("nodes"))) {
 			return files.map((file) -> file.getFileName().toString()).filter((name) -> name.endsWith(".node")).toList();
 		}
+	}
+
+	/**
+	 * Prints the nodes that it finds in a directory.
+	 */
+	public static final class OtherProcess {
+
+		private OtherProcess() {
+		}
+
+		public static void main(String[] args) {
+			try (DevNodes nodes = new DevNodes(DevCertificates.in(Path.of(args[0])))) {
+				System.out.println(nodes.meet("shop", new InetSocketAddress(7003), null));
+			}
+		}
+
 	}
 
 }
