@@ -75,7 +75,7 @@ public final class InternalRpcContext {
 	 * @param call the context of the call
 	 */
 	public static void liftDeadline(RpcContext call) {
-		call.answered();
+		call.markResponded();
 	}
 
 	/**

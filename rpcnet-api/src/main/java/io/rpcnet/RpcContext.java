@@ -63,7 +63,7 @@ public final class RpcContext {
 	private final boolean inheritsDeadline;
 
 	/** Whether the handler has responded, so that the caller is no longer waiting. */
-	private volatile boolean answered;
+	private volatile boolean responded;
 
 	private volatile boolean cancelled;
 
@@ -233,8 +233,8 @@ public final class RpcContext {
 	 * Remove the deadline of this incoming call, so that it no longer limits work that
 	 * the handler has passed to other threads.
 	 */
-	void answered() {
-		this.answered = true;
+	void markResponded() {
+		this.responded = true;
 	}
 
 	void cancel() {
@@ -250,8 +250,8 @@ public final class RpcContext {
 	}
 
 	private boolean isLimited() {
-		return this.limited && !this.answered
-				&& !(this.inheritsDeadline && this.origin != null && this.origin.answered);
+		return this.limited && !this.responded
+				&& !(this.inheritsDeadline && this.origin != null && this.origin.responded);
 	}
 
 	boolean isLimitedTo(long nanos) {

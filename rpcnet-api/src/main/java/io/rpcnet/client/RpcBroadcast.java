@@ -12,7 +12,7 @@ import reactor.core.publisher.Flux;
  *
  * <pre>
  * broadcast.call(Prices.class, (prices) -&gt; prices.forget("tea"))
- *     .filter((answer) -&gt; answer.failure() != null)
+ *     .filter((response) -&gt; response.failure() != null)
  * </pre>
  *
  * @since 0.1.0

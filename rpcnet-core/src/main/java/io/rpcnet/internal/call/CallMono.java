@@ -190,7 +190,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 				return;
 			}
 			beginOrFail(now);
-			// Most reactive handlers answer at once. These calls need no timer
+			// Most reactive handlers respond at once. These calls need no timer
 			if (limited && this.state != OVER) {
 				DeadlineWatch.INSTANCE.add(this, now);
 			}

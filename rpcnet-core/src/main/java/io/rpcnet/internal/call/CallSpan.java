@@ -8,7 +8,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
- * The place of one call in a trace. This is a span of its own, or the given one if the
+ * The place of one call in a trace. This is a separate span, or the given one if the
  * trace is not recorded. Thread-safe. In the Reactor context of a handler, the key of the
  * span is this class.
  */
@@ -51,7 +51,7 @@ public interface CallSpan {
 	}
 
 	/**
-	 * Record that the call is sent again. {@link #sentTo} follows once a node is chosen.
+	 * Record that the call is retried. {@link #sentTo} follows once a node is chosen.
 	 * Does nothing by default.
 	 * @param reason why
 	 */

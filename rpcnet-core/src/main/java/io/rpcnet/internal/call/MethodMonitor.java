@@ -8,7 +8,7 @@ import io.rpcnet.RpcStatus;
 
 /**
  * Observes the calls of one method on one side. A call either begins and then ends
- * exactly once, or is refused.
+ * exactly once, or is rejected.
  * <p>
  * Called on event loops for each call and by many threads, so it must be fast and must
  * not block. An exception fails the call, or is logged if the call has already ended.
@@ -36,7 +36,7 @@ public interface MethodMonitor {
 	}
 
 	/**
-	 * Record that a call is sent again. Does nothing by default.
+	 * Record that a call is retried. Does nothing by default.
 	 * @param reason why
 	 */
 	default void repeated(RetryReason reason) {
@@ -66,7 +66,7 @@ public interface MethodMonitor {
 	void ended(MonitoredCall call, @Nullable RpcStatus failure, long nanos);
 
 	/**
-	 * Record a call that was refused before it began. By default, it counts as one that
+	 * Record a call that was rejected before it began. By default, it counts as one that
 	 * ended at once.
 	 * @param call the call
 	 * @param failure the status that it failed with

@@ -24,8 +24,8 @@ public interface NodeMonitor {
 	}
 
 	/**
-	 * Record a failed attempt to call the node, even if another node answered the call
-	 * later. A refusal without execution does not count. Does nothing by default.
+	 * Record a failed attempt to call the node, even if another node responded to the
+	 * call later. A rejection without execution does not count. Does nothing by default.
 	 * @param status the status that it failed with
 	 */
 	default void failed(RpcStatus status) {

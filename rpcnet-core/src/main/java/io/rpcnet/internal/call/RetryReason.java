@@ -3,23 +3,23 @@ package io.rpcnet.internal.call;
 import java.util.Locale;
 
 /**
- * Why a call is sent again.
+ * Why a call is retried.
  */
 public enum RetryReason {
 
-	/** The call was not sent, or refused without being executed. */
+	/** The call was not sent, or rejected without being executed. */
 	UNEXECUTED,
 
-	/** The connection was lost, or the node stopped before it could answer. */
+	/** The connection was lost, or the node stopped before it could respond. */
 	LOST,
 
-	/** The node has fallen silent. It may still answer. */
+	/** The node is unresponsive. It may still respond. */
 	SILENT,
 
-	/** The node answered with an error that is marked as retryable. */
+	/** The node responded with an error that is marked as retryable. */
 	REFUSED,
 
-	/** The node did not answer within the attempt timeout. */
+	/** The node did not respond within the attempt timeout. */
 	TIMEOUT;
 
 	/**

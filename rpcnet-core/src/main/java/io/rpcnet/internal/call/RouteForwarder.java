@@ -20,8 +20,8 @@ public interface RouteForwarder {
 	 * @param peer the peer that has connected
 	 * @param dataMimeType the format of payloads whose request names none
 	 * @param token the token in SETUP, or null without one
-	 * @param own tells whether this node answers calls to a route, and to all others of
-	 * its contract. Always gives the same answer
+	 * @param own tells whether this node handles calls to a route, and to all others of
+	 * its contract. Always gives the same result
 	 * @param trusted tells whether the peer is a director that may tell who makes the
 	 * calls that it forwards
 	 * @return the part, used on the event loop of the connection
@@ -60,7 +60,7 @@ public interface RouteForwarder {
 		 * Return the receiver of a request.
 		 * @param request the metadata of the request
 		 * @return the receiver, to be called once with the payloads of the request; null
-		 * if this node answers the call, or refuses it
+		 * if this node handles the call, or rejects it
 		 * @throws io.rpcnet.RpcException if the call must fail
 		 */
 		@Nullable RSocket receiver(CallMetadata request);

@@ -28,7 +28,7 @@ public final class PlainShapeFinder {
 
 	public static final Set<Class<?>> HARMLESS_INTERFACES = Set.of(Comparable.class, java.io.Serializable.class);
 
-	private static final List<String> TELLING_PREFIXES = List.of("get", "is", "set");
+	private static final List<String> PROPERTY_PREFIXES = List.of("get", "is", "set");
 
 	private final Map<Class<?>, CborRecord> records = new HashMap<>();
 
@@ -103,19 +103,20 @@ public final class PlainShapeFinder {
 		RecordComponent[] components = type.getRecordComponents();
 		Constructor<?>[] constructors = type.getDeclaredConstructors();
 		return components.length > 0 && components.length <= CborRecord.MAX_FIELDS && constructors.length == 1
-				&& isSilent(type) && isSilent(type.getDeclaredFields()) && isSilent(constructors)
-				&& Arrays.stream(constructors[0].getParameters()).allMatch(PlainShapeFinder::isSilent)
-				&& isSilent(components) && isSilent(type.getDeclaredMethods())
-				&& Arrays.stream(type.getDeclaredMethods()).noneMatch(PlainShapeFinder::isTelling);
+				&& hasNoAnnotations(type) && hasNoAnnotations(type.getDeclaredFields())
+				&& hasNoAnnotations(constructors)
+				&& Arrays.stream(constructors[0].getParameters()).allMatch(PlainShapeFinder::hasNoAnnotations)
+				&& hasNoAnnotations(components) && hasNoAnnotations(type.getDeclaredMethods())
+				&& Arrays.stream(type.getDeclaredMethods()).noneMatch(PlainShapeFinder::definesProperty);
 	}
 
-	private static boolean isSilent(AnnotatedElement... elements) {
+	private static boolean hasNoAnnotations(AnnotatedElement... elements) {
 		return Arrays.stream(elements).allMatch((element) -> element.getAnnotations().length == 0);
 	}
 
 	// Jackson takes these methods for another property, or for another way to set one
-	private static boolean isTelling(Method method) {
-		return TELLING_PREFIXES.stream().anyMatch(method.getName()::startsWith);
+	private static boolean definesProperty(Method method) {
+		return PROPERTY_PREFIXES.stream().anyMatch(method.getName()::startsWith);
 	}
 
 }

@@ -60,8 +60,7 @@ public final class ClientInvoker {
 	}
 
 	// Automatic context propagation replaces the thread-locals by the subscriber's
-	// context.
-	// Unlike block(), a future does not capture them itself
+	// context. Unlike block(), a future does not capture them itself
 	private static Mono<Object> withCallersContext(Mono<Object> result) {
 		return Hooks.isAutomaticContextPropagationEnabled() ? result.contextCapture() : result;
 	}

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the time limit of a call, or for the first item of a stream
  * @param waitForWorker how long a call waits for a node, or null when that is not set
  * @param dataMimeType the payload format that connections announce
- * @param retry when calls are sent again
+ * @param retry when calls are retried
  * @param contracts the settings of single contracts, by name
  */
 public record ClientSettings(Duration timeout, @Nullable Duration waitForWorker, String dataMimeType, RetryPolicy retry,

@@ -25,7 +25,7 @@ import io.rpcnet.internal.settings.ConfigurableNames;
  * @param token the token of the contract's calls, or null for that of all contracts
  * @param serviceId the service that exports the contract, or null when that is not set
  * @param port the RPC port of the service's instances
- * @param retry when calls are sent again
+ * @param retry when calls are retried
  * @param peerIdentities the names of the certificates that may serve it; empty for any
  */
 public record ContractSettings(Duration clientTimeout, @Nullable Duration timeout, @Nullable Duration waitForWorker,

@@ -3,7 +3,7 @@ package io.rpcnet.internal.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how many calls of one contract are sent again, so that callers do not add to the
+ * Limits how many calls of one contract are retried, so that callers do not add to the
  * load of nodes that are overloaded: a share of the calls of the last ten seconds, but at
  * least {@value #ALWAYS}. Thread-safe.
  */

@@ -9,14 +9,14 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 
 /**
- * When calls are sent again, although they may have been executed.
+ * When calls are retried, although they may have been executed.
  *
  * @param maxAttempts how often a call is sent in all
- * @param backoff the delay before the first repetition of a refused call, which doubles
- * each time
+ * @param backoff the delay before the first retry of a rejected call, which doubles each
+ * time
  * @param budgetPercent the limit of repetitions, as a percentage of the contract's calls
  * @param attemptTimeout how long each attempt may take, or null for no limit
- * @param attemptTimeoutKey the setting that the timeout comes from
+ * @param attemptTimeoutKey the property that the timeout comes from
  */
 public record RetryPolicy(int maxAttempts, Duration backoff, int budgetPercent, @Nullable Duration attemptTimeout,
 		String attemptTimeoutKey) {
@@ -40,7 +40,7 @@ public record RetryPolicy(int maxAttempts, Duration backoff, int budgetPercent, 
 	}
 
 	/**
-	 * Return whether any call is sent again.
+	 * Return whether any call is retried.
 	 */
 	public boolean allowsRetries() {
 		return this.maxAttempts > 1;

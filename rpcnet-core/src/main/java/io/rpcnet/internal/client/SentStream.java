@@ -22,7 +22,7 @@ import io.rpcnet.internal.call.UserCodeErrors;
  * The stream that a caller sends. It is subscribed to once, even if the call is sent
  * several times: each {@link #attempt} in turn gets its items.
  * <p>
- * A node that refuses a call has got one item at most. So the caller is asked for one
+ * A node that rejects a call has got one item at most. So the caller is asked for one
  * item first, which is kept for further attempts. As soon as a node accepts the call, by
  * a response or by requesting more, all other items pass straight through.
  * <p>
@@ -158,7 +158,7 @@ final class SentStream implements CoreSubscriber<Object> {
 			return;
 		}
 		if (!this.settled) {
-			// The source sends more than was requested: that cannot be repeated
+			// The source sends more than was requested: that cannot be retried
 			settle();
 		}
 		ItemsOfAttempt attempt = this.current;

@@ -175,7 +175,8 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		// Checked periodically, so that calls need not check
 		long period = this.keepaliveInterval.toNanos();
 		channel.timer().repeat(() -> expireInTime(channel, notices), period, period);
-		return channel.dispatcher().confirmed()
+		return channel.dispatcher()
+			.confirmed()
 			.timeout(CONFIRM_TIMEOUT)
 			.thenReturn(new RequesterRSocket(rsocket, channel, requester, notices));
 	}

@@ -63,7 +63,7 @@ final class FragmentPacer {
 	}
 
 	private boolean canSendMore() {
-		// While we do not read from the peer, its answers do not reach us
+		// While we do not read from the peer, its responses do not reach us
 		return this.sender.isBacklogged() || this.window.tryOpen();
 	}
 

@@ -90,7 +90,7 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 
 	/**
 	 * Return the limit to set in rsocket-java for a payload with metadata and header. It
-	 * is never reached, as {@link InboundLimits} refuses smaller payloads.
+	 * is never reached, as {@link InboundLimits} rejects smaller payloads.
 	 * @return more than any payload that is accepted
 	 */
 	public int maxReassembled() {
@@ -99,7 +99,7 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 	}
 
 	/**
-	 * Return how many bytes of one payload may arrive after it was refused, before the
+	 * Return how many bytes of one payload may arrive after it was rejected, before the
 	 * connection is closed. Some peers send a payload to its end, so this is at least the
 	 * default of their own limit.
 	 */

@@ -34,7 +34,7 @@ final class FrameReader {
 	/** Memory grows up to this multiple of what has arrived. */
 	private static final int GROWTH = 16;
 
-	/** Up to this size, copying the data is cheaper than an array of its own. */
+	/** Up to this size, copying the data is cheaper than a dedicated array. */
 	private static final int SMALL = 4 * 1024;
 
 	private static final int NO_METADATA = -1;

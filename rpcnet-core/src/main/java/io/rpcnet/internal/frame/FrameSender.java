@@ -90,7 +90,7 @@ public final class FrameSender {
 	/**
 	 * Create a sender.
 	 * @param streams records which streams the sent frames open and end
-	 * @param limits says how much may be unsent before reading from the peer pauses
+	 * @param limits specifies how much may be unsent before reading from the peer pauses
 	 * @param clock the time in nanoseconds, like {@code System.nanoTime()}
 	 * @param memory counts the fragments of responses. Those of requests are counted
 	 * where they come from
@@ -446,7 +446,7 @@ public final class FrameSender {
 	/**
 	 * Return whether an upload still makes progress: the operating system has taken
 	 * queued bytes since the last call, or the peer may still be receiving fragments.
-	 * Until then it cannot answer anything. Call on the event loop.
+	 * Until then it cannot respond anything. Call on the event loop.
 	 * @return whether what is sent now would only wait behind other bytes
 	 */
 	public boolean isUploading() {

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Drops all input after the connection was refused, and closes the channel if the peer
+ * Drops all input after the connection was rejected, and closes the channel if the peer
  * keeps sending. It stands before the TLS handler, which after its own shutdown would
  * drop records unnoticed.
  */

@@ -209,7 +209,7 @@ final class InboundLimits {
 		int data = Math.max(0, frame.readableBytes() - FrameShape.bodyPosition(type, flags) - metadata);
 		Reassembly payload = this.streams.partial(streamId);
 		if (payload == null && type == FrameType.PAYLOAD && !this.streams.wantsItems(streamId)) {
-			// The peer did not yet know that nobody wants the item, and may never send
+			// The peer did not yet know that the item is unwanted, and may never send
 			// its end
 			return false;
 		}
@@ -384,8 +384,9 @@ final class InboundLimits {
 
 	private void rejectRemote(int streamId, FrameType opened, CustomRSocketException error) {
 		boolean request = opened != FrameType.PAYLOAD && opened != FrameType.ERROR;
-		this.connection.dispatcher().deliver(request ? CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId)
-				: ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
+		this.connection.dispatcher()
+			.deliver(request ? CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId)
+					: ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
 		if (opened != FrameType.REQUEST_FNF && opened != FrameType.ERROR) {
 			this.connection.sendFrame(streamId, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
 		}

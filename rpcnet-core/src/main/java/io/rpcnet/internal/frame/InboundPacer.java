@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets a peer wait with the fragments of large payloads while this node is short of
  * memory for them. For this it responds later to the KEEPALIVE that peers send after
- * fragments, as {@link SendWindow} does. All other frames go on in both directions. Used
- * on the event loop only.
+ * fragments, as {@link SendWindow} does. All other frames continue in both directions.
+ * Used on the event loop only.
  */
 final class InboundPacer {
 
-	/** Less than the time after which peers go on without a response. */
+	/** Less than the time after which peers continue without a response. */
 	private static final long LONGEST_WAIT = TimeUnit.SECONDS.toNanos(4);
 
 	private final FrameConnection connection;
@@ -76,7 +76,7 @@ final class InboundPacer {
 	private void giveUp(ByteBuf frame) {
 		if (this.held == frame) {
 			this.memory.forget(this.wakeUp);
-			this.memory.tryGoOn(this.streams.largestPartial());
+			this.memory.tryContinue(this.streams.largestPartial());
 			respond(frame);
 		}
 	}

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Above three eighths of this memory, peers wait before they send more: see
  * {@link InboundPacer}. Peers send fragments of several payloads by turns, and unfinished
- * payloads could wait for each other for ever. So one of them has the right to go on.
- * Above half of it all others are refused, and above five eighths that one, too.
+ * payloads could wait for each other for ever. So one of them has the right to continue.
+ * Above half of it all others are rejected, and above five eighths that one, too.
  */
 public final class PayloadMemory {
 
@@ -145,7 +145,7 @@ public final class PayloadMemory {
 	 */
 	boolean isOpenFor(@Nullable Reassembly unfinished) {
 		// Payloads in use will soon leave room. If there are few, waiting does not help
-		return isFree() || hasTurn(unfinished) || hasFewInUse() && tryGoOn(unfinished);
+		return isFree() || hasTurn(unfinished) || hasFewInUse() && tryContinue(unfinished);
 	}
 
 	private boolean hasFewInUse() {
@@ -158,10 +158,10 @@ public final class PayloadMemory {
 	}
 
 	/**
-	 * Give an unfinished payload the right to go on, unless another one has it.
+	 * Give an unfinished payload the right to continue, unless another one has it.
 	 * @return whether it has the right
 	 */
-	boolean tryGoOn(@Nullable Reassembly unfinished) {
+	boolean tryContinue(@Nullable Reassembly unfinished) {
 		if (unfinished == null || hasTurn(unfinished)) {
 			return unfinished != null;
 		}
@@ -172,7 +172,7 @@ public final class PayloadMemory {
 	}
 
 	/**
-	 * Take the right to go on from a payload that is finished, if it has it.
+	 * Take the right to continue from a payload that is finished, if it has it.
 	 */
 	void end(Reassembly finished) {
 		Turn current = this.turn.get();
@@ -188,7 +188,7 @@ public final class PayloadMemory {
 	 */
 	boolean hasRoomFor(@Nullable Reassembly unfinished) {
 		long used = used();
-		return used <= 4 * this.eighth || used <= reservable() && tryGoOn(unfinished);
+		return used <= 4 * this.eighth || used <= reservable() && tryContinue(unfinished);
 	}
 
 	/**

@@ -35,8 +35,8 @@ final class Reassembly {
 	private long dropped;
 
 	/**
-	 * Holds fragments one after another. In arrays of their own, the garbage collector
-	 * would move all fragments of a large payload while it arrives.
+	 * Holds fragments one after another. In dedicated arrays, the garbage collector would
+	 * move all fragments of a large payload while it arrives.
 	 */
 	private byte[] chunk = NONE;
 
@@ -87,15 +87,15 @@ final class Reassembly {
 	}
 
 	/**
-	 * Return whether the payload is refused, so that the rest of it is dropped.
+	 * Return whether the payload is rejected, so that the rest of it is dropped.
 	 */
 	boolean isRejected() {
 		return this.rejected;
 	}
 
 	/**
-	 * Count a fragment of a refused payload.
-	 * @return the bytes that have arrived since it was refused
+	 * Count a fragment of a rejected payload.
+	 * @return the bytes that have arrived since it was rejected
 	 */
 	long drop(int length) {
 		this.dropped += length;

@@ -138,7 +138,7 @@ final class ReceivedFrames extends Flux<ByteBuf> implements Subscription {
 
 	/**
 	 * End the frames. Further calls do nothing.
-	 * @param cause why they end, or null if rsocket-java has refused the connection, and
+	 * @param cause why they end, or null if rsocket-java has rejected the connection, and
 	 * expects no error
 	 */
 	void end(@Nullable Throwable cause) {

@@ -8,7 +8,7 @@ import io.rsocket.frame.FrameType;
 /**
  * The streams that the peer has opened and that have not ended, according to the frames
  * of both directions. Without fire-and-forget, and without streams that a
- * {@link StreamHandler} answers.
+ * {@link StreamHandler} handles.
  *
  * @see "RSocket protocol 1.0, Stream Sequences and Lifetimes"
  */

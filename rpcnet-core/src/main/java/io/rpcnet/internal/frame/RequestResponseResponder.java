@@ -22,7 +22,7 @@ import io.rpcnet.internal.wire.FramePayloads;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
- * Answers the request-response calls of a connection, except for those that come in
+ * Responds to the request-response calls of a connection, except for those that come in
  * fragments. It replaces the general responder of rsocket-java: most responses are ready
  * before the next request is read, so a call costs one object, and its response is
  * written directly into the batch that is sent.

@@ -36,7 +36,7 @@ record SetupLimits(FrameLimits limits, EarlyKeepalive earlyKeepalive) {
 	/**
 	 * Check SETUP, and raise a very short KEEPALIVE interval in it.
 	 * @param frame a complete frame
-	 * @return why it is refused, or null if it is accepted
+	 * @return why it is rejected, or null if it is accepted
 	 */
 	@Nullable RSocketErrorException check(ByteBuf frame, int flags) {
 		int start = frame.readerIndex();

@@ -42,7 +42,7 @@ final class StreamTable {
 
 	private int oldestEnded;
 
-	/** How many of the partial payloads are refused. */
+	/** How many of the partial payloads are rejected. */
 	private int rejected;
 
 	private long held;
@@ -104,14 +104,15 @@ final class StreamTable {
 
 	/**
 	 * Return whether the peer has no stream open, other than those that a
-	 * {@link StreamHandler} answers.
+	 * {@link StreamHandler} handles.
 	 */
 	boolean isIdle() {
 		return this.remote.isEmpty() && this.partial.isEmpty();
 	}
 
 	boolean isInUse(int streamId) {
-		return this.partial.containsKey(streamId) || this.remote.isOpen(streamId) || this.connection.dispatcher().handles(streamId);
+		return this.partial.containsKey(streamId) || this.remote.isOpen(streamId)
+				|| this.connection.dispatcher().handles(streamId);
 	}
 
 	/**
@@ -131,7 +132,7 @@ final class StreamTable {
 	}
 
 	/**
-	 * Make room for another partial payload. If there are too many, forget the refused
+	 * Make room for another partial payload. If there are too many, forget the rejected
 	 * ones: most likely their senders have given up, and a late fragment does no harm.
 	 * @return whether there is room
 	 */
@@ -167,7 +168,7 @@ final class StreamTable {
 	}
 
 	/**
-	 * Remember that the rest of a refused payload is still to come.
+	 * Remember that the rest of a rejected payload is still to come.
 	 * @param opened the type of its first frame
 	 */
 	void awaitRest(int streamId, FrameType opened) {
@@ -251,8 +252,9 @@ final class StreamTable {
 		if (this.partial.containsKey(streamId)) {
 			forget(streamId);
 			// After COMPLETE, a last fragment makes RSocket drop the item
-			this.connection.dispatcher().deliver(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, false, false, true,
-					null, Unpooled.EMPTY_BUFFER));
+			this.connection.dispatcher()
+				.deliver(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, false, false, true, null,
+						Unpooled.EMPTY_BUFFER));
 		}
 	}
 

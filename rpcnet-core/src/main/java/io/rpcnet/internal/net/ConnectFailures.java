@@ -18,6 +18,9 @@ public final class ConnectFailures {
 
 	private static final int MAX_LENGTH = 300;
 
+	/** The JDK uses the same exception for other failures to connect. */
+	private static final String CONNECTION_REFUSED = "refused";
+
 	private ConnectFailures() {
 	}
 
@@ -44,7 +47,7 @@ public final class ConnectFailures {
 		if (certificate != null) {
 			return certificate;
 		}
-		if (failure instanceof ConnectException && String.valueOf(failure.getMessage()).contains("refused")) {
+		if (failure instanceof ConnectException && String.valueOf(failure.getMessage()).contains(CONNECTION_REFUSED)) {
 			return "cannot be reached: connection refused.";
 		}
 		return "cannot be reached: "

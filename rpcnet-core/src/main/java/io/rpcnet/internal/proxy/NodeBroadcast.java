@@ -36,12 +36,12 @@ public record NodeBroadcast(ProxyRpcClientFactory clients) implements RpcBroadca
 
 	private <C, R> Flux<NodeAnswer<R>> call(Node node, Class<C> contract, Function<C, ? extends Publisher<R>> call) {
 		return Flux.defer(() -> call.apply(this.clients.create(contract, node.id())))
-			.map((value) -> answer(node, value, null))
-			.defaultIfEmpty(answer(node, null, null))
-			.onErrorResume((failure) -> Mono.just(answer(node, null, failure)));
+			.map((value) -> response(node, value, null))
+			.defaultIfEmpty(response(node, null, null))
+			.onErrorResume((failure) -> Mono.just(response(node, null, failure)));
 	}
 
-	private static <R> NodeAnswer<R> answer(Node node, @Nullable R value, @Nullable Throwable failure) {
+	private static <R> NodeAnswer<R> response(Node node, @Nullable R value, @Nullable Throwable failure) {
 		RpcException known = (failure instanceof RpcException same) ? same : null;
 		if (failure != null && known == null) {
 			known = new RpcException(RpcStatus.INTERNAL, "The call failed in this application: see the cause.",

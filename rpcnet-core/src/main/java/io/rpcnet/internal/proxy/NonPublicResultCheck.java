@@ -30,7 +30,7 @@ final class NonPublicResultCheck {
 	}
 
 	/** Return the exception for a call of such a method. */
-	static RpcException refusal(Class<?> contract, Method method) {
+	static RpcException rejection(Class<?> contract, Method method) {
 		return new RpcException(RpcStatus.INTERNAL,
 				"The result %s of '%s' is not public, but the contract %s is. Make both public, or neither.".formatted(
 						ClassUtils.getShortName(method.getReturnType()), method.getName(),

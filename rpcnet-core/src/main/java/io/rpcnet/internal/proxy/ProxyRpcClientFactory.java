@@ -186,7 +186,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		for (ContractMethod method : contract.methods()) {
 			if (NonPublicResultCheck.isHidden(type, method.javaMethod())) {
 				logger.warn("Calls to '{}' will fail. {}", method.route(),
-						NonPublicResultCheck.refusal(type, method.javaMethod()).getMessage());
+						NonPublicResultCheck.rejection(type, method.javaMethod()).getMessage());
 			}
 			else {
 				methods
@@ -287,7 +287,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			}
 			ClientMethod called = this.methods.get(method.getName());
 			if (called == null && NonPublicResultCheck.isHidden(this.type, method)) {
-				throw NonPublicResultCheck.refusal(this.type, method);
+				throw NonPublicResultCheck.rejection(this.type, method);
 			}
 			if (called == null) {
 				throw new UnsupportedOperationException("Not a remote method: " + method.toGenericString());

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAt when the token expires, in milliseconds since 1970
  * @param bytes the estimated size on the heap
  */
-record KnownCaller(Caller caller, @Nullable String voucher, @Nullable BoundCertificate certificate, long recheckAt, long expiresAt, long bytes) {
+record KnownCaller(Caller caller, @Nullable String voucher, @Nullable BoundCertificate certificate, long recheckAt,
+		long expiresAt, long bytes) {
 
 	boolean isFor(@Nullable X509Certificate certificate) {
 		return this.certificate == null || this.certificate.is(certificate);

@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
  */
 public enum ArgumentForm {
 
-	/** The request does not say, as from older nodes and other RSocket clients. */
+	/** The request does not specify it, as from older nodes and other RSocket clients. */
 	UNKNOWN('?'),
 
 	/** As the server's catalog describes the method. */

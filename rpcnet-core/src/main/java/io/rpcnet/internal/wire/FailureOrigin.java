@@ -12,7 +12,7 @@ public enum FailureOrigin {
 	REJECTION("executed", false),
 
 	/**
-	 * The handler has not run, but typed clients do not repeat the call by themselves.
+	 * The handler has not run, but typed clients do not retry the call by themselves.
 	 */
 	BEFORE_HANDLER("started", false),
 

@@ -5,12 +5,12 @@ import io.netty.util.concurrent.FastThreadLocal;
 
 /**
  * Memory of one event loop, reused for each received frame that is handled before the
- * next one. Only large data gets an array of its own.
+ * next one. Only large data gets a dedicated array.
  */
 public final class FrameMemory {
 
 	/**
-	 * Up to this size, copying the data once more is cheaper than an array of its own.
+	 * Up to this size, copying the data once more is cheaper than a dedicated array.
 	 */
 	private static final int SMALL = 256;
 

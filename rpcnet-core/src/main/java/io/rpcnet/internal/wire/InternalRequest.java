@@ -37,8 +37,8 @@ public record InternalRequest(RouteMetadata route, byte[] data, String requestId
 	}
 
 	/**
-	 * Send the request when the answer is subscribed to.
-	 * @return the data of the answer
+	 * Send the request when the response is subscribed to.
+	 * @return the data of the response
 	 */
 	public Mono<byte[]> send(RSocket node) {
 		return Mono.defer(() -> node.requestResponse(payload())).map(InternalRequest::data);
@@ -58,12 +58,12 @@ public record InternalRequest(RouteMetadata route, byte[] data, String requestId
 						RouteMetadata.Destination.THIS_REGION));
 	}
 
-	private static byte[] data(Payload answer) {
+	private static byte[] data(Payload response) {
 		try {
-			return ByteBufUtil.getBytes(answer.data());
+			return ByteBufUtil.getBytes(response.data());
 		}
 		finally {
-			answer.release();
+			response.release();
 		}
 	}
 

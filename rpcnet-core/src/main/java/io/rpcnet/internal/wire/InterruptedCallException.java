@@ -6,8 +6,8 @@ import io.rpcnet.RpcStatus;
 
 /**
  * The failure of a call that a stopping server or its handler interrupts. The ERROR frame
- * says nothing about {@code retryable}, because only the client knows whether the method
- * is idempotent.
+ * does not specify {@code retryable}, because only the client knows whether the method is
+ * idempotent.
  */
 public final class InterruptedCallException extends RpcException {
 

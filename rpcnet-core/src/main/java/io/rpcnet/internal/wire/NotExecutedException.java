@@ -12,19 +12,19 @@ import io.rpcnet.RpcStatus;
 public final class NotExecutedException extends RpcException {
 
 	/**
-	 * The type of the failure with which a director refuses a call from another region,
+	 * The type of the failure with which a director rejects a call from another region,
 	 * because its own region has no worker for it.
 	 */
 	static final String NO_WORKER = "rpcnet/no_worker";
 
 	/**
-	 * The type of the failure with which a node refuses a large request, because payloads
+	 * The type of the failure with which a node rejects a large request, because payloads
 	 * take all memory that they may have.
 	 */
 	static final String NO_MEMORY = "rpcnet/no_memory";
 
 	/**
-	 * Create the failure of a call that was refused or not sent.
+	 * Create the failure of a call that was rejected or not sent.
 	 * @param message what happened, and what to do
 	 * @param requestId the request id, or null if it is not known
 	 */
@@ -37,7 +37,7 @@ public final class NotExecutedException extends RpcException {
 	}
 
 	/**
-	 * Create the answer to a call of a method that this node does not have.
+	 * Create the response to a call of a method that this node does not have.
 	 * @param message what is missing
 	 * @return the failure
 	 */
@@ -46,7 +46,7 @@ public final class NotExecutedException extends RpcException {
 	}
 
 	/**
-	 * Create the answer to a call for which this node has no room.
+	 * Create the response to a call that arrives while this node is at capacity.
 	 * @param message what it has reached, without a full stop
 	 * @return the failure
 	 */
@@ -56,7 +56,7 @@ public final class NotExecutedException extends RpcException {
 	}
 
 	/**
-	 * Create the answer to a large request for which this node has no memory.
+	 * Create the response to a large request for which this node has no memory.
 	 * @param message what happened, and what to do
 	 * @return the failure
 	 */
@@ -65,7 +65,7 @@ public final class NotExecutedException extends RpcException {
 	}
 
 	/**
-	 * Create the answer to a call from another region for which this one has no worker.
+	 * Create the response to a call from another region for which this one has no worker.
 	 * @param contract the name of the called contract
 	 * @param requestId the request id, or null if it is not known
 	 * @return the failure

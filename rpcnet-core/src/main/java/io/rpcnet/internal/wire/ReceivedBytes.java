@@ -4,7 +4,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledHeapByteBuf;
 
 /**
- * Received data that has a byte array of its own, which a reader may keep instead of
+ * Received data that has a dedicated byte array, which a reader may keep instead of
  * copying it.
  */
 public final class ReceivedBytes extends UnpooledHeapByteBuf {

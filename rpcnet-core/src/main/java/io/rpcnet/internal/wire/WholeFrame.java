@@ -6,7 +6,7 @@ import io.rsocket.frame.FrameHeaderCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A received frame whose data is an array of its own.
+ * A received frame whose data is a dedicated array.
  */
 public final class WholeFrame extends CompositeByteBuf {
 

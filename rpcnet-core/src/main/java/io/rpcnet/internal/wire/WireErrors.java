@@ -66,8 +66,8 @@ public final class WireErrors {
 
 	private static final String LOST = "The connection was lost before the response arrived: the call may have been executed.";
 
-	/** The statuses of calls that a node may refuse without executing them. */
-	private static final Set<RpcStatus> REFUSALS = EnumSet.of(RpcStatus.UNAVAILABLE, RpcStatus.UNIMPLEMENTED,
+	/** The statuses of calls that a node may reject without executing them. */
+	private static final Set<RpcStatus> REJECTIONS = EnumSet.of(RpcStatus.UNAVAILABLE, RpcStatus.UNIMPLEMENTED,
 			RpcStatus.RESOURCE_EXHAUSTED);
 
 	private WireErrors() {
@@ -86,7 +86,7 @@ public final class WireErrors {
 		if (failure instanceof RejectedExecutionException) {
 			return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
 					"The server has no thread left for this call, or for a task of its handler. "
-							+ "Try again later if the call is safe to repeat.",
+							+ "Try again later if the call is safe to retry.",
 					RpcStatus.RESOURCE_EXHAUSTED.type(), true, null, failure);
 		}
 		return new RpcException(RpcStatus.INTERNAL, HANDLER_FAILED, failure);
@@ -133,18 +133,18 @@ public final class WireErrors {
 	}
 
 	/**
-	 * Return whether the server refused a call without executing it.
+	 * Return whether the server rejected a call without executing it.
 	 * @param failure the failure from RSocket
 	 * @return whether the call may be sent to another node, even if it is not idempotent
 	 */
 	public static boolean isRejectedUnexecuted(Throwable failure) {
 		return failure instanceof RSocketErrorException error
-				&& REFUSALS.contains(RpcStatus.ofErrorCode(error.errorCode()))
+				&& REJECTIONS.contains(RpcStatus.ofErrorCode(error.errorCode()))
 				&& !data(error).path("executed").asBoolean(true);
 	}
 
 	/**
-	 * Return whether the server answered with a status.
+	 * Return whether the server responded with a status.
 	 * @param failure the failure from RSocket, or of this side
 	 * @return false for failures of this side
 	 */
@@ -153,7 +153,7 @@ public final class WireErrors {
 	}
 
 	/**
-	 * Return whether a region refused a call because it has no worker for it.
+	 * Return whether a region rejected a call because it has no worker for it.
 	 * @param failure the failure from RSocket, or of this side
 	 * @return whether no director of the region will execute the call
 	 */
@@ -171,7 +171,7 @@ public final class WireErrors {
 	}
 
 	/**
-	 * Return whether a node refused a large request because it has no memory for it now.
+	 * Return whether a node rejected a large request because it has no memory for it now.
 	 * @param failure the failure from RSocket
 	 * @return whether the node will probably take the request a little later
 	 */
@@ -186,7 +186,7 @@ public final class WireErrors {
 
 	/**
 	 * Return whether a call was interrupted, so that it is unknown whether it was
-	 * executed: the connection was lost, or the server stopped before it could answer.
+	 * executed: the connection was lost, or the server stopped before it could respond.
 	 * @param failure the failure from RSocket
 	 * @return whether the call may be sent to another node if it is idempotent
 	 */
@@ -267,7 +267,7 @@ public final class WireErrors {
 	/**
 	 * Return the failure of a forwarded call, as its caller would get it without a node
 	 * between. An ERROR frame of the called node is passed on, but not that the call was
-	 * refused by a full node.
+	 * rejected by a full node.
 	 * @param failure the failure of the call
 	 * @param requestId the request id
 	 * @return the exception that RSocket sends as an ERROR frame
@@ -281,8 +281,8 @@ public final class WireErrors {
 		if (first instanceof RSocketErrorException error) {
 			return hasStatus(error, RpcStatus.RESOURCE_EXHAUSTED) ? withoutExecuted(error) : error;
 		}
-		if (first instanceof NotExecutedException refused) {
-			return encode(refused, requestId);
+		if (first instanceof NotExecutedException rejected) {
+			return encode(rejected, requestId);
 		}
 		RpcException known = disclose(failure);
 		if (known.status() != RpcStatus.UNAVAILABLE && known.status() != RpcStatus.UNIMPLEMENTED) {
@@ -296,7 +296,7 @@ public final class WireErrors {
 	}
 
 	// This node has tried other nodes. If its callers tried other directors, they would
-	// multiply the calls just when there is no room for them
+	// multiply the calls just when the workers are at capacity
 	private static RSocketErrorException withoutExecuted(RSocketErrorException full) {
 		ObjectNode data = parse(full.getMessage());
 		return (data.remove("executed") != null)
@@ -308,7 +308,7 @@ public final class WireErrors {
 	 * Convert the failure of a call that was sent, without its details.
 	 * @param failure the failure from RSocket
 	 * @param requestId the request id
-	 * @param idempotent whether the call may be repeated
+	 * @param idempotent whether the call may be retried
 	 * @return the exception for the caller
 	 */
 	public static RpcException decode(Throwable failure, String requestId, boolean idempotent) {

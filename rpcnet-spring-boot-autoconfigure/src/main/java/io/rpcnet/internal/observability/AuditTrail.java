@@ -34,11 +34,11 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 
 	static final String LOGGER = "io.rpcnet.audit";
 
-	static final String CALL_REFUSED = "RPC_CALL_REFUSED";
+	static final String CALL_REJECTED = "RPC_CALL_REFUSED";
 
-	static final String PEER_REFUSED = "RPC_PEER_REFUSED";
+	static final String PEER_REJECTED = "RPC_PEER_REFUSED";
 
-	static final String ACTION_REFUSED = "RPC_ACTION_REFUSED";
+	static final String ACTION_REJECTED = "RPC_ACTION_REFUSED";
 
 	static final int MOST_CHARACTERS = 1000;
 
@@ -87,7 +87,7 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 		data.put("reason", call.reason());
 		data.put("enforced", call.enforced());
 		data.put("others", others);
-		store(name, CALL_REFUSED, data);
+		store(name, CALL_REJECTED, data);
 	}
 
 	@Override
@@ -106,7 +106,7 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 		data.put("peer", address(address));
 		data.put("reason", reason);
 		data.put("others", others);
-		store(name, PEER_REFUSED, data);
+		store(name, PEER_REJECTED, data);
 	}
 
 	/**
@@ -128,7 +128,7 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 		data.put("peer", address(address));
 		data.put("reason", reason);
 		data.put("others", others);
-		store(name, ACTION_REFUSED, data);
+		store(name, ACTION_REJECTED, data);
 	}
 
 	/**

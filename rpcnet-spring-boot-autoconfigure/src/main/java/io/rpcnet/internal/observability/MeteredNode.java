@@ -25,7 +25,7 @@ final class MeteredNode implements NodeMonitor {
 			RpcStatus.NOT_FOUND);
 
 	/** Statuses that the caller caused, or the settings of the node. */
-	private static final Set<RpcStatus> REFUSALS = EnumSet.of(RpcStatus.PERMISSION_DENIED, RpcStatus.UNAUTHENTICATED);
+	private static final Set<RpcStatus> DENIALS = EnumSet.of(RpcStatus.PERMISSION_DENIED, RpcStatus.UNAUTHENTICATED);
 
 	private final String tag;
 
@@ -33,7 +33,7 @@ final class MeteredNode implements NodeMonitor {
 
 	private final Counter failures;
 
-	private final Counter refusals;
+	private final Counter denials;
 
 	private final Consumer<MeteredNode> whenGone;
 
@@ -54,7 +54,7 @@ final class MeteredNode implements NodeMonitor {
 			.description("Failed calls to a node, excluding caller errors")
 			.tag("node", tag)
 			.register(registry);
-		this.refusals = Counter.builder("rpc.node.refusals")
+		this.denials = Counter.builder("rpc.node.refusals")
 			.description("Calls that a node rejected because authentication or authorization failed")
 			.tag("node", tag)
 			.register(registry);
@@ -64,7 +64,7 @@ final class MeteredNode implements NodeMonitor {
 	 * Return whether a failure is the fault of the called node, not of its caller.
 	 */
 	static boolean isFault(RpcStatus status) {
-		return !OF_CALLERS.contains(status) && !REFUSALS.contains(status);
+		return !OF_CALLERS.contains(status) && !DENIALS.contains(status);
 	}
 
 	String tag() {
@@ -90,8 +90,8 @@ final class MeteredNode implements NodeMonitor {
 
 	@Override
 	public void failed(RpcStatus status) {
-		if (REFUSALS.contains(status)) {
-			this.refusals.increment();
+		if (DENIALS.contains(status)) {
+			this.denials.increment();
 		}
 		else if (isFault(status)) {
 			this.failures.increment();
@@ -106,7 +106,7 @@ final class MeteredNode implements NodeMonitor {
 	void remove(MeterRegistry registry) {
 		registry.remove(this.latency);
 		registry.remove(this.failures);
-		registry.remove(this.refusals);
+		registry.remove(this.denials);
 	}
 
 }

@@ -291,8 +291,7 @@ public final class TracePropagation {
 	/** Create the context in which the handler of a passed trace runs. */
 	TraceContext handlerContext(TraceParent caller) {
 		TraceContext parent = context(this.tracer, caller);
-		// Brave can add baggage only to a context of its own. An unsampled span is a
-		// no-op
+		// Brave adds baggage only to its own contexts. An unsampled span is a no-op
 		return (this.openTelemetry || !this.skipsUnsampled || !caller.isUnsampled()) ? parent
 				: this.tracer.spanBuilder().setParent(parent).start().context();
 	}

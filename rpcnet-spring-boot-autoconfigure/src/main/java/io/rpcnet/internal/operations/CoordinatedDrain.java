@@ -196,7 +196,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 		/** When the shutdown phase began, or else this drain. */
 		private volatile long phaseBegun = this.begun;
 
-		private long refusing;
+		private long rejectingSince;
 
 		private int requests;
 
@@ -206,7 +206,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 			this.hearingTime = CoordinatedDrain.this.node.hearingTime();
 			BooleanSupplier received = CoordinatedDrain.this.node.announce(this::left);
 			CoordinatedDrain.this.executor.schedule(() -> {
-				this.refusing = System.nanoTime();
+				this.rejectingSince = System.nanoTime();
 				awaitReceipts(received);
 			}, this.hearingTime.toNanos(), TimeUnit.NANOSECONDS);
 		}
@@ -259,7 +259,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 		}
 
 		private boolean isLate(Duration limit) {
-			return System.nanoTime() - this.refusing >= limit.toNanos();
+			return System.nanoTime() - this.rejectingSince >= limit.toNanos();
 		}
 
 		/**
