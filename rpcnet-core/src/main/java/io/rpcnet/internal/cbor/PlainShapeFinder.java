@@ -103,14 +103,14 @@ public final class PlainShapeFinder {
 		RecordComponent[] components = type.getRecordComponents();
 		Constructor<?>[] constructors = type.getDeclaredConstructors();
 		return components.length > 0 && components.length <= CborRecord.MAX_FIELDS && constructors.length == 1
-				&& hasNoAnnotations(type) && hasNoAnnotations(type.getDeclaredFields())
-				&& hasNoAnnotations(constructors)
-				&& Arrays.stream(constructors[0].getParameters()).allMatch(PlainShapeFinder::hasNoAnnotations)
-				&& hasNoAnnotations(components) && hasNoAnnotations(type.getDeclaredMethods())
+				&& isUnannotated(type) && isUnannotated(type.getDeclaredFields())
+				&& isUnannotated(constructors)
+				&& Arrays.stream(constructors[0].getParameters()).allMatch(PlainShapeFinder::isUnannotated)
+				&& isUnannotated(components) && isUnannotated(type.getDeclaredMethods())
 				&& Arrays.stream(type.getDeclaredMethods()).noneMatch(PlainShapeFinder::definesProperty);
 	}
 
-	private static boolean hasNoAnnotations(AnnotatedElement... elements) {
+	private static boolean isUnannotated(AnnotatedElement... elements) {
 		return Arrays.stream(elements).allMatch((element) -> element.getAnnotations().length == 0);
 	}
 

@@ -446,7 +446,7 @@ public final class FrameSender {
 	/**
 	 * Return whether an upload still makes progress: the operating system has taken
 	 * queued bytes since the last call, or the peer may still be receiving fragments.
-	 * Until then it cannot respond anything. Call on the event loop.
+	 * Until then it cannot respond. Call on the event loop.
 	 * @return whether what is sent now would only wait behind other bytes
 	 */
 	public boolean isUploading() {

@@ -50,7 +50,7 @@ public final class NotExecutedException extends RpcException {
 	 * @param message what it has reached, without a full stop
 	 * @return the failure
 	 */
-	public static NotExecutedException withoutRoom(String message) {
+	public static NotExecutedException atCapacity(String message) {
 		return new NotExecutedException(RpcStatus.RESOURCE_EXHAUSTED,
 				message + ": try again later, or on another node.", RpcStatus.RESOURCE_EXHAUSTED.type(), null);
 	}

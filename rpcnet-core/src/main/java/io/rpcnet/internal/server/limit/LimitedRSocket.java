@@ -160,13 +160,13 @@ public final class LimitedRSocket extends RSocketProxy {
 
 	private @Nullable RpcException takeSlots(@Nullable Slots needed) {
 		if (!this.own.take()) {
-			return NotExecutedException.withoutRoom(("The connection has %d in-flight requests, the limit set by "
+			return NotExecutedException.atCapacity(("The connection has %d in-flight requests, the limit set by "
 					+ "'rpcnet.server.max-requests-per-connection'")
 				.formatted(this.own.size()));
 		}
 		if (needed != null && !needed.take()) {
 			this.own.giveBack();
-			return NotExecutedException.withoutRoom(
+			return NotExecutedException.atCapacity(
 					"The server is handling %d requests, the limit set by 'rpcnet.server.max-concurrent-requests'"
 						.formatted(needed.size()));
 		}
