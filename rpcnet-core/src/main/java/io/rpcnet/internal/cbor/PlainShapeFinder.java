@@ -103,8 +103,7 @@ public final class PlainShapeFinder {
 		RecordComponent[] components = type.getRecordComponents();
 		Constructor<?>[] constructors = type.getDeclaredConstructors();
 		return components.length > 0 && components.length <= CborRecord.MAX_FIELDS && constructors.length == 1
-				&& isUnannotated(type) && isUnannotated(type.getDeclaredFields())
-				&& isUnannotated(constructors)
+				&& isUnannotated(type) && isUnannotated(type.getDeclaredFields()) && isUnannotated(constructors)
 				&& Arrays.stream(constructors[0].getParameters()).allMatch(PlainShapeFinder::isUnannotated)
 				&& isUnannotated(components) && isUnannotated(type.getDeclaredMethods())
 				&& Arrays.stream(type.getDeclaredMethods()).noneMatch(PlainShapeFinder::definesProperty);

@@ -64,9 +64,8 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 
 	private RSocket responder(RSocket handler, FrameConnection connection) {
 		RSocket responder = new ResponderRSocket(handler, connection);
-		connection.dispatcher()
-			.handleStreams(
-					new RequestResponseResponder(connection.sender(), responder, this.limits.frames().fragmentSize()));
+		int fragment = this.limits.frames().fragmentSize();
+		connection.dispatcher().handleStreams(new RequestResponseResponder(connection.sender(), responder, fragment));
 		return responder;
 	}
 

@@ -74,7 +74,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private final boolean ofClient;
 
-	private volatile @Nullable Consumer<RpcException> oneWayListener;
+	private volatile Consumer<RpcException> oneWayListener = (reason) -> {
+	};
 
 	private boolean hasReceived;
 
@@ -134,10 +135,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	}
 
 	void oneWayDropped(RpcException reason) {
-		Consumer<RpcException> listener = this.oneWayListener;
-		if (listener != null) {
-			listener.accept(reason);
-		}
+		this.oneWayListener.accept(reason);
 	}
 
 	/**
@@ -158,7 +156,10 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 			while (in.isReadable() && !this.broken && this.channel.isOpen()) {
 				if (!this.dispatcher.tryHandleWhole(this.reader, in)) {
 					this.dispatcher.setExclusive(false);
-					read(in);
+					ByteBuf frame = this.reader.read(in);
+					if (frame != null) {
+						receive(frame);
+					}
 				}
 			}
 		}
@@ -166,13 +167,6 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 			in.release();
 			EventLoops.endRead();
 			this.dispatcher.setExclusive(false);
-		}
-	}
-
-	private void read(ByteBuf in) {
-		ByteBuf frame = this.reader.read(in);
-		if (frame != null) {
-			receive(frame);
 		}
 	}
 
@@ -328,10 +322,6 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.sender.send(toSend);
 	}
 
-	boolean isOnLoop() {
-		return this.sender.isOnLoop();
-	}
-
 	/**
 	 * Run a task on the event loop, in a later turn of it.
 	 * @param task the task; dropped if the event loop has ended
@@ -371,8 +361,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 * @param handler the handler
 	 */
 	public void precede(ChannelHandler handler) {
-		ChannelHandlerContext own = this.channel.pipeline().context(this);
-		this.channel.pipeline().addBefore(own.name(), null, handler);
+		this.channel.pipeline().addBefore(this.channel.pipeline().context(this).name(), null, handler);
 	}
 
 	/**

@@ -109,7 +109,7 @@ public final class FrameDispatcher {
 	 * @return its id, 0 for none
 	 */
 	public int currentStream() {
-		return this.connection.isOnLoop() ? this.received.currentStream() : 0;
+		return this.connection.sender().isOnLoop() ? this.received.currentStream() : 0;
 	}
 
 	/**

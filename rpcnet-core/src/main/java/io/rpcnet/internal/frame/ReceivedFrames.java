@@ -58,7 +58,7 @@ final class ReceivedFrames extends Flux<ByteBuf> implements Subscription {
 
 	@Override
 	public void request(long n) {
-		if (this.connection.isOnLoop()) {
+		if (this.connection.sender().isOnLoop()) {
 			addDemand(n);
 		}
 		else {

@@ -2,7 +2,6 @@ package io.rpcnet.internal.proxy;
 
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -36,18 +35,14 @@ public record NodeBroadcast(ProxyRpcClientFactory clients) implements RpcBroadca
 
 	private <C, R> Flux<NodeAnswer<R>> call(Node node, Class<C> contract, Function<C, ? extends Publisher<R>> call) {
 		return Flux.defer(() -> call.apply(this.clients.create(contract, node.id())))
-			.map((value) -> response(node, value, null))
-			.defaultIfEmpty(response(node, null, null))
-			.onErrorResume((failure) -> Mono.just(response(node, null, failure)));
+			.map((value) -> new NodeAnswer<R>(node, value, null))
+			.defaultIfEmpty(new NodeAnswer<>(node, null, null))
+			.onErrorResume((failure) -> Mono.just(failed(node, failure)));
 	}
 
-	private static <R> NodeAnswer<R> response(Node node, @Nullable R value, @Nullable Throwable failure) {
-		RpcException known = (failure instanceof RpcException same) ? same : null;
-		if (failure != null && known == null) {
-			known = new RpcException(RpcStatus.INTERNAL, "The call failed in this application: see the cause.",
-					failure);
-		}
-		return new NodeAnswer<>(node, value, known);
+	private static <R> NodeAnswer<R> failed(Node node, Throwable failure) {
+		return new NodeAnswer<>(node, null, (failure instanceof RpcException known) ? known
+				: new RpcException(RpcStatus.INTERNAL, "The call failed in this application: see the cause.", failure));
 	}
 
 }
