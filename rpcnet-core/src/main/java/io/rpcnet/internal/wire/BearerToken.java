@@ -52,7 +52,8 @@ public final class BearerToken implements Comparable<BearerToken> {
 	 * @return the token
 	 */
 	public static BearerToken of(String text) {
-		return text.isEmpty() ? NOBODY : new BearerToken(text.getBytes(StandardCharsets.US_ASCII));
+		// This charset is a plain copy, whereas US_ASCII checks each character
+		return text.isEmpty() ? NOBODY : new BearerToken(text.getBytes(StandardCharsets.ISO_8859_1));
 	}
 
 	static BearerToken read(byte[] bytes, int from, int to) {
