@@ -28,7 +28,7 @@ public record Certificates(Path directory) {
 	 * @return the certificates
 	 * @throws Exception if they cannot be made or written
 	 */
-	static Certificates make(Path directory) throws Exception {
+	public static Certificates make(Path directory) throws Exception {
 		X509Bundle authority = authority("CN=Benchmark CA");
 		X509Bundle node = issue(authority);
 		Files.writeString(directory.resolve("ca.pem"), authority.getCertificatePEM());
