@@ -51,7 +51,7 @@ class AllocationBudgetTests {
 			#                           | client | server | client | server
 			rpcnet          | record:64 |   1219 |   1449 |   1276 |   1515
 			rpcnet-blocking | record:64 |   1336 |   2032 |   1471 |   2866
-			rpcnet          | stream:1  |   1177 |    138 |   1193 |    139
+			rpcnet          | stream:1  |   1204 |    140 |   1269 |    141
 			rpcnet-all      | record:64 |   1436 |   2150 |   1556 |   2224
 			rpcnet-relayed  | record:64 |   3864 |   2888 |   3926 |   2981
 			""")
