@@ -2,6 +2,7 @@ package io.rpcnet.internal.balancer;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -170,8 +171,15 @@ public final class MethodAwareSelector implements NodeSelector {
 				.take(NodeConnection.SETTLING)
 				.defaultIfEmpty(found);
 		}
+		List<KnownMethods> asked = connectedMethods();
+		// A connection that is replaced or lost meanwhile proves nothing about its node
 		return findFit(tags).then(Mono.fromSupplier(() -> pick(tags, rejecting, affinity)))
-			.switchIfEmpty(Mono.error(this::missing));
+			.switchIfEmpty(Mono.defer(() -> (found.isUsable() && asked.equals(connectedMethods()))
+					? Mono.error(missing()) : pickOrWait(tags, rejecting, affinity)));
+	}
+
+	private List<KnownMethods> connectedMethods() {
+		return this.workers.connected().stream().map(NodeConnection::methods).filter(Objects::nonNull).toList();
 	}
 
 	private RpcException missing() {

@@ -203,10 +203,10 @@ public final class NodeConnection {
 	private void opened(RSocket opened) {
 		this.pending = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.patience() : null,
 				this.listener::doubted);
-		this.methods = new KnownMethods(opened, this.listener::changed);
 		RpcConnectionFactory.countCalls(opened, this::inFlight);
-		// Before calls can choose the socket
-		this.serverNames = RpcConnectionFactory.serverNames(opened);
+		if (this.socket != opened) {
+			describe(opened);
+		}
 		this.listener.authenticated();
 		this.openedAt = System.nanoTime();
 		this.announced = NoticeReader.of(opened).announced();
@@ -229,6 +229,12 @@ public final class NodeConnection {
 				this.timer.schedule(this.listener::changed, SETTLING.toNanos(), TimeUnit.NANOSECONDS);
 			}
 		}
+	}
+
+	/** Set what calls must know of a socket before they can choose it. */
+	private void describe(RSocket opened) {
+		this.methods = new KnownMethods(opened, this.listener::changed);
+		this.serverNames = RpcConnectionFactory.serverNames(opened);
 	}
 
 	private Flux<Confirmation> identify(RSocket opened) {
@@ -281,6 +287,8 @@ public final class NodeConnection {
 	NodeConnection afterDrain() {
 		this.backoff.ends();
 		NodeConnection successor = successor(this.backoff.whileDraining());
+		// Gossip may list the node as UP for a little longer
+		successor.obstacle = Printable.text(this.node.rpcAddress()) + " is draining.";
 		successor.later(successor::start);
 		return successor;
 	}
@@ -321,7 +329,7 @@ public final class NodeConnection {
 		NodeConnection successor = successor(this.backoff);
 		// Open before it can be chosen, and chosen before this one is retired, so that a
 		// call always finds one of them
-		successor.serverNames = RpcConnectionFactory.serverNames(opened);
+		successor.describe(opened);
 		successor.socket = opened;
 		if (this.listener.offerSuccessor(this, successor)) {
 			successor.opened(opened);

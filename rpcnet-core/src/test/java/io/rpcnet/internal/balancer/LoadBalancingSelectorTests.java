@@ -1,6 +1,7 @@
 package io.rpcnet.internal.balancer;
 
 import java.net.ConnectException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.AbstractSet;
 import java.util.Collections;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,6 +114,22 @@ class LoadBalancingSelectorTests {
 		this.node.tryEmitValue(new OpenSocket());
 		this.picker.pickOrWait(Map.of(), Set.of()).block(SOON);
 		assertThat(oneWay.missing(Map.of())).contains("A node is connected", "listed its methods");
+	}
+
+	@Test
+	void whenTheConnectionEndsWhileAOneWayCallWaitsForTheCatalogThenItTakesTheNextConnection() {
+		OpenSocket first = new SocketWithoutResponses();
+		Iterator<RSocket> sockets = List.<RSocket>of(first, new OpenSocket()).iterator();
+		NodeConnections connections = new NodeConnections(this.membership,
+				(address, mimeType) -> Mono.just(sockets.next()), () -> loops, new OpenConnections());
+		LoadBalancingSelector workers = new LoadBalancingSelector(AWAITED, connections, SOON, List.of());
+		connections.add(workers);
+		StepVerifier
+			.create(new MethodAwareSelector(workers, "test.Awaited.send", 1, true).pickOrWait(Map.of(), Set.of(), null))
+			.then(first::dispose)
+			.expectNextMatches(NodeConnection::isUsable)
+			.expectComplete()
+			.verify(SOON);
 	}
 
 	@Test
@@ -258,7 +276,7 @@ class LoadBalancingSelectorTests {
 
 	}
 
-	private static final class OpenSocket implements RSocket {
+	private static class OpenSocket implements RSocket {
 
 		private final Sinks.Empty<Void> closed = Sinks.empty();
 
@@ -278,6 +296,16 @@ class LoadBalancingSelectorTests {
 		@Override
 		public Mono<Void> onClose() {
 			return this.closed.asMono();
+		}
+
+	}
+
+	private static final class SocketWithoutResponses extends OpenSocket {
+
+		@Override
+		public Mono<Payload> requestResponse(Payload request) {
+			request.release();
+			return onClose().then(Mono.error(new ClosedChannelException()));
 		}
 
 	}
