@@ -105,7 +105,9 @@ class RollingUpdateIT {
 		assertThat(result.err()).containsPattern(
 				"stopped at worker-1: (\\d+) of \\1 calls failed \\(100.0 %, baseline 0.0 %\\)\nFailures by type: internal \\d")
 			.contains("worker-1 was drained");
-		assertThat(clusterHealth().err()).contains("worker-1 is DRAINING");
+		// The queried director learns the state by gossip
+		await().atMost(Duration.ofMinutes(1))
+			.untilAsserted(() -> assertThat(clusterHealth().err()).contains("worker-1 is DRAINING"));
 		Result back = update(before, Stream.of(nodes.get("worker-1")));
 		assertThat(back.status()).as(back.toString()).isZero();
 		assertThat(clusterHealth().status()).isZero();
