@@ -18,13 +18,12 @@ public final class CborArrayCodec implements ValueCodec {
 
 	private final CborShape[] shapes;
 
-	private final int sizeHint;
+	private final OutputCapacity capacity = new OutputCapacity();
 
 	private final Supplier<ValueCodec> jackson;
 
 	private CborArrayCodec(List<CborShape> shapes, Supplier<ValueCodec> jackson) {
 		this.shapes = shapes.toArray(CborShape[]::new);
-		this.sizeHint = shapes.stream().mapToInt(CborShape::sizeHint).sum();
 		this.jackson = jackson;
 	}
 
@@ -53,12 +52,12 @@ public final class CborArrayCodec implements ValueCodec {
 
 	private ByteBuf write(@Nullable Object[] values) {
 		UnusualCborException.require(values.length == this.shapes.length);
-		CborOutput out = new CborOutput(1 + this.sizeHint);
+		CborOutput out = this.capacity.newOutput();
 		out.writeHead(CborOutput.ARRAY, this.shapes.length);
 		for (int i = 0; i < this.shapes.length; i++) {
 			this.shapes[i].writeNullable(out, values[i]);
 		}
-		return out.toBuffer();
+		return this.capacity.finish(out);
 	}
 
 	@Override

@@ -13,9 +13,8 @@ import io.netty.buffer.ByteBufUtil;
  * @param writer writes the name and the value: {@code (CborOutput, Object owner)void}
  * @param reader checks the name and reads the value: {@code (CborInput)T}, where
  * {@code T} is the declared type
- * @param sizeHint the approximate size of name and value in bytes
  */
-public record CborField(MethodHandle writer, MethodHandle reader, int sizeHint) {
+public record CborField(MethodHandle writer, MethodHandle reader) {
 
 	/**
 	 * Prepare a component.
@@ -24,27 +23,27 @@ public record CborField(MethodHandle writer, MethodHandle reader, int sizeHint) 
 	 */
 	public static CborField of(Class<?> type, String name, MethodHandle accessor, CborShape shape) {
 		CborField value = switch (type.getName()) {
-			case "boolean" -> primitive("Boolean", boolean.class, 1);
+			case "boolean" -> primitive("Boolean", boolean.class);
 			case "byte" -> integer(Byte.MIN_VALUE, Byte.MAX_VALUE);
 			case "short" -> integer(Short.MIN_VALUE, Short.MAX_VALUE);
 			case "int" -> integer(Integer.MIN_VALUE, Integer.MAX_VALUE);
 			case "long" -> integer(Long.MIN_VALUE, Long.MAX_VALUE);
-			case "float" -> primitive("Float", float.class, 5);
-			case "double" -> primitive("Double", double.class, 9);
+			case "float" -> primitive("Float", float.class);
+			case "double" -> primitive("Double", double.class);
 			default -> reference(shape);
 		};
 		return value.named(encode(name), type, accessor);
 	}
 
-	private static CborField primitive(String suffix, Class<?> type, int size) {
+	private static CborField primitive(String suffix, Class<?> type) {
 		return new CborField(method(CborOutput.class, "write" + suffix, void.class, type),
-				nullAsZero(method(CborInput.class, "read" + suffix, type)), size);
+				nullAsZero(method(CborInput.class, "read" + suffix, type)));
 	}
 
 	private static CborField integer(long min, long max) {
 		MethodHandle reader = method(CborInput.class, "readInteger", long.class, long.class, long.class);
 		return new CborField(method(CborOutput.class, "writeInteger", void.class, long.class),
-				nullAsZero(MethodHandles.insertArguments(reader, 1, min, max)), 9);
+				nullAsZero(MethodHandles.insertArguments(reader, 1, min, max)));
 	}
 
 	private static MethodHandle nullAsZero(MethodHandle reader) {
@@ -55,7 +54,7 @@ public record CborField(MethodHandle writer, MethodHandle reader, int sizeHint) 
 	private static CborField reference(CborShape shape) {
 		return new CborField(
 				method(CborShape.class, "writeNullable", void.class, CborOutput.class, Object.class).bindTo(shape),
-				method(CborShape.class, "readNullable", Object.class, CborInput.class).bindTo(shape), 40);
+				method(CborShape.class, "readNullable", Object.class, CborInput.class).bindTo(shape));
 	}
 
 	/** Return the component whose bare value these handles write and read. */
@@ -65,7 +64,7 @@ public record CborField(MethodHandle writer, MethodHandle reader, int sizeHint) 
 				MethodType.methodType(type, CborInput.class));
 		return new CborField(
 				after(CborOutput.class, "writeEncoded", name, MethodHandles.filterArguments(this.writer, 1, getter)),
-				after(CborInput.class, "require", name, typed), name.length + this.sizeHint);
+				after(CborInput.class, "require", name, typed));
 	}
 
 	private static MethodHandle after(Class<?> owner, String method, byte[] name, MethodHandle value) {

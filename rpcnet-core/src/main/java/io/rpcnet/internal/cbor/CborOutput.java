@@ -46,7 +46,7 @@ public final class CborOutput {
 
 	private static final int MAX_SIZE = 1 << 30;
 
-	private static final int LONGEST_HEAD = 9;
+	static final int LONGEST_HEAD = 9;
 
 	static final VarHandle SHORTS = view(short[].class);
 

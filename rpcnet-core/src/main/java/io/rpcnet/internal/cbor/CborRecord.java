@@ -22,8 +22,6 @@ public final class CborRecord extends CborShape {
 
 	private int count;
 
-	private int sizeHint;
-
 	/**
 	 * Complete the record. This is separate from the constructor because a record may
 	 * contain itself.
@@ -33,7 +31,6 @@ public final class CborRecord extends CborShape {
 	 */
 	public void complete(List<CborField> fields, MethodHandle constructor, int[] order) {
 		this.count = fields.size();
-		this.sizeHint = 2 + fields.stream().mapToInt(CborField::sizeHint).sum();
 		this.writer = writer(fields);
 		MethodHandle[] readers = fields.stream().map(CborField::reader).toArray(MethodHandle[]::new);
 		MethodType values = MethodType.methodType(Object.class,
@@ -86,11 +83,6 @@ public final class CborRecord extends CborShape {
 		catch (Throwable ex) {
 			throw UnusualCborException.INSTANCE;
 		}
-	}
-
-	@Override
-	public int sizeHint() {
-		return this.sizeHint;
 	}
 
 }

@@ -47,11 +47,4 @@ public abstract class CborShape {
 	 */
 	abstract Object read(CborInput in);
 
-	/**
-	 * Return the approximate size of a value in bytes.
-	 */
-	public int sizeHint() {
-		return 64;
-	}
-
 }

@@ -11,14 +11,25 @@ import io.rpcnet.codec.ValueCodec;
  * Encodes and decodes a single value of a simple type. Jackson handles direct buffers and
  * everything unusual.
  */
-public record CborValueCodec(CborShape shape, Supplier<ValueCodec> jackson) implements ValueCodec {
+public final class CborValueCodec implements ValueCodec {
+
+	private final CborShape shape;
+
+	private final Supplier<ValueCodec> jackson;
+
+	private final OutputCapacity capacity = new OutputCapacity();
+
+	public CborValueCodec(CborShape shape, Supplier<ValueCodec> jackson) {
+		this.shape = shape;
+		this.jackson = jackson;
+	}
 
 	@Override
 	public ByteBuf encode(@Nullable Object value) {
-		CborOutput out = new CborOutput(this.shape.sizeHint());
+		CborOutput out = this.capacity.newOutput();
 		try {
 			this.shape.writeNullable(out, value);
-			return out.toBuffer();
+			return this.capacity.finish(out);
 		}
 		// Also if a list changes meanwhile, or has elements of another type
 		catch (RuntimeException ex) {

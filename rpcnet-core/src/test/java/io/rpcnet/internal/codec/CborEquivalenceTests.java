@@ -82,7 +82,7 @@ class CborEquivalenceTests {
 		ValueCodec jackson = new JacksonValueCodec(format, type);
 		for (int i = 0; i < VALUES; i++) {
 			Object value = value(type, 0);
-			CborOutput out = new CborOutput(shape.sizeHint());
+			CborOutput out = new CborOutput(64);
 			shape.writeNullable(out, value);
 			byte[] bytes = ByteBufUtil.getBytes(out.toBuffer());
 			assertThat(bytes).isEqualTo(ByteBufUtil.getBytes(jackson.encode(value)));
@@ -111,7 +111,7 @@ class CborEquivalenceTests {
 	}
 
 	private static byte[] written(CborShape shape, Object value) {
-		CborOutput out = new CborOutput(shape.sizeHint());
+		CborOutput out = new CborOutput(64);
 		shape.writeNullable(out, value);
 		return ByteBufUtil.getBytes(out.toBuffer());
 	}
