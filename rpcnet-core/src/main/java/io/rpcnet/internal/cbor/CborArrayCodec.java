@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.codec.ValueCodec;
 
 /**
- * Encodes and decodes an array of values of simple types. Jackson handles direct buffers
- * and everything unusual, such as an array that is shorter or longer than expected.
+ * Encodes and decodes an array of values of simple types. Jackson handles large
+ * fragmented payloads and everything unusual, such as an array that is shorter or longer
+ * than expected.
  */
 public final class CborArrayCodec implements ValueCodec {
 
@@ -62,7 +63,7 @@ public final class CborArrayCodec implements ValueCodec {
 
 	@Override
 	public @Nullable Object decode(ByteBuf data) {
-		if (data.hasArray()) {
+		if (CborInput.canRead(data)) {
 			try {
 				return read(new CborInput(data));
 			}

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 
 /**
  * Reads CBOR in the forms that {@link CborOutput} writes, and in no others.
@@ -17,6 +18,8 @@ public final class CborInput {
 
 	private static final char REPLACEMENT = '\uFFFD';
 
+	private static final int MAX_COPIED_BYTES = 1024 * 1024;
+
 	private final byte[] array;
 
 	private final int end;
@@ -26,9 +29,14 @@ public final class CborInput {
 	private int depth;
 
 	public CborInput(ByteBuf data) {
-		this.array = data.array();
-		this.index = data.arrayOffset() + data.readerIndex();
+		this.array = data.hasArray() ? data.array() : ByteBufUtil.getBytes(data);
+		this.index = data.hasArray() ? data.arrayOffset() + data.readerIndex() : 0;
 		this.end = this.index + data.readableBytes();
+	}
+
+	/** Return whether a buffer has an array, or is small enough to be copied into one. */
+	static boolean canRead(ByteBuf data) {
+		return data.hasArray() || data.readableBytes() <= MAX_COPIED_BYTES;
 	}
 
 	int readable() {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.codec.ValueCodec;
 
 /**
- * Encodes and decodes a single value of a simple type. Jackson handles direct buffers and
- * everything unusual.
+ * Encodes and decodes a single value of a simple type. Jackson handles large fragmented
+ * payloads and everything unusual.
  */
 public final class CborValueCodec implements ValueCodec {
 
@@ -39,7 +39,7 @@ public final class CborValueCodec implements ValueCodec {
 
 	@Override
 	public @Nullable Object decode(ByteBuf data) {
-		if (data.hasArray()) {
+		if (CborInput.canRead(data)) {
 			try {
 				CborInput in = new CborInput(data);
 				Object value = this.shape.readNullable(in);
