@@ -3,6 +3,7 @@ package io.rpcnet.internal.server;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -36,6 +37,7 @@ import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.OwnedPayload;
+import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.service.RpcServerInterceptor;
 
 /**
@@ -110,9 +112,8 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		this.labels = named;
 		this.codec = this.admission.codec(found, read, interaction);
 		this.oneWay = interaction == Interaction.FIRE_AND_FORGET;
-		Duration remaining = read.remaining();
-		this.limited = remaining != null;
-		this.deadline = (remaining != null) ? started() + remaining.toNanos() : 0;
+		this.limited = read.remainingMillis() != RouteMetadata.ANY_TIME;
+		this.deadline = this.limited ? started() + TimeUnit.MILLISECONDS.toNanos(read.remainingMillis()) : 0;
 		Caller known = this.admission.admit(found, read);
 		if (known != null) {
 			this.caller = known;
@@ -124,7 +125,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 			recordSpan(tracer.server(found.contractMethod(), read.requestId(), this.peer.address(), read.trace(),
 					read.baggage()));
 		}
-		if (remaining != null && remaining.isZero()) {
+		if (read.remainingMillis() == 0) {
 			throw deadlineExceeded();
 		}
 		recordRequest(payload.data().readableBytes());

@@ -20,8 +20,8 @@ import io.rpcnet.RpcException;
  * @param version the contract's version, or 0 for the newest
  * @param requestId the id that both sides log
  * @param dataMimeType the format of this request's payloads, or null for the connection's
- * @param remaining the time until the deadline when the request was sent, or null for no
- * deadline
+ * @param remainingMillis the time until the deadline when the request was sent, or
+ * {@link RouteMetadata#ANY_TIME} for no deadline
  * @param trace the caller's span, or null if there is none
  * @param baggage the {@link Baggage} entry, or null if there is none
  * @param tags the tags that the called node must have, for nodes that pass the call on
@@ -44,7 +44,7 @@ import io.rpcnet.RpcException;
  * @see "RSocket extensions: Composite Metadata, Routing, Per-Stream Data MIME Types"
  */
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
-		@Nullable Duration remaining, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
+		long remainingMillis, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
 		boolean fromRegion, boolean oneWay, boolean repeatable, boolean defaultTimeout, ArgumentForm arguments) {
 
@@ -145,6 +145,11 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 		int start = inPlace ? metadata.arrayOffset() + metadata.readerIndex() : 0;
 		metadata.skipBytes(length);
 		return new CallMetadataReader(bytes, known).read(start, start + length);
+	}
+
+	/** Return the time until the deadline when the request was sent, or null for none. */
+	public @Nullable Duration remaining() {
+		return (this.remainingMillis != RouteMetadata.ANY_TIME) ? Duration.ofMillis(this.remainingMillis) : null;
 	}
 
 }

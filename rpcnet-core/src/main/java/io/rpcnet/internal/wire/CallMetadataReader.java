@@ -1,7 +1,6 @@
 package io.rpcnet.internal.wire;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,7 +48,7 @@ final class CallMetadataReader {
 
 	private @Nullable String dataMimeType;
 
-	private @Nullable Duration remaining;
+	private long remainingMillis = RouteMetadata.ANY_TIME;
 
 	private @Nullable TraceParent trace;
 
@@ -88,7 +87,7 @@ final class CallMetadataReader {
 			position = entry(position, end);
 		}
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
-		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remaining,
+		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remainingMillis,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
 				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.defaultTimeout,
 				this.arguments);
@@ -234,8 +233,8 @@ final class CallMetadataReader {
 
 	private void item(int type, int from, int to) {
 		if (type == CallMetadata.REMAINING_ITEM && to - from == Integer.BYTES) {
-			this.remaining = Duration.ofMillis((long) unsigned(from) << 24 | unsigned(from + 1) << 16
-					| unsigned(from + 2) << 8 | unsigned(from + 3));
+			this.remainingMillis = (long) unsigned(from) << 24 | unsigned(from + 1) << 16 | unsigned(from + 2) << 8
+					| unsigned(from + 3);
 		}
 		else if (type == CallMetadata.REQUEST_ID_ITEM && isRequestId(from, to)) {
 			this.requestId = new String(this.bytes, from, to - from, StandardCharsets.ISO_8859_1);

@@ -42,9 +42,9 @@ class CallMetadataTests {
 	void whatIsWrittenIsRead() {
 		ByteBuf written = new RouteMetadata("a.B.c", 2, "application/json", true, ArgumentForm.VALUE).encode("id-1",
 				1500, Map.of("text/x.tenant", "acme"));
-		assertThat(CallMetadata.decode(written)).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json",
-				Duration.ofMillis(1500), null, null, Map.of(), Map.of("text/x.tenant", "acme"), null, null, null, false,
-				false, true, false, ArgumentForm.VALUE));
+		assertThat(CallMetadata.decode(written))
+			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json", 1500, null, null, Map.of(),
+					Map.of("text/x.tenant", "acme"), null, null, null, false, false, true, false, ArgumentForm.VALUE));
 	}
 
 	@Test
@@ -98,8 +98,9 @@ class CallMetadataTests {
 
 	@Test
 	void whatIsNotSaidIsNotRead() {
-		assertThat(CallMetadata.decode(metadata())).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, null, null,
-				null, Map.of(), Map.of(), null, null, null, false, false, false, false, ArgumentForm.UNKNOWN));
+		assertThat(CallMetadata.decode(metadata()))
+			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, RouteMetadata.ANY_TIME, null, null, Map.of(),
+					Map.of(), null, null, null, false, false, false, false, ArgumentForm.UNKNOWN));
 	}
 
 	@Test
