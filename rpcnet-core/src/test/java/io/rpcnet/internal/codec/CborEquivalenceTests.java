@@ -185,7 +185,18 @@ class CborEquivalenceTests {
 	}
 
 	@Test
-	void directBufferIsReadByJackson() {
+	void fragmentedPayloadIsReadOnBothSidesOfTheCopyLimit() {
+		for (Small value : List.of(new Small("a", 1), new Small("a".repeat(2 * 1024 * 1024), 1))) {
+			byte[] bytes = mapper.writeValueAsBytes(value);
+			ByteBuf fragments = Unpooled.wrappedBuffer(new byte[1], Arrays.copyOf(bytes, 4),
+					Arrays.copyOfRange(bytes, 4, bytes.length));
+			assertThat(codec(mapper.constructType(Small.class)).decode(fragments.skipBytes(1))).isEqualTo(value);
+			fragments.release();
+		}
+	}
+
+	@Test
+	void directBufferIsRead() {
 		ByteBuf direct = Unpooled.directBuffer().writeBytes(mapper.writeValueAsBytes(new Small("a", 1)));
 		assertThat(codec(mapper.constructType(Small.class)).decode(direct)).isEqualTo(new Small("a", 1));
 		direct.release();
