@@ -10,7 +10,7 @@ import io.rpcnet.internal.call.PassingSubscriber;
 
 /**
  * The caller's stream as the handler receives it. Items arrive on the thread that reads
- * frames, so each signal is delivered in the security context of the caller.
+ * frames, so the call is made current for each signal.
  */
 final class HandlerRequestFlux extends Flux<Object> {
 
@@ -29,7 +29,8 @@ final class HandlerRequestFlux extends Flux<Object> {
 	}
 
 	/**
-	 * Delivers each signal in the security context of the caller.
+	 * Delivers each signal with the context, the MDC keys, the span and the caller of the
+	 * call.
 	 */
 	private static final class Handler extends PassingSubscriber<Object, Object> implements Scannable {
 
@@ -43,7 +44,7 @@ final class HandlerRequestFlux extends Flux<Object> {
 		@Override
 		@SuppressWarnings("try")
 		public void onNext(Object item) {
-			try (RpcContext.Scope security = this.call.setSecurity(false)) {
+			try (RpcContext.Scope scope = this.call.makeCurrent(this.call.context(), false)) {
 				actual().onNext(item);
 			}
 		}
@@ -51,7 +52,7 @@ final class HandlerRequestFlux extends Flux<Object> {
 		@Override
 		@SuppressWarnings("try")
 		public void onError(Throwable failure) {
-			try (RpcContext.Scope security = this.call.setSecurity(false)) {
+			try (RpcContext.Scope scope = this.call.makeCurrent(this.call.context(), false)) {
 				actual().onError(failure);
 			}
 		}
@@ -59,7 +60,7 @@ final class HandlerRequestFlux extends Flux<Object> {
 		@Override
 		@SuppressWarnings("try")
 		public void onComplete() {
-			try (RpcContext.Scope security = this.call.setSecurity(false)) {
+			try (RpcContext.Scope scope = this.call.makeCurrent(this.call.context(), false)) {
 				actual().onComplete();
 			}
 		}

@@ -119,6 +119,15 @@ class CallLogTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { ServerApplication.class, InterceptedApplication.class })
+	void lineForEachItemOfAChannelHasTheKeysOfItsCall(Class<?> application) {
+		start(application);
+		this.remote.channel(Flux.range(0, 3), RpcContext.builder().requestId("id-1").build()).blockLast(SOON);
+		assertThat(this.lines.of("handling channel")).hasSize(6)
+			.allSatisfy((line) -> assertThat(line.getMDCPropertyMap()).containsEntry("request_id", "id-1"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { ServerApplication.class, InterceptedApplication.class })
 	void lineOfAFailureHasTheKeysOfItsCall(Class<?> application) {
 		start(application);
 		Logger failures = (Logger) LoggerFactory.getLogger("io.rpcnet.internal.server.FailureMapper");
@@ -249,6 +258,8 @@ class CallLogTests {
 
 		Flux<Integer> stream(RpcContext context);
 
+		Flux<Integer> channel(Flux<Integer> items, RpcContext context);
+
 		Mono<String> nested(RpcContext context);
 
 		Mono<Void> fail();
@@ -311,6 +322,13 @@ class CallLogTests {
 		@Override
 		public Flux<Integer> stream(RpcContext context) {
 			return Flux.range(0, 2).doOnNext((ignored) -> logger.info("handling stream"));
+		}
+
+		@Override
+		public Flux<Integer> channel(Flux<Integer> items, RpcContext context) {
+			return items.doOnNext((ignored) -> logger.info("handling channel"))
+				.publishOn(Schedulers.parallel())
+				.doOnNext((ignored) -> logger.info("handling channel"));
 		}
 
 		@Override
