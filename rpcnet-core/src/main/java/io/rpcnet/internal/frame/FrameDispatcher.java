@@ -213,7 +213,7 @@ public final class FrameDispatcher {
 			return;
 		}
 		ByteBuf failure = ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId,
-				WireErrors.encode(WireErrors.disclose(thrown), null));
+				WireErrors.encode(WireErrors.disclose(thrown, null), null));
 		ByteBuf cancellation = CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId);
 		boolean own = this.streams.isLocal(streamId);
 		this.connection.sendFrame(streamId, own ? cancellation : failure);

@@ -99,7 +99,7 @@ public final class RequestResponseResponder implements StreamHandler {
 			this.handler.requestResponse(request).subscribe(response);
 		}
 		catch (Throwable ex) {
-			response.onError(WireErrors.encode(WireErrors.disclose(ex), null));
+			response.onError(WireErrors.encode(WireErrors.disclose(ex, null), null));
 		}
 		if (!response.over) {
 			this.waiting.put(streamId, response);

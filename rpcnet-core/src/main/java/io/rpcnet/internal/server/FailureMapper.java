@@ -103,7 +103,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 	}
 
 	private static RpcException mapUnexpected(Throwable described, MonitoredServerCall call) {
-		RpcException disclosed = WireErrors.disclose(described);
+		RpcException disclosed = WireErrors.disclose(described, call.requestId());
 		if (disclosed.status() == RpcStatus.INTERNAL || disclosed.isBusinessError()) {
 			logger.error("Call to '{}' failed with {}, request id {}{}", Printable.text(call.route()),
 					RpcStatus.INTERNAL, call.requestId(), advice(described), Printable.thrown(described));

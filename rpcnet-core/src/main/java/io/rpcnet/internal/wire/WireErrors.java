@@ -62,8 +62,6 @@ public final class WireErrors {
 	private static final Pattern RESERVED = Pattern
 		.compile("Invalid Error frame in Stream ID \\d+: (0x\\p{XDigit}{8}) '(.*)'", Pattern.DOTALL);
 
-	private static final String HANDLER_FAILED = "The handler failed: look for the request id in the log of the server.";
-
 	private static final String LOST = "The connection was lost before the response arrived: the call may have been executed.";
 
 	/** The statuses of calls that a node may reject without executing them. */
@@ -77,9 +75,10 @@ public final class WireErrors {
 	 * Return the failure to send to the caller. An {@link RpcException} is sent as it is.
 	 * The details of any other exception stay on the server.
 	 * @param failure the handler's failure
+	 * @param requestId the request id, or null if it is not known
 	 * @return the failure to send
 	 */
-	public static RpcException disclose(Throwable failure) {
+	public static RpcException disclose(Throwable failure, @Nullable String requestId) {
 		if (failure instanceof RpcException known) {
 			return known;
 		}
@@ -89,7 +88,10 @@ public final class WireErrors {
 							+ "Try again later if the call is safe to retry.",
 					RpcStatus.RESOURCE_EXHAUSTED.type(), true, null, failure);
 		}
-		return new RpcException(RpcStatus.INTERNAL, HANDLER_FAILED, failure);
+		return new RpcException(RpcStatus.INTERNAL,
+				"The handler failed: look for the request id%s in the log of the server."
+					.formatted((requestId != null) ? " '" + requestId + "'" : ""),
+				failure);
 	}
 
 	/**
@@ -212,10 +214,7 @@ public final class WireErrors {
 		ObjectNode node = json.createObjectNode();
 		String id = (failure.requestId() != null) ? failure.requestId() : requestId;
 		node.put("status", failure.status().name());
-		node.put("message",
-				(id != null && HANDLER_FAILED.equals(failure.getMessage()))
-						? "The handler failed: look for the request id '%s' in the log of the server.".formatted(id)
-						: shorten(failure.getMessage(), MAX_MESSAGE_LENGTH));
+		node.put("message", shorten(failure.getMessage(), MAX_MESSAGE_LENGTH));
 		node.put("requestId", shorten(id, MAX_NAME_LENGTH));
 		node.put("type", shorten(failure.type(), MAX_NAME_LENGTH));
 		if (!(failure instanceof InterruptedCallException)) {
@@ -284,7 +283,7 @@ public final class WireErrors {
 		if (first instanceof NotExecutedException rejected) {
 			return encode(rejected, requestId);
 		}
-		RpcException known = disclose(failure);
+		RpcException known = disclose(failure, requestId);
 		if (known.status() != RpcStatus.UNAVAILABLE && known.status() != RpcStatus.UNIMPLEMENTED) {
 			return encode(known, requestId);
 		}
