@@ -27,6 +27,9 @@ public final class TlsFailures {
 	/** The messages of the JDK, which has no exception type for a wrong host name. */
 	private static final String[] WRONG_HOST_NAME = { "No subject alternative*", "No name matching*" };
 
+	/** Both TLS libraries have this word in the message about a received alert. */
+	private static final String ALERT = "alert";
+
 	/**
 	 * A peer that rejects this node's certificate sends only an alert, and both TLS
 	 * libraries report its name only in their message.
@@ -132,7 +135,7 @@ public final class TlsFailures {
 
 	private static @Nullable String alert(String message) {
 		return ALERTS.stream()
-			.filter((alert) -> message.contains("alert") && alert.names().stream().anyMatch(message::contains))
+			.filter((alert) -> message.contains(ALERT) && alert.names().stream().anyMatch(message::contains))
 			.findFirst()
 			.map(Alert::meaning)
 			.orElse(null);

@@ -17,6 +17,9 @@ import io.rpcnet.cli.connection.CallFailedException;
  */
 public final class StandardOutput extends OutputStream {
 
+	/** Part of the English messages of all operating systems about a closed pipe. */
+	private static final String CLOSED_PIPE = "pipe";
+
 	private final OutputStream target;
 
 	public StandardOutput(OutputStream target) {
@@ -44,7 +47,7 @@ public final class StandardOutput extends OutputStream {
 
 	// Java does not expose errno, and the operating system translates its message
 	private static boolean isClosedPipe(String message) {
-		return message.contains("pipe") || message.equals(closedPipeMessage());
+		return message.contains(CLOSED_PIPE) || message.equals(closedPipeMessage());
 	}
 
 	private static @Nullable String closedPipeMessage() {
