@@ -41,14 +41,10 @@ final class RetryPolicyReader {
 
 	private static RetryPolicy read(RetryPolicy common, String path, @Nullable Integer maxAttempts,
 			@Nullable Duration backoff, @Nullable Integer budgetPercent, @Nullable Duration attemptTimeout) {
-		if (maxAttempts != null && maxAttempts < 1) {
-			throw new InvalidConfigurationPropertyValueException(path + RETRY + ".max-attempts", maxAttempts,
-					"Expected 1 or more: the first attempt counts, so 1 disables retries.");
-		}
-		if (budgetPercent != null && (budgetPercent < 0 || budgetPercent > 100)) {
-			throw new InvalidConfigurationPropertyValueException(path + RETRY + ".budget-percent", budgetPercent,
-					"Expected a percentage from 0 to 100.");
-		}
+		PropertyChecks.require(maxAttempts == null || maxAttempts >= 1, path + RETRY + ".max-attempts", maxAttempts,
+				"Expected 1 or more: the first attempt counts, so 1 disables retries.");
+		PropertyChecks.require(budgetPercent == null || (budgetPercent >= 0 && budgetPercent <= 100),
+				path + RETRY + ".budget-percent", budgetPercent, "Expected a percentage from 0 to 100.");
 		if (backoff != null) {
 			PropertyChecks.positive(backoff, path + RETRY + ".backoff");
 		}
