@@ -298,9 +298,7 @@ public final class FrameSender {
 		int length = data.readableBytes();
 		int copied = Math.min(length, FrameLimits.COPY_LIMIT);
 		ByteBuf target = batch(LENGTH_BYTES + beside + copied);
-		// The length, the stream id and the type, with as few checked writes as possible
-		target.writeLong((long) (beside + length) << 40 | (long) streamId << 8 | typeAndFlags >> 8)
-			.writeByte(typeAndFlags);
+		target.writeMedium(beside + length).writeInt(streamId).writeShort(typeAndFlags);
 		if (metadata != null) {
 			target.writeMedium(metadata.readableBytes());
 			metadata.getBytes(metadata.readerIndex(), target, metadata.readableBytes());

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.wire;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -134,33 +133,28 @@ public final class RouteMetadata {
 		int more = (entries.isEmpty() && token == null) ? 0 : length(entries, token);
 		ByteBuf out = FrameAllocator.INSTANCE
 			.heapBuffer(this.prefix.length + MetadataEntry.LENGTH_BYTES + header + more);
-		// Netty's buffer would check its capacity and its reference count for each value
-		ByteBuffer items = ByteBuffer.wrap(out.array()).put(this.prefix);
-		items.put((byte) 0).putShort((short) header);
+		out.writeBytes(this.prefix).writeMedium(header);
 		if (remaining != ANY_TIME) {
-			item(items, CallMetadata.REMAINING_ITEM, Integer.BYTES).putInt((int) Math.min(remaining, LONGEST_MILLIS));
+			out.writeByte(CallMetadata.REMAINING_ITEM).writeByte(Integer.BYTES);
+			out.writeInt((int) Math.min(remaining, LONGEST_MILLIS));
 		}
-		item(items, CallMetadata.REQUEST_ID_ITEM, requestId.length())
-			.put(requestId.getBytes(StandardCharsets.ISO_8859_1));
+		out.writeByte(CallMetadata.REQUEST_ID_ITEM).writeByte(requestId.length());
+		out.writeCharSequence(requestId, StandardCharsets.US_ASCII);
 		if (trace != null) {
-			trace.write(item(items, CallMetadata.TRACE_ITEM, TraceParent.BYTES));
+			out.writeByte(CallMetadata.TRACE_ITEM).writeByte(TraceParent.BYTES);
+			trace.write(out);
 		}
 		if (required.length > 0) {
-			item(items, CallMetadata.TAGS_ITEM, required.length).put(required);
+			out.writeByte(CallMetadata.TAGS_ITEM).writeByte(required.length).writeBytes(required);
 		}
 		if (destination != Destination.THIS_REGION) {
-			items.put(destination.items);
+			out.writeBytes(destination.items);
 		}
-		out.writerIndex(items.position());
 		entries.forEach((mimeType, text) -> writeEntry(out, mimeType, text));
 		if (token != null) {
 			token.writeTo(out);
 		}
 		return out;
-	}
-
-	private static ByteBuffer item(ByteBuffer out, int type, int length) {
-		return out.put((byte) type).put((byte) length);
 	}
 
 	/** Return about how many bytes the entries and the token need. */

@@ -1,7 +1,8 @@
 package io.rpcnet.internal.wire;
 
-import java.nio.ByteBuffer;
 import java.util.HexFormat;
+
+import io.netty.buffer.ByteBuf;
 
 /**
  * The position of a call in a trace, given by the caller's span.
@@ -89,10 +90,9 @@ public record TraceParent(long traceIdHigh, long traceIdLow, long spanId, int fl
 				flags);
 	}
 
-	/** Write the value of the call header's item. */
-	void write(ByteBuffer out) {
-		out.put((byte) 0).putLong(this.traceIdHigh).putLong(this.traceIdLow).putLong(this.spanId);
-		out.put((byte) ((this.flags != UNDECIDED) ? this.flags & FLAGS : 0));
+	void write(ByteBuf out) {
+		out.writeByte(0).writeLong(this.traceIdHigh).writeLong(this.traceIdLow).writeLong(this.spanId);
+		out.writeByte((this.flags != UNDECIDED) ? this.flags & FLAGS : 0);
 	}
 
 }
