@@ -1,5 +1,5 @@
 #!/bin/sh
-# Shown in operations.adoc.
+# Shown in rolling-updates.adoc.
 set -e
 # shellcheck disable=SC2016
 # tag::update[]

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Shown in operations.adoc. The tests run each part separately, on a real cluster.
+# Shown in rolling-updates.adoc. The tests run each part separately, on a real cluster.
 set -e
 # tag::pause[]
 kubectl -n rpcnet set image deployment/rpcnet-worker node=registry.example.com/orders:1.5.0

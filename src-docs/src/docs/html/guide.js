@@ -8,7 +8,8 @@ const AROUND = 150;  // characters in the excerpt of a result
 const redirects = new Map(Object.entries(JSON.parse(document.getElementById('guide-redirects').textContent)));
 
 function redirect() {
-	const target = redirects.get(location.hash.slice(1)) || redirects.get('');
+	const page = redirects.get('');
+	const target = redirects.get(location.hash.slice(1)) || (page?.includes('#') === false ? page + location.hash : page);
 	if (target) {
 		location.replace(target);
 	}

@@ -245,10 +245,10 @@ class GuideTests {
 
 	@Test
 	void referenceListsEachPropertyAsTheMetadataDescribesIt() throws IOException {
-		String shown = read("settings.adoc");
+		String shown = read("configuration-properties.adoc");
 		String expected = PropertyTables.update(shown, Metadata.properties);
 		if (Boolean.getBoolean("guide.write")) {
-			Files.writeString(PAGES.resolve("settings.adoc"), expected);
+			Files.writeString(PAGES.resolve("configuration-properties.adoc"), expected);
 			return;
 		}
 		assertThat(shown).as("run ./mvnw -Pguide test -pl src-docs -am").isEqualTo(expected);

@@ -60,7 +60,7 @@ final class PropertyTables {
 		return prefixes.stream()
 			.filter((prefix) -> name.startsWith(prefix + "."))
 			.max(Comparator.comparing(String::length))
-			.orElseThrow(() -> new IllegalStateException("settings.adoc has no table for '%s'".formatted(name)));
+			.orElseThrow(() -> new IllegalStateException("configuration-properties.adoc has no table for '%s'".formatted(name)));
 	}
 
 	private static String row(JsonNode property) {

@@ -131,7 +131,8 @@ class GuidePagesIT {
 			shutdown.html, health.html#graceful-shutdown
 			shutdown.html#no-such-section, health.html#graceful-shutdown
 			shutdown.html#drain-a-node-by-hand, health.html#draining
-			clients.html#time-outs-and-deadlines, failures.html#timeouts
+			clients.html#time-outs-and-deadlines, timeouts-and-retries.html#timeouts
+			failures.html#timeouts, timeouts-and-retries.html#timeouts
 			tls.html#how-it-fails, tls.html#troubleshooting
 			""")
 	void oldLinkLeadsToTheCurrentSection(String old, String current) throws Exception {
@@ -145,7 +146,7 @@ class GuidePagesIT {
 		open("index.html");
 		search("timeouts deadline");
 		browser.type(SEARCH, ENTER);
-		awaitPage("failures.html#timeouts");
+		awaitPage("timeouts-and-retries.html#timeouts");
 	}
 
 	@Test
