@@ -1,10 +1,10 @@
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
-  name: till
+  name: checkout
   namespace: rpcnet
 spec:
-  secretName: till
-  dnsNames: [till]
+  secretName: checkout
+  dnsNames: [checkout]
   issuerRef:
     name: rpcnet-callers

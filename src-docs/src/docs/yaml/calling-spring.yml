@@ -1,6 +1,6 @@
 spring:
   application:
-    name: till
+    name: checkout
   ssl:
     bundle:
       pem:

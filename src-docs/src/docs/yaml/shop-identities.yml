@@ -2,4 +2,4 @@ rpcnet:
   security:
     identities:
       "[spiffe://example.com/director/*]": payouts:read, payouts:write
-      "[till.example.org]": payouts:read
+      "[checkout.example.org]": payouts:read

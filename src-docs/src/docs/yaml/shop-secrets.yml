@@ -2,7 +2,7 @@ spring:
   application:
     name: shop
 shop:
-  authority: file:/etc/shop/certs/ca.pem # not a secret
+  ca: file:/etc/shop/certs/ca.pem # not a secret
 rpcnet:
   server:
     ssl:

@@ -30,7 +30,7 @@ public final class GuideCertificates {
 			Files.writeString(directory.resolve("nodes-and-clients-ca.pem"),
 					authority.getCertificatePEM() + clients.getCertificatePEM());
 			write(directory, "shop", authority);
-			write(directory, "till", authority);
+			write(directory, "checkout", authority);
 			write(directory, "client", clients);
 			GuideTokens.write(directory);
 		}

@@ -35,7 +35,7 @@ class CallingSpringTests {
 
 	@BeforeAll
 	static void start() {
-		client = server.start(TillApplication.class, "calling-spring.yml",
+		client = server.start(CheckoutApplication.class, "calling-spring.yml",
 				"--rpcnet.client.contracts.[shop.Orders].addresses=localhost:" + server.port());
 		orders = client.getBean(Orders.class);
 	}

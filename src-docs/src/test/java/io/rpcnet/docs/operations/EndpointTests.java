@@ -40,13 +40,13 @@ class EndpointTests {
 
 	private static ConfigurableApplicationContext stock;
 
-	private static ConfigurableApplicationContext till;
+	private static ConfigurableApplicationContext checkout;
 
 	@BeforeAll
 	static void start() {
 		stock = start(StockApplication.class, "worker", "shop-in-cluster.yml");
-		till = start(CallingApplication.class, "client", "till.yml");
-		assertThat(till.getBean(Stock.class)).isNotNull();
+		checkout = start(CallingApplication.class, "client", "checkout.yml");
+		assertThat(checkout.getBean(Stock.class)).isNotNull();
 	}
 
 	private static ConfigurableApplicationContext start(Class<?> application, String role, String settings) {
@@ -60,7 +60,7 @@ class EndpointTests {
 
 	@AfterAll
 	static void stop() {
-		till.close();
+		checkout.close();
 		stock.close();
 	}
 

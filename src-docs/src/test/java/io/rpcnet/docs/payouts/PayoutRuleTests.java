@@ -26,9 +26,9 @@ class PayoutRuleTests {
 	private Payouts payouts;
 
 	@Test
-	@WithRpcCaller(name = "till-1", permissions = "payouts:write")
-	void tillPays() {
-		assertThat(this.payouts.pay("ada", 300, null)).isEqualTo("ada gets 300 from till-1");
+	@WithRpcCaller(name = "checkout-1", permissions = "payouts:write")
+	void checkoutPays() {
+		assertThat(this.payouts.pay("ada", 300, null)).isEqualTo("ada gets 300 from checkout-1");
 	}
 	// end::service[]
 

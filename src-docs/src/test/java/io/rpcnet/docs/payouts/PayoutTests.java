@@ -49,8 +49,8 @@ class PayoutTests {
 
 	@Test
 	void certificateHasThePermissionsOfItsNames() {
-		try (ConfigurableApplicationContext till = start(PayoutClient.class, "till.yml")) {
-			Payouts payouts = till.getBean(Payouts.class);
+		try (ConfigurableApplicationContext checkout = start(PayoutClient.class, "checkout.yml")) {
+			Payouts payouts = checkout.getBean(Payouts.class);
 			assertThat(payouts.limit().block()).isEqualTo(10_000);
 			assertRefused(() -> payouts.pay("ada", 1, null), RpcStatus.PERMISSION_DENIED);
 		}
@@ -59,10 +59,10 @@ class PayoutTests {
 	@Test
 	void tokenFromAFile() throws IOException {
 		Files.writeString(server.certificates().resolve("rpc"),
-				GuideTokens.token(server, "till-1", "payouts:read", "payouts:write"));
-		try (ConfigurableApplicationContext till = start(PayoutClient.class, "till.yml,till-token.yml")) {
-			Payouts payouts = till.getBean(Payouts.class);
-			assertThat(payouts.pay("ada", 300, null)).isEqualTo("ada gets 300 from till-1");
+				GuideTokens.token(server, "checkout-1", "payouts:read", "payouts:write"));
+		try (ConfigurableApplicationContext checkout = start(PayoutClient.class, "checkout.yml,checkout-token.yml")) {
+			Payouts payouts = checkout.getBean(Payouts.class);
+			assertThat(payouts.pay("ada", 300, null)).isEqualTo("ada gets 300 from checkout-1");
 			assertThat(payouts.refund("ada", 500).block()).isEqualTo("ada gets back 500");
 			assertRefused(() -> payouts.refund("ada", 501).block(), RpcStatus.PERMISSION_DENIED);
 		}
@@ -76,11 +76,11 @@ class PayoutTests {
 	}
 
 	private static boolean streamEndsWithAToken(Duration life) {
-		String token = GuideTokens.token(server, "till-1", life, "payouts:read");
-		try (ConfigurableApplicationContext till = start(PayoutClient.class, "till.yml",
+		String token = GuideTokens.token(server, "checkout-1", life, "payouts:read");
+		try (ConfigurableApplicationContext checkout = start(PayoutClient.class, "checkout.yml",
 				"--rpcnet.client.token.value=" + token)) {
 			return Integer.valueOf(10_000)
-				.equals(till.getBean(Payouts.class).follow(null).blockLast(Duration.ofMinutes(2)));
+				.equals(checkout.getBean(Payouts.class).follow(null).blockLast(Duration.ofMinutes(2)));
 		}
 		catch (RpcException ex) {
 			assertThat(ex.status()).isEqualTo(RpcStatus.UNAUTHENTICATED);
@@ -90,23 +90,23 @@ class PayoutTests {
 
 	@Test
 	void callerIsKnownToWhatHandlersRunAside() {
-		try (ConfigurableApplicationContext till = start(PayoutClient.class, "till.yml",
-				"--rpcnet.client.token.value=" + GuideTokens.token(server, "till-1", "payouts:read"))) {
-			assertThat(till.getBean(Payouts.class).writer().block()).isEqualTo("till-1");
+		try (ConfigurableApplicationContext checkout = start(PayoutClient.class, "checkout.yml",
+				"--rpcnet.client.token.value=" + GuideTokens.token(server, "checkout-1", "payouts:read"))) {
+			assertThat(checkout.getBean(Payouts.class).writer().block()).isEqualTo("checkout-1");
 		}
 	}
 
 	@Test
 	void tokenOfABean() {
-		try (ConfigurableApplicationContext till = start(VaultClient.class, "till.yml")) {
-			assertThat(till.getBean(Payouts.class).pay("ada", 300, null)).isEqualTo("ada gets 300 from tokens/till");
+		try (ConfigurableApplicationContext checkout = start(VaultClient.class, "checkout.yml")) {
+			assertThat(checkout.getBean(Payouts.class).pay("ada", 300, null)).isEqualTo("ada gets 300 from tokens/checkout");
 		}
 	}
 
 	@Test
 	void whoRelaysNothingIsNobody() {
-		try (ConfigurableApplicationContext till = start(PayoutClient.class, "till.yml,till-relay.yml")) {
-			assertRefused(() -> till.getBean(Payouts.class).limit().block(), RpcStatus.UNAUTHENTICATED);
+		try (ConfigurableApplicationContext checkout = start(PayoutClient.class, "checkout.yml,checkout-relay.yml")) {
+			assertRefused(() -> checkout.getBean(Payouts.class).limit().block(), RpcStatus.UNAUTHENTICATED);
 		}
 	}
 
@@ -122,7 +122,7 @@ class PayoutTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@ImportRpcClients(types = Payouts.class)
-	@Import(TokenOfVault.class)
+	@Import(VaultTokenProvider.class)
 	static class VaultClient {
 
 		@Bean

@@ -140,7 +140,7 @@ class RSocketJavaTests {
 		StepVerifier.create(findWithHeader(5000))
 			.verifyErrorSatisfies(
 					(ex) -> assertThat(JsonMapper.shared().readTree(ex.getMessage()).get("requestId").asString())
-						.isEqualTo("till-42"));
+						.isEqualTo("checkout-42"));
 	}
 
 	@Test
@@ -154,7 +154,7 @@ class RSocketJavaTests {
 		byte[] unknown = new CBORMapper().writeValueAsBytes(new OrderId("o-9"));
 		// tag::header[]
 		CompositeByteBuf metadata = BareShop.metadata("shop.Orders.find");
-		byte[] requestId = "till-42".getBytes(StandardCharsets.US_ASCII);
+		byte[] requestId = "checkout-42".getBytes(StandardCharsets.US_ASCII);
 		ByteBuf header = Unpooled.buffer();
 		header.writeByte(1).writeByte(Integer.BYTES).writeInt(millisLeft);
 		header.writeByte(2).writeByte(requestId.length).writeBytes(requestId);

@@ -19,13 +19,13 @@ class SecretsManagerBundle implements SslBundleRegistrar {
 
 	private final SecretsManagerClient secrets;
 
-	private final PemSslStoreDetails authority;
+	private final PemSslStoreDetails ca;
 
 	private SslBundleRegistry bundles;
 
-	SecretsManagerBundle(SecretsManagerClient secrets, @Value("${shop.authority}") String authority) {
+	SecretsManagerBundle(SecretsManagerClient secrets, @Value("${shop.ca}") String ca) {
 		this.secrets = secrets;
-		this.authority = PemSslStoreDetails.forCertificate(authority);
+		this.ca = PemSslStoreDetails.forCertificate(ca);
 	}
 
 	@Override
@@ -42,7 +42,7 @@ class SecretsManagerBundle implements SslBundleRegistrar {
 	private SslBundle read() {
 		PemSslStoreDetails node = PemSslStoreDetails.forCertificate(secret("rpcnet/production/tls_cert"))
 			.withPrivateKey(secret("rpcnet/production/tls_key"));
-		return SslBundle.of(new PemSslStoreBundle(node, this.authority));
+		return SslBundle.of(new PemSslStoreBundle(node, this.ca));
 	}
 
 	private String secret(String id) {

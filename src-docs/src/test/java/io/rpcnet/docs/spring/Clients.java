@@ -27,7 +27,7 @@ final class Clients implements AfterAllCallback {
 	}
 
 	private ConfigurableApplicationContext start(String format) {
-		return this.server.start(TillApplication.class, "spring-client.yml", "--shop.host=localhost",
+		return this.server.start(CheckoutApplication.class, "spring-client.yml", "--shop.host=localhost",
 				"--shop.port=" + this.server.port(), "--shop.format=" + format);
 	}
 

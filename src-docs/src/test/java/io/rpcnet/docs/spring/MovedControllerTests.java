@@ -57,7 +57,7 @@ class MovedControllerTests {
 		try (ConfigurableApplicationContext both = before.start(ShippingBoth.class, "shop.yml",
 				"--spring.rsocket.server.port=0", "--spring.rsocket.server.address=127.0.0.1", "--rpcnet.server.port=0",
 				"--rpcnet.server.address=127.0.0.1");
-				ConfigurableApplicationContext caller = before.start(TillApplication.class, "spring-client.yml",
+				ConfigurableApplicationContext caller = before.start(CheckoutApplication.class, "spring-client.yml",
 						"--shop.host=localhost", "--shop.port=" + port(both, "rpcnet"))) {
 			RSocketRequester old = both.getBean(RSocketRequester.Builder.class).tcp("127.0.0.1", port(both, "rsocket"));
 			for (RSocketRequester shipping : List.of(old, caller.getBean(RSocketRequester.class))) {

@@ -20,10 +20,10 @@ import io.rpcnet.docs.shop.ShopApplication;
 class ShopTests {
 
 	@Test
-	void isCalledByATill(@Value("${local.rpcnet.cluster.port}") int port) {
-		try (ConfigurableApplicationContext till = new SpringApplicationBuilder(TillApplication.class).profiles("test")
+	void isCalledByACheckout(@Value("${local.rpcnet.cluster.port}") int port) {
+		try (ConfigurableApplicationContext checkout = new SpringApplicationBuilder(CheckoutApplication.class).profiles("test")
 			.run("--rpcnet.cluster.seeds=127.0.0.1:" + port)) {
-			Orders orders = till.getBean(Orders.class);
+			Orders orders = checkout.getBean(Orders.class);
 			StepVerifier.create(orders.customerOf("o-1")).expectNext("ada").verifyComplete();
 		}
 	}

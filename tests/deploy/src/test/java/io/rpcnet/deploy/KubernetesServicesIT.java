@@ -106,15 +106,15 @@ class KubernetesServicesIT {
 				""".formatted(directory.relativize(KubernetesCluster.PROJECT.resolve("deploy/kubernetes"))));
 		cluster.sh("kubectl apply -k %s\nkubectl apply -f src-docs/src/docs/examples/caller-certificate.yml",
 				directory);
-		Path till = cluster.copyOfSecret("till");
+		Path checkout = cluster.copyOfSecret("checkout");
 		cluster.kubectl("delete configmap rpcnet-callers --ignore-not-found");
-		cluster.sh("cd %s\n%s", till, Script.ofGuide("kubernetes-callers.sh", "trust"));
+		cluster.sh("cd %s\n%s", checkout, Script.ofGuide("kubernetes-callers.sh", "trust"));
 		for (String deployment : List.of("greeter", "rpcnet-director")) {
 			cluster.awaitPods(deployment, 1);
 			String host = cluster.field(cluster.pods(deployment).get(0), ".status.podIP");
-			assertThat(cluster.rpcnet(till, host + ":8080", "describe").status()).isZero();
+			assertThat(cluster.rpcnet(checkout, host + ":8080", "describe").status()).isZero();
 			assertThat(gossipHandshake(host, cluster.copyOfSecret("caller")).status()).isZero();
-			assertThat(gossipHandshake(host, till).err()).contains("alert");
+			assertThat(gossipHandshake(host, checkout).err()).contains("alert");
 		}
 		cluster.eventually().untilAsserted(() -> cluster.kubectl("exec deployment/rpcnet-director -- rpcnet check"));
 	}

@@ -7,17 +7,17 @@ import io.rpcnet.token.RpcTokenProvider;
 
 // tag::provider[]
 @Component
-class TokenOfVault implements RpcTokenProvider {
+class VaultTokenProvider implements RpcTokenProvider {
 
 	private final Vault vault;
 
-	TokenOfVault(Vault vault) {
+	VaultTokenProvider(Vault vault) {
 		this.vault = vault;
 	}
 
 	@Override
 	public Mono<String> token() {
-		return Mono.fromCallable(() -> this.vault.read("tokens/till"));
+		return Mono.fromCallable(() -> this.vault.read("tokens/checkout"));
 	}
 
 }

@@ -8,7 +8,7 @@ import io.rpcnet.observability.RpcServerObservationConvention;
 
 // tag::convention[]
 @Component
-class ZoneOfSpan implements RpcServerObservationConvention {
+class ZoneConvention implements RpcServerObservationConvention {
 
 	@Override
 	public KeyValues getLowCardinalityKeyValues(RpcServerObservationContext context) {

@@ -1,4 +1,4 @@
-package io.rpcnet.docs.till;
+package io.rpcnet.docs.checkout;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,9 +23,9 @@ class MockedStockTests {
 	private Stock stock;
 
 	@Test
-	void countsWhatIsInStock(@Autowired Till till) {
+	void countsWhatIsInStock(@Autowired Checkout checkout) {
 		given(this.stock.count("tea")).willReturn(3);
-		assertThat(till.count("tea")).isEqualTo(3);
+		assertThat(checkout.count("tea")).isEqualTo(3);
 	}
 
 }

@@ -1,4 +1,4 @@
-package io.rpcnet.docs.till;
+package io.rpcnet.docs.checkout;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
@@ -12,8 +12,8 @@ import io.rpcnet.docs.stock.TextCodec;
 @Import(TextCodec.class)
 // tag::import[]
 @SpringBootApplication
-@ImportRpcClients(types = { Stock.class, StockV2.class, Notices.class }, basePackages = "io.rpcnet.docs.till")
-class TillApplication {
+@ImportRpcClients(types = { Stock.class, StockV2.class, Notices.class }, basePackages = "io.rpcnet.docs.checkout")
+class CheckoutApplication {
 
 }
 // end::import[]

@@ -7,6 +7,6 @@ import io.rpcnet.docs.shop.Orders;
 
 @SpringBootApplication
 @ImportRpcClients(types = Orders.class)
-class TillApplication {
+class CheckoutApplication {
 
 }

@@ -1,4 +1,4 @@
-package io.rpcnet.docs.till;
+package io.rpcnet.docs.checkout;
 
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -7,7 +7,7 @@ import io.rpcnet.client.RpcClientInterceptor;
 
 // tag::interceptor[]
 @Component
-class TenantOfCaller implements RpcClientInterceptor {
+class TenantClientInterceptor implements RpcClientInterceptor {
 
 	@Override
 	public Flux<Object> intercept(Call call, Chain chain) {

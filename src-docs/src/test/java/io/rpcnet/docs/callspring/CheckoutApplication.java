@@ -12,6 +12,6 @@ import io.rpcnet.docs.shop.Orders;
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @ImportRpcClients(types = Orders.class)
-class TillApplication {
+class CheckoutApplication {
 
 }

@@ -1,13 +1,13 @@
 spring:
   application:
-    name: till
+    name: checkout
   ssl:
     bundle:
       pem:
         node: # the certificate of this node
           keystore:
-            certificate: file:/etc/shop/certs/till.pem
-            private-key: file:/etc/shop/certs/till-key.pem
+            certificate: file:/etc/shop/certs/checkout.pem
+            private-key: file:/etc/shop/certs/checkout-key.pem
           truststore:
             certificate: file:/etc/shop/certs/ca.pem
 # tag::client[]

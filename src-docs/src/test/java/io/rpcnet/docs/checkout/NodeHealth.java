@@ -1,4 +1,4 @@
-package io.rpcnet.docs.till;
+package io.rpcnet.docs.checkout;
 
 import reactor.core.publisher.Mono;
 

@@ -1,4 +1,4 @@
-package io.rpcnet.docs.till;
+package io.rpcnet.docs.checkout;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for what the guide shows of two nodes of a cluster, one of which calls the other.
  */
 @Tag("whole")
-class TillTests {
+class CheckoutTests {
 
 	@RegisterExtension
 	static final GuideApplication server = GuideApplication.ofRpc(StockApplication.class,
@@ -49,18 +49,18 @@ class TillTests {
 
 	private static ConfigurableApplicationContext client;
 
-	private static Till till;
+	private static Checkout checkout;
 
 	@BeforeAll
 	static void start() {
 		client = start(Map.of());
-		till = client.getBean(Till.class);
+		checkout = client.getBean(Checkout.class);
 		// Its calls wait half a second for a node, which a busy machine needs to connect
-		Awaitility.await().ignoreExceptions().until(() -> till.count("tea") == 3);
+		Awaitility.await().ignoreExceptions().until(() -> checkout.count("tea") == 3);
 	}
 
 	private static ConfigurableApplicationContext start(Map<String, Object> environment) {
-		return server.start(TillApplication.class, "till.yml,cluster.yml,contracts.yml,load-balancing.yml", environment,
+		return server.start(CheckoutApplication.class, "checkout.yml,cluster.yml,contracts.yml,load-balancing.yml", environment,
 				"--rpcnet.cluster.seeds=" + server.seed(), "--rpcnet.cluster.port=0",
 				"--rpcnet.cluster.address=127.0.0.1");
 	}
@@ -72,51 +72,51 @@ class TillTests {
 
 	@Test
 	void plainValue() {
-		assertThat(till.count("tea")).isEqualTo(3);
+		assertThat(checkout.count("tea")).isEqualTo(3);
 	}
 
 	@Test
 	void valueThatMayBeMissing() {
-		assertThat(till.shelfOf("tea")).contains(new Shelf(3, "b"));
-		assertThat(till.shelfOf("coffee")).isEmpty();
+		assertThat(checkout.shelfOf("tea")).contains(new Shelf(3, "b"));
+		assertThat(checkout.shelfOf("coffee")).isEmpty();
 	}
 
 	@Test
 	void valueBeforeAStream() {
-		StepVerifier.create(till.fill(new Shelf(1, "a"), Flux.just("milk", "milk"))).expectNext(2).verifyComplete();
+		StepVerifier.create(checkout.fill(new Shelf(1, "a"), Flux.just("milk", "milk"))).expectNext(2).verifyComplete();
 	}
 
 	@Test
 	void versionsSideBySide() {
-		StepVerifier.create(till.level("tea")).expectNext(new Level(3, true)).verifyComplete();
+		StepVerifier.create(checkout.level("tea")).expectNext(new Level(3, true)).verifyComplete();
 	}
 
 	@Test
 	void deadlineOfOneCallCoversTheWholeStream() {
-		StepVerifier.create(till.watchFor(Duration.ofMillis(500), "tea").ignoreElements())
+		StepVerifier.create(checkout.watchFor(Duration.ofMillis(500), "tea").ignoreElements())
 			.verifyErrorSatisfies((ex) -> assertStatus(ex, RpcStatus.DEADLINE_EXCEEDED));
 	}
 
 	@Test
 	void tagsOfOneCall() {
-		StepVerifier.create(till.levelIn("eu-west-1a", "tea")).expectNextCount(1).verifyComplete();
-		StepVerifier.create(till.levelIn("moon", "tea"))
+		StepVerifier.create(checkout.levelIn("eu-west-1a", "tea")).expectNextCount(1).verifyComplete();
+		StepVerifier.create(checkout.levelIn("moon", "tea"))
 			.verifyErrorSatisfies((ex) -> assertStatus(ex, RpcStatus.UNAVAILABLE));
 	}
 
 	@Test
 	void affinityOfOneCall() {
-		StepVerifier.create(till.levelFor("customer-17", "tea")).expectNext(new Level(3, true)).verifyComplete();
+		StepVerifier.create(checkout.levelFor("customer-17", "tea")).expectNext(new Level(3, true)).verifyComplete();
 	}
 
 	@Test
 	void environmentHasTheLastWord() throws IOException {
 		Properties variables = new Properties();
-		variables.load(new StringReader(Files.readString(Path.of("src/docs/env/till.env"))));
+		variables.load(new StringReader(Files.readString(Path.of("src/docs/env/checkout.env"))));
 		Map<String, Object> environment = new HashMap<>();
 		variables.forEach((name, value) -> environment.put((String) name, value));
 		try (ConfigurableApplicationContext elsewhere = start(environment)) {
-			StepVerifier.create(elsewhere.getBean(Till.class).level("tea"))
+			StepVerifier.create(elsewhere.getBean(Checkout.class).level("tea"))
 				.verifyErrorSatisfies((ex) -> assertThat(ex).hasMessageContaining("has the tags {zone=eu-west-1b}"));
 		}
 	}
@@ -130,12 +130,12 @@ class TillTests {
 
 	@Test
 	void exceptionThatIsMappedArrives() {
-		StepVerifier.create(till.reserve("tea", 1000)).expectNext("wait for PT1H").verifyComplete();
+		StepVerifier.create(checkout.reserve("tea", 1000)).expectNext("wait for PT1H").verifyComplete();
 	}
 
 	@Test
 	void exceptionThatNobodyMapsTellsNothing() {
-		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> till.count("coffee"))
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> checkout.count("coffee"))
 			.satisfies((ex) -> assertThat(ex).hasMessageContaining("'" + ex.requestId() + "'"))
 			.satisfies((ex) -> assertStatus(ex, RpcStatus.INTERNAL));
 	}
@@ -143,7 +143,7 @@ class TillTests {
 	@Test
 	@SuppressWarnings("NullAway")
 	void nullForAParameterThatMustNotBe() {
-		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> till.count(null))
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> checkout.count(null))
 			.withMessage("The parameter 'article' must not be null or missing.")
 			.satisfies((ex) -> assertStatus(ex, RpcStatus.INVALID_ARGUMENT));
 	}
@@ -168,7 +168,7 @@ class TillTests {
 		Payment card = new Payment.Card("4711");
 		assertThat(PayloadCodecs.jsonMapper().writerFor(Payment.class).writeValueAsString(card))
 			.isEqualTo(shown("payment.json").toString());
-		StepVerifier.create(till.sell("tea", card)).expectNext("tea paid by Card[number=4711]").verifyComplete();
+		StepVerifier.create(checkout.sell("tea", card)).expectNext("tea paid by Card[number=4711]").verifyComplete();
 	}
 
 	@Test

@@ -10,7 +10,7 @@ import org.springframework.messaging.rsocket.RSocketRequester;
  */
 @SpringBootApplication
 @ConfigurationPropertiesScan
-class TillApplication {
+class CheckoutApplication {
 
 	@Bean
 	Shop shop(RSocketRequester requester) {

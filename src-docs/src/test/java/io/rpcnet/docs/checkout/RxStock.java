@@ -1,4 +1,4 @@
-package io.rpcnet.docs.till;
+package io.rpcnet.docs.checkout;
 
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;

@@ -1,4 +1,4 @@
-package io.rpcnet.docs.till;
+package io.rpcnet.docs.checkout;
 
 import java.time.Duration;
 import java.util.Map;
@@ -18,19 +18,19 @@ import io.rpcnet.docs.stock.StockV2;
 import io.rpcnet.docs.stock.StockV2.Level;
 
 @Component
-class Till {
+class Checkout {
 
 	private final Stock stock;
 
 	private final StockV2 newStock;
 
-	// tag::till[]
-	Till(@RpcClient(tags = "zone=eu-west-1a") Stock stock, StockV2 newStock) {
+	// tag::checkout[]
+	Checkout(@RpcClient(tags = "zone=eu-west-1a") Stock stock, StockV2 newStock) {
 		this.stock = stock;
 		this.newStock = newStock;
 	}
 
-	// end::till[]
+	// end::checkout[]
 	int count(String article) {
 		return this.stock.count(article);
 	}

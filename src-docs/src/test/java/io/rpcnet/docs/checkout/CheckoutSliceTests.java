@@ -1,4 +1,4 @@
-package io.rpcnet.docs.till;
+package io.rpcnet.docs.checkout;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,8 +19,8 @@ import static org.mockito.BDDMockito.given;
 // tag::slice[]
 @JsonTest // or another slice
 
-@Import(Till.class)
-class TillSliceTests {
+@Import(Checkout.class)
+class CheckoutSliceTests {
 
 	@MockitoBean
 	private Stock stock;
@@ -31,9 +31,9 @@ class TillSliceTests {
 	// end::slice[]
 
 	@Test
-	void asksTheNewStock(@Autowired Till till) {
+	void asksTheNewStock(@Autowired Checkout checkout) {
 		given(this.newStock.count("tea")).willReturn(Mono.empty());
-		StepVerifier.create(till.level("tea")).verifyComplete();
+		StepVerifier.create(checkout.level("tea")).verifyComplete();
 	}
 	// tag::slice[]
 

@@ -12,7 +12,7 @@ import io.rpcnet.service.RpcServerInterceptor;
 
 // tag::interceptor[]
 @Component
-class TenantOfCall implements RpcServerInterceptor {
+class TenantInterceptor implements RpcServerInterceptor {
 
 	@Override
 	public Flux<Object> intercept(Call call, Chain chain) {
