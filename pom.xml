@@ -55,7 +55,7 @@
 		<module>tests/data</module>
 	</modules>
 	<properties>
-		<!-- What only the owner knows, here and in rpcnet-spring-boot-bom: "Releasing" in CONTRIBUTING.md. -->
+		<!-- What only the owner knows, here and in rpcnet-spring-boot-bom: see RELEASING.md. -->
 		<owner.url>https://example.com/rpcnet</owner.url>
 		<owner.name>example.com</owner.name>
 		<owner.email>rpcnet@example.com</owner.email>

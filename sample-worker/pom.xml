@@ -83,7 +83,6 @@
 			</activation>
 			<build>
 				<plugins>
-					<!-- tag::process-aot[] -->
 					<plugin>
 						<groupId>org.springframework.boot</groupId>
 						<artifactId>spring-boot-maven-plugin</artifactId>
@@ -100,7 +99,6 @@
 							</execution>
 						</executions>
 					</plugin>
-					<!-- end::process-aot[] -->
 				</plugins>
 			</build>
 		</profile>

@@ -1,4 +1,4 @@
-# The second half of "Releasing" in CONTRIBUTING.md, which also lists the secrets.
+# The second half of the procedure in RELEASING.md, which also lists the secrets.
 name: Release
 
 on:

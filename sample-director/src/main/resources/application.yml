@@ -107,7 +107,6 @@ rpcnet:
 ---
 # Offers the word count as JSON over HTTP to callers with a token, on a separate port with TLS. SERVER_PORT then sets that
 # port, and MANAGEMENT_SERVER_PORT the management port.
-# tag::http[]
 spring:
   config:
     activate:
@@ -127,7 +126,6 @@ management:
     address: ${server.address:0.0.0.0}
     ssl:
       enabled: false
-# end::http[]
 
 ---
 # Submits files and ends: joins the cluster, hosts nothing, prints nothing but results and progress.

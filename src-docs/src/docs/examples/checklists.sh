@@ -1,5 +1,7 @@
 #!/bin/sh
 # The commands of the checklists. The tests run those that need neither Kubernetes nor OpenSearch.
+# Set up your shell as for the runbooks, and replace the host names with your own. Run 'before' on one node of each kind, with
+# its process id in PID, 'monitoring' on the Prometheus server, 'after' against a director, and 'figures' ten minutes later.
 # tag::before[]
 # The certificate is signed by your CA: prints OK
 openssl verify -CAfile /etc/rpcnet/trust/ca.crt /etc/rpcnet/certs/tls.crt

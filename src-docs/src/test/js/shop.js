@@ -1,5 +1,4 @@
 // Calls shop.Orders from Node.js. Usage: node shop.js HOST PORT CERTIFICATES FORMAT [outlive]
-// tag::connect[]
 import fs from 'node:fs';
 import tls from 'node:tls';
 import * as cbor from 'cborg';
@@ -12,6 +11,7 @@ const formats = {
   'application/json': { write: (value) => Buffer.from(JSON.stringify(value)), read: (data) => JSON.parse(data) },
 };
 
+// tag::connect[]
 function connect(host, port, certificates, format) {
   const connector = new core.RSocketConnector({
     setup: {
@@ -35,7 +35,6 @@ function connect(host, port, certificates, format) {
 }
 // end::connect[]
 
-// tag::calls[]
 class Shop {
   constructor(connection, format, token) {
     this.connection = connection;
@@ -56,12 +55,10 @@ class Shop {
     return this.channel('shop.Orders.place', orders);
   }
 
-  // end::calls[]
   cancel(id) {
     return this.one('shop.Orders.cancel', { id });
   }
 
-  // tag::calls[]
   touch(id) {
     return new Promise((resolve, reject) => {
       this.connection.fireAndForget(this.request('shop.Orders.touch', { id }), { onError: reject, onComplete: resolve });
@@ -80,9 +77,7 @@ class Shop {
       metadata: metadata.encodeCompositeMetadata(entries),
     };
   }
-  // end::calls[]
 
-  // tag::interactions[]
   one(route, value) {
     const answer = new Promise((resolve, reject) => {
       this.connection.requestResponse(this.request(route, value), {
@@ -141,19 +136,14 @@ class Shop {
     });
     return answer.then((items) => items.map((payload) => this.read(payload.data)));
   }
-  // end::interactions[]
-  // tag::calls[]
 }
-// end::calls[]
 
-// tag::error[]
 const NOT_FOUND = 0x304;
 
 function describe(error) {
   const { status, message, retryable } = JSON.parse(error.message);
   return { isNotFound: error.code === NOT_FOUND, code: error.code, status, message, retryable };
 }
-// end::error[]
 
 function print(name, value) {
   console.log(JSON.stringify({ name, value }));

@@ -1,4 +1,2 @@
 #!/bin/sh
-# tag::call[]
 curl -s -H "Authorization: Bearer $TOKEN" --json '{"number":9007199254740993}' "$NODE_URL/rpc/shop.Tickets/v1/find"
-# end::call[]

@@ -28,6 +28,15 @@ import reactor.util.context.ContextView;
  * RpcContext.class}, the thread's current context. A call made by a handler inherits the
  * request ID of the call being handled. It also cannot exceed that call's deadline, as
  * long as the original caller is waiting for a response.
+ * <p>
+ * Work that continues after the response keeps the request ID and the trace. Tags come
+ * from the first of these sources that has any: this context, {@code @RpcClient}, the
+ * method's properties, the contract's properties. With
+ * {@code spring.reactor.context-propagation=auto}, Reactor hides the thread's context
+ * from a {@code Mono} or {@code Flux} unless {@code block()} or {@code contextCapture()}
+ * is called.
+ * <p>
+ * A contract module whose tests create a context needs the starter in the test scope.
  *
  * @since 0.1.0
  */

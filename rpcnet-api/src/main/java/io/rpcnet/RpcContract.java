@@ -10,6 +10,20 @@ import java.lang.annotation.Target;
  * Sets the name and version of a contract on the wire. The client and the server must
  * agree on the name, the methods and the structure of the payloads. They do not have to
  * share the Java interface.
+ * <p>
+ * A result can be a plain value, {@code void}, an {@code Optional}, a
+ * {@code CompletableFuture}, a {@code CompletionStage}, or any type that Spring's
+ * {@code ReactiveAdapterRegistry} supports. Reactive types with at most one value behave
+ * like {@code Mono}, and the others like {@code Flux}. A {@code Mono} or a future can
+ * contain an {@code Optional}.
+ * <p>
+ * A contract can extend a generic interface if it supplies concrete type arguments. A
+ * wildcard other than {@code super} is treated as its bound, so {@code ?} and Kotlin's
+ * {@code Any} mean {@code Object}.
+ * <p>
+ * The application fails to start if two imported interfaces get the same name by
+ * accident, such as {@code a.Types} and {@code b.Types}. Two interfaces with the same
+ * explicit name are treated as copies of one contract.
  *
  * @since 0.1.0
  */

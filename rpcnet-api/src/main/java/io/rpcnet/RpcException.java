@@ -11,12 +11,70 @@ import org.jspecify.annotations.Nullable;
  * server.
  * <p>
  * A handler throws or emits this exception to fail a call deliberately. The caller
- * receives the status, the message, the type and the details. Stack traces and causes are
- * never sent.
+ * receives the status, up to 16,384 characters of the message, the type and the details.
+ * Stack traces and causes are never sent, and RpcNet's own messages never quote a
+ * payload.
+ * <h2>Other exceptions of a handler</h2>
+ * <p>
+ * Any other exception that is not a {@link RpcError business error} and that no
+ * {@link io.rpcnet.service.RpcExceptionMapper} maps becomes {@link RpcStatus#INTERNAL},
+ * without its message. This includes exceptions from interceptors, mappers and payload
+ * classes, and errors such as {@code NoClassDefFoundError} and
+ * {@code StackOverflowError}, even if an operator throws them on another thread. These
+ * cases are special:
+ * <ul>
+ * <li>A {@code ResponseStatusException}, an {@code ErrorResponseException} or an
+ * exception with {@code @ResponseStatus} keeps a 4xx status, also as a cause. The caller
+ * receives only the declared reason, which may be a {@code MessageSource} key, and a type
+ * such as {@code rpcnet/http_409}. The failure is not retryable, and does not count
+ * against the node in load balancing or alerts. This does not apply to a 5xx status or to
+ * the exceptions of HTTP clients.</li>
+ * <li>A {@code RejectedExecutionException} becomes a retryable
+ * {@link RpcStatus#RESOURCE_EXHAUSTED}. Because the handler has run, the client retries
+ * only idempotent methods.</li>
+ * <li>Spring Security's {@code AccessDeniedException} and {@code AuthenticationException}
+ * become {@link RpcStatus#PERMISSION_DENIED} or {@link RpcStatus#UNAUTHENTICATED}.</li>
+ * <li>If a getter fails while the result is serialized, the caller also receives the type
+ * and the field path.</li>
+ * <li>If a constructor or setter fails while the request is deserialized, the caller
+ * receives {@link RpcStatus#INVALID_ARGUMENT}, because types often validate their values
+ * there. The server logs the exception at WARN.</li>
+ * </ul>
+ * <h2>Wrapped exceptions</h2>
+ * <p>
+ * In handlers and web controllers, this exception keeps its status when the JDK, Reactor
+ * or Spring wraps it, as {@code Future.get()}, {@code CompletableFuture.join()},
+ * {@code retryWhen} and {@code RetryTemplate} do. If an operator such as
+ * {@code zipDelayError} combines several failures, the status is kept only if they all
+ * share it. A wrapper that the application creates is treated like any other exception.
+ * <h2>In a client</h2>
  * <p>
  * A client receives this exception for every failed call, including when the server
- * rejects the call, the connection is lost, or no node is available. The only exceptions
- * are the {@link RpcError business errors} that the method declares.
+ * rejects the call, the connection is lost, or no node is available. These failures have
+ * other classes:
+ * <ul>
+ * <li>A business error that the method declares is an instance of its own class.</li>
+ * <li>An exception from a stream that the caller sends, or from a client interceptor,
+ * reaches the caller unchanged.</li>
+ * <li>A blocking call on a non-blocking thread throws an
+ * {@link IllegalStateException}.</li>
+ * <li>Passing null as a stream fails with an {@link IllegalArgumentException}.</li>
+ * </ul>
+ * <p>
+ * If an operator or subscriber throws an exception while it processes a result, only that
+ * call is affected. For errors that Reactor would rethrow, such as a
+ * {@code LinkageError}, the waiting code receives {@link RpcStatus#INTERNAL} with the
+ * error as its cause, and the client logs it at ERROR. An exception from a subscriber's
+ * {@code onError} or {@code onComplete} is only logged.
+ * <h2>In a web controller</h2>
+ * <p>
+ * If this exception escapes a controller, it becomes a Problem Details response, unless
+ * the application handles it with an {@code @ExceptionHandler} method, a
+ * {@code HandlerExceptionResolver}, an {@code ErrorWebExceptionHandler}, or a
+ * {@code WebExceptionHandler} with an order of -1 or less. The type of the problem is
+ * that of a business error. A client whose {@code Accept} header prefers HTML to JSON
+ * gets the application's error page. The logger of this class logs a 5xx at ERROR and a
+ * 4xx at DEBUG, with a stack trace that leads to the call site.
  *
  * @since 0.1.0
  */

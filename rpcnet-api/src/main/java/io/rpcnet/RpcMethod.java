@@ -30,6 +30,31 @@ public @interface RpcMethod {
 	 * fire-and-forget). The method must return {@code void}, {@code Mono<Void>} or
 	 * {@code CompletableFuture<Void>}, which completes when the call is handed to the
 	 * connection. The caller is not notified of whether the call arrives or fails.
+	 * <p>
+	 * A {@code void} method blocks until then, so it cannot be called on an event loop.
+	 * The first one-way call on a connection takes a round trip, because the client asks
+	 * the node for its methods. A one-way call is retried only if it was not sent or
+	 * another region rejected it.
+	 * <p>
+	 * A handler that has started runs to its end, unless a timeout is set for the call,
+	 * its method or its contract, or {@code rpcnet.client.timeout} is changed. The
+	 * default timeout, and a deadline that the call inherits, limit only the time until
+	 * the handler starts. The server logs a warning if a timeout or a drain stops the
+	 * handler. It logs a failure of the handler at DEBUG, or at ERROR for an unexpected
+	 * exception.
+	 * <p>
+	 * A node that drops a call logs a warning, at most every ten seconds for each status,
+	 * and counts the call in {@code rpc.oneway.dropped} with one of these {@code side}
+	 * tags:
+	 * <ul>
+	 * <li>{@code client}: the connection closed before the call was written to the
+	 * socket.</li>
+	 * <li>{@code forward}: the director found no worker and no region for the call.</li>
+	 * <li>{@code server}: the call exceeded a limit, was invalid or unauthorized, or was
+	 * still waiting for a thread when its deadline passed or a drain timed out.</li>
+	 * </ul>
+	 * <p>
+	 * No node can report a call that is lost in the network or in a crash.
 	 * @return whether the call is one-way
 	 */
 	boolean oneway() default false;

@@ -17,8 +17,22 @@ import java.lang.annotation.Target;
  * describes an implementation, so a method that overrides another does not inherit it,
  * and it is not allowed on an interface.
  * <p>
- * The application fails to start if the annotation has no effect, or applies to a method
- * that blocks by declaration, such as one with {@code @Transactional}.
+ * The method has the same context, security, validation and errors as a blocking handler.
+ * The thread pool does not limit it, and a cancellation does not interrupt it.
+ * <p>
+ * The application fails to start in these cases:
+ * <ul>
+ * <li>The method would block because of {@code @Transactional} (Spring's or Jakarta's),
+ * Spring's {@code @Retryable} or a waiting {@code @ConcurrencyLimit}, on the method, its
+ * class or an interface.</li>
+ * <li>The method takes a stream and returns a plain value or {@code void}, so it would
+ * have to wait for the items.</li>
+ * <li>The annotation has no effect: it is on an interface, on a bean that is not a
+ * service, or only on methods that are reactive or not exported.</li>
+ * </ul>
+ * <p>
+ * These checks run only in an application that has a service, and do not cover other
+ * beans that the method calls.
  *
  * @since 0.1.0
  */

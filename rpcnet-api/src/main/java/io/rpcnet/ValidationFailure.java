@@ -5,6 +5,19 @@ import java.util.List;
 /**
  * The {@link RpcException#details(Class) details} of a call whose arguments violate Bean
  * Validation constraints.
+ * <p>
+ * The message of the failure also names the fields and constraints. To select groups, put
+ * {@code @Validated} on a method or parameter. An invalid entity, or an invalid result of
+ * a {@code @Validated} class, fails the call with {@link RpcStatus#INTERNAL}, because the
+ * caller is not at fault. An {@link io.rpcnet.service.RpcExceptionMapper} can override
+ * both statuses.
+ * <p>
+ * If a stream parameter has {@code @Valid}, the handler receives the items up to the
+ * first invalid one. Its stream then fails with a {@code ConstraintViolationException},
+ * which reaches the caller as {@link RpcStatus#INVALID_ARGUMENT}. Items are validated on
+ * an event loop, so their validators must not block. Hibernate Validator reports HV000197
+ * for {@code Flux<@Valid Wish>} without {@code @Valid} on the parameter, and for
+ * constraints such as {@code Flux<@NotBlank String>}.
  *
  * @param violations the violations, sorted by field. A long list is truncated to fit the
  * size limit of details

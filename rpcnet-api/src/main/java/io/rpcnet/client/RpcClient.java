@@ -29,6 +29,12 @@ import org.springframework.beans.factory.annotation.Value;
  * If a test replaces the client bean of the contract, for example with
  * {@code @MockitoBean} or {@code @MockitoSpyBean}, the replacement is injected, whatever
  * the tags.
+ * <p>
+ * Proxy-based annotations of the contract, such as {@code @Cacheable},
+ * {@code @Retryable}, {@code @Validated} and {@code @Observed}, work on every injected
+ * client. Tags are not part of a cache key. The annotations have no effect on
+ * {@link RpcBroadcast} calls, or on a client from {@link RpcClientFactory} unless a
+ * {@code @Bean} method returns it.
  *
  * @since 0.1.0
  */

@@ -13,9 +13,19 @@ public interface RpcClientFactory {
 	 * first call.
 	 * <p>
 	 * A method that returns {@code Mono} or {@code Flux} sends the call when it is
-	 * subscribed to. Any other method blocks until the response arrives, and throws
-	 * {@link IllegalStateException} on a thread that must not block, such as an event
-	 * loop.
+	 * subscribed to. A method that returns a future has started the call when it returns.
+	 * Any other method blocks until the response arrives. It sends nothing if its thread
+	 * is already interrupted, and throws {@link IllegalStateException} on a thread that
+	 * must not block, such as an event loop.
+	 * <p>
+	 * A future completes on a separate thread, where dependent stages may block. Each
+	 * stage runs in the context that was current when it was attached, so a call in
+	 * {@code thenCompose} keeps the token, request ID, deadline and trace, even if
+	 * several callers share the future. The shared call itself keeps the token and
+	 * deadline of the caller that made it. Any other future, such as one from
+	 * {@code allOf} or {@code completedFuture}, does not keep the context. If a stage
+	 * completes such a future or a sink, the calls of its dependents do not inherit the
+	 * stage's context.
 	 * <p>
 	 * A call goes to a connected node that exports the contract and has the required
 	 * tags: those of the call, of {@link RpcClient} or of {@code

@@ -16,52 +16,41 @@ import org.springframework.util.unit.DataSize;
  *
  * @param ssl TLS configuration for connections to other nodes.
  * @param timeout Default timeout for the response to a call, or for the first item of a
- * stream. A call that times out fails with 'DEADLINE_EXCEEDED'. Must be greater than
- * zero.
+ * stream.
  * @param waitForWorker Maximum time that a call waits, within its timeout, for an
- * eligible node to become available. The call then fails with 'UNAVAILABLE', or with
- * 'UNIMPLEMENTED' if no member exports the contract. With the default value or a longer
- * one, the wait is extended while the first connection to a member is being established.
- * Must be greater than zero.
+ * eligible node. It then fails with 'UNAVAILABLE', or with 'UNIMPLEMENTED' if no member
+ * exports the contract. The default or a longer wait is extended while the first
+ * connection to a member is being established.
  * @param keepaliveInterval Interval at which a client sends keepalive frames on each
- * connection. Must be greater than zero.
- * @param keepaliveMaxLifetime Time after which a client considers a connection lost if
- * nothing has been received on it. In-flight calls on the connection then fail with
- * 'ABORTED'. Must be greater than zero.
- * @param maxPayloadSize Maximum size of a payload that a client accepts, whether it
- * arrives in one frame or in fragments. If a payload is larger, the call fails with
- * 'RESOURCE_EXHAUSTED' and the server is told to stop sending. Must be between 1KB and
- * 2147483647B (2GB minus 1 byte).
- * @param dataMimeType MIME type of the format that clients use to serialize payloads,
- * such as 'application/cbor', 'application/json' or 'application/protobuf'.
- * @param contracts Client properties for individual contracts, keyed by contract name.
- * Case, dashes and dots in names are ignored. The nested keys 'timeout',
- * 'wait-for-worker', 'data-mime-type', 'attempt-timeout', 'retry.*' and 'token.*'
- * override the 'rpcnet.client.*' properties of the same name. The key 'tags.*' sets the
- * tags that a called node must have. The key 'addresses' restricts calls to a fixed list
- * of 'host:port', or of 'dns:host:port' for all addresses of a name, and cannot be
- * combined with tags. The key 'peer-identities' restricts calls to nodes whose
- * certificate has one of the listed names. With Spring Cloud discovery, 'service-id'
- * names the service that exports the contract, and 'port' (7945 by default) is the RPC
- * port of instances without 'rpcnet.port' in their metadata. The key 'methods' is a map
- * keyed by method name whose entries support 'timeout' (which covers a whole stream),
- * 'tags.*', 'attempt-timeout', 'retry.max-attempts' and 'retry.backoff'.
+ * connection.
+ * @param keepaliveMaxLifetime Time after which a client closes a connection on which it
+ * has received nothing. In-flight calls then fail with 'ABORTED'.
+ * @param maxPayloadSize Maximum size of a payload that a client accepts, from 1KB to
+ * below 2GB. A larger payload fails the call with 'RESOURCE_EXHAUSTED'.
+ * @param dataMimeType MIME type of the format in which clients serialize payloads, such
+ * as 'application/cbor', 'application/json' or 'application/protobuf'.
+ * @param contracts Client properties by contract name. Each entry can override 'timeout',
+ * 'wait-for-worker', 'data-mime-type', 'attempt-timeout', 'retry.*' and 'token.*'. It
+ * selects nodes by 'tags.*' or by 'addresses' ('host:port' or 'dns:host:port'), and
+ * restricts their certificates with 'peer-identities'. With Spring Cloud, 'service-id'
+ * names the service, and 'port' (7945 by default) applies to instances without
+ * 'rpcnet.port' metadata. Under 'methods', each method supports 'timeout' (for a whole
+ * stream), 'tags.*', 'attempt-timeout', 'retry.max-attempts' and 'retry.backoff'. Case,
+ * dashes and dots in names are ignored.
  * @param token Source of the token that authenticates this application to members of the
  * cluster.
- * @param discovery Service discovery mechanism of typed clients: 'gossip' uses the
- * members of the cluster, 'spring-cloud' uses a service registry through Spring Cloud's
- * discovery clients, and 'static' uses only the 'addresses' of each contract in
- * 'rpcnet.client.contracts'.
+ * @param discovery Source of the nodes that typed clients call: the members of the
+ * cluster ('gossip'), a service registry ('spring-cloud'), or only the 'addresses' of
+ * each contract ('static').
  * @param retry Retry configuration.
- * @param attemptTimeout Maximum time that one attempt of an idempotent call waits for the
- * response, or for the first item of a stream. The attempt is then cancelled and the call
- * is retried on another node. Has no effect on methods that are not idempotent. Must be
- * greater than zero. By default, an attempt can take until the call times out.
+ * @param attemptTimeout Time that one attempt of an idempotent call waits for the
+ * response or the first stream item before the call is retried on another node. By
+ * default, only the call's timeout applies.
  * @param loadBalancing Load balancing configuration.
- * @param directors Addresses of directors, or of a load balancer in front of them, as a
- * list of 'host:port'. If set, typed clients send their calls to these addresses, except
- * for contracts with their own 'addresses', and the application does not have to join the
- * cluster. For an attached worker, defaults to 'rpcnet.node.attach-to'.
+ * @param directors Addresses ('host:port') of the directors, or of their load balancer,
+ * that typed clients call instead of members, except for contracts with 'addresses'. The
+ * application then does not have to join the cluster. Defaults to
+ * 'rpcnet.node.attach-to'.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.client")
@@ -141,15 +130,12 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	/**
 	 * Load balancing configuration, which distributes calls across eligible nodes.
 	 *
-	 * @param strategy Load balancing strategy: 'p2c' (power of two choices) selects a
-	 * node by weight, latency and in-flight calls, and 'least-connections' selects a node
-	 * by in-flight calls only.
-	 * @param slowStart Time over which a client ramps up traffic to a node that it has
-	 * not called before, until the node receives its full share of calls. Must be between
-	 * 0 and 24h. Set to 0 to disable slow start.
-	 * @param preferZone Whether to prefer nodes in the same 'rpcnet.node.zone' as the
-	 * caller. Calls stay in the zone as long as one of its nodes is connected and is not
-	 * much slower than nodes in other zones.
+	 * @param strategy Load balancing strategy: 'p2c' (power of two choices) considers
+	 * weight, latency and in-flight calls, and 'least-connections' only in-flight calls.
+	 * @param slowStart Time, at most 24h, over which a client ramps up traffic to a new
+	 * node. Set to 0 to disable slow start.
+	 * @param preferZone Whether calls stay in the caller's 'rpcnet.node.zone' while a
+	 * node there is connected and not much slower than nodes in other zones.
 	 */
 	public record LoadBalancing(@DefaultValue("p2c") Strategy strategy, @DefaultValue("30s") Duration slowStart,
 			boolean preferZone) {
@@ -182,16 +168,14 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 *
 	 * @param enabled Whether connections to other nodes use TLS. Defaults to
 	 * 'rpcnet.server.ssl.enabled'.
-	 * @param bundle Name of the SSL bundle for connections to other nodes, which contains
-	 * this node's certificate and the trusted certificate authority (CA). Defaults to
+	 * @param bundle Name of the SSL bundle for connections to other nodes. Defaults to
 	 * 'rpcnet.server.ssl.bundle'.
-	 * @param peerIdentities Identities that are accepted in server certificates. Each
-	 * entry is a DNS name, such as '*.shop.example.com', or a SPIFFE ID, such as
-	 * 'spiffe://example.com/shop/*'. A server's certificate must match at least one
-	 * entry. By default, any certificate from a trusted CA is accepted.
-	 * @param verifyHostNames Whether to verify that the certificate of a director, or of
-	 * a server at a fixed address, is valid for the host name in the configured address.
-	 * The name of a 'dns:' address is always verified.
+	 * @param peerIdentities DNS names, such as '*.shop.example.com', or SPIFFE IDs, one
+	 * of which a server's certificate must match. By default, any trusted certificate is
+	 * accepted.
+	 * @param verifyHostNames Whether the certificate of a director or of a server at a
+	 * fixed address must match the configured host name. The name of a 'dns:' address is
+	 * always verified.
 	 */
 	public record Ssl(@Nullable Boolean enabled, @Nullable String bundle, @DefaultValue List<String> peerIdentities,
 			boolean verifyHostNames) {
@@ -221,16 +205,13 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * to idempotent methods, whose calls can be retried even if they were executed.
 	 *
 	 * @param maxAttempts Maximum number of attempts for an idempotent call, including the
-	 * first attempt. With 1, a call is retried only if it is known not to have been
-	 * executed. Must be at least 1.
-	 * @param backoff Initial delay before an idempotent call is retried after a retryable
-	 * error. The delay doubles with each attempt, up to 1s, and is randomly reduced by up
-	 * to half (jitter). If the server specifies a retry delay, the client waits at least
-	 * that long. Must be greater than zero.
-	 * @param budgetPercent Retry budget, which keeps retries from adding load to
-	 * overloaded nodes. Limits retries after retryable errors, attempt timeouts and
-	 * unresponsive nodes to this percentage of the contract's calls in the last ten
-	 * seconds. Ten retries are always allowed. Must be between 0 and 100.
+	 * first. With 1, only a call that was certainly not executed is retried.
+	 * @param backoff Initial delay before an idempotent call is retried. It doubles with
+	 * each attempt, up to 1s, and jitter reduces it by up to half. A longer delay that
+	 * the server specifies takes precedence.
+	 * @param budgetPercent Maximum number of retries after retryable errors, attempt
+	 * timeouts and unresponsive nodes, as a percentage of the contract's calls in the
+	 * last ten seconds. Ten retries are always allowed.
 	 */
 	public record Retry(@DefaultValue("3") int maxAttempts, @DefaultValue("20ms") Duration backoff,
 			@DefaultValue("20") int budgetPercent) {
@@ -376,22 +357,19 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	/**
 	 * Source of the token that authenticates the caller. Configure only one source.
 	 *
-	 * @param value Literal bearer token to send with calls. Using 'file' instead is
-	 * safer. Configure only one token source.
-	 * @param file File that contains the bearer token to send with calls. The file is
-	 * read again every five seconds to pick up renewed tokens, such as Kubernetes
-	 * projected tokens. Configure only one token source.
-	 * @param registration Name of the OAuth 2.0 client registration under
-	 * 'spring.security.oauth2.client.registration' whose client credentials are used to
-	 * obtain tokens. Requires 'spring-boot-starter-security-oauth2-client'. An
-	 * 'OAuth2AccessTokenResponseClient' bean is used if there is one. Configure only one
-	 * token source.
-	 * @param provider Name of the 'RpcTokenProvider' bean that provides tokens. Configure
-	 * only one token source. If none is configured, defaults to the only bean of that
-	 * type.
-	 * @param relay Whether to relay the token of the RPC call or HTTP request that is
-	 * being handled to outgoing calls. If there is no such token, the outgoing calls are
-	 * anonymous. Configure only one token source.
+	 * @param value Literal bearer token for calls. Using 'file' instead is safer. Set
+	 * only one token source.
+	 * @param file File that contains the bearer token for calls. It is read again every
+	 * five seconds. Set only one token source.
+	 * @param registration Name of Spring Security's OAuth 2.0 client registration whose
+	 * client credentials obtain tokens. Requires
+	 * 'spring-boot-starter-security-oauth2-client'. An 'OAuth2AccessTokenResponseClient'
+	 * bean is used if there is one. Set only one token source.
+	 * @param provider Name of the 'RpcTokenProvider' bean that provides tokens. Set only
+	 * one token source. Without one, defaults to the only bean of that type.
+	 * @param relay Whether outgoing calls carry the token of the RPC call or HTTP request
+	 * that is being handled. Without such a token, they are anonymous. Set only one token
+	 * source.
 	 */
 	public record Token(@Nullable String value, @Nullable Path file, @Nullable String registration,
 			@Nullable String provider, boolean relay) {

@@ -13,42 +13,35 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for cluster membership, bound to {@code rpcnet.cluster}.
  *
  * @param enabled Whether this node joins a cluster. Defaults to true if the node has an
- * RPC listener, if 'rpcnet.cluster.seeds' is set, or in development mode
- * ('rpcnet.dev.enabled'). A node never joins a cluster if 'rpcnet.node.attach-to' is set.
- * @param address Network address that the gossip listener binds to. Gossip uses TCP.
- * Defaults to all addresses.
- * @param port TCP port of the gossip listener. Defaults to 7946. If that port is in use,
- * a node in development mode, or with seeds but no RPC listener, uses any free port. Set
- * to 0 to use any free port, which is then available as 'local.rpcnet.cluster.port'.
- * @param advertisedAddress Host name or IP address, without a port, that other members
- * use to connect to the gossip listener. Defaults to 'rpcnet.cluster.address' if that is
- * a specific address, otherwise to a routable address of this machine.
- * @param advertisedPort Port that other members use to connect to the gossip listener.
- * Defaults to the bound port.
- * @param seeds Gossip addresses of the members through which this node joins the cluster,
- * as a list of 'host:port'. All DNS records of a host are used. Without seeds, the node
- * starts a new cluster that other nodes can join.
- * @param startup Startup behavior while this node has not found another member: 'lazy'
- * starts immediately and joins in the background, 'wait' waits up to
- * 'rpcnet.cluster.startup-timeout' and then starts anyway, and 'fail-fast' fails to start
- * after that timeout. A node does not wait if it has no seeds or is its own only seed.
- * @param startupTimeout Maximum time to wait for another member at startup if
- * 'rpcnet.cluster.startup' is 'wait' or 'fail-fast'. Must be greater than zero.
- * @param namespace Name of the cluster. Nodes in different namespaces do not discover
- * each other. Must be 2 to 64 letters, digits, dots, underscores or dashes, and must
- * start and end with a letter or digit.
+ * RPC listener or seeds, or runs in development mode. An attached worker never joins.
+ * @param address Network address that the gossip listener binds to. Defaults to all
+ * addresses.
+ * @param port TCP port of the gossip listener, or 0 for any free port, which is published
+ * as 'local.rpcnet.cluster.port'. Defaults to 7946. If 7946 is in use, a node in
+ * development mode, or with seeds but no RPC listener, uses a free port.
+ * @param advertisedAddress Host name or IP address at which other members reach the
+ * gossip listener. Defaults to 'rpcnet.cluster.address' if that is a specific address,
+ * otherwise to a routable address of this machine.
+ * @param advertisedPort Port at which other members reach the gossip listener. Defaults
+ * to the bound port.
+ * @param seeds Gossip addresses ('host:port') through which this node joins the cluster.
+ * All DNS records of a host are used. Without seeds, the node starts a new cluster.
+ * @param startup Startup behavior until another member is found: 'lazy' joins in the
+ * background, 'wait' starts after 'rpcnet.cluster.startup-timeout' at the latest, and
+ * 'fail-fast' then fails to start. A node without seeds other than itself never waits.
+ * @param startupTimeout Maximum time to wait for another member if
+ * 'rpcnet.cluster.startup' is 'wait' or 'fail-fast'.
+ * @param namespace Name of the cluster, with 2 to 64 letters, digits and inner dots,
+ * underscores or dashes. Nodes in different namespaces do not discover each other.
  * @param ssl TLS configuration for gossip between members.
  * @param readiness Conditions that must be met for this node to be ready.
- * @param expectedSize Number of nodes with the role 'rpcnet.cluster.expected-role' in a
- * healthy cluster, used to detect a network partition (split brain). A node that sees
- * half of them or fewer for five seconds, counting itself if it has that role, is in the
- * minority and applies 'rpcnet.cluster.on-minority'. Set to 0 to disable the detection.
+ * @param expectedSize Number of nodes with 'rpcnet.cluster.expected-role' in a healthy
+ * cluster, or 0 to disable network partition detection. A node that sees half of them or
+ * fewer for five seconds, counting itself if it has that role, is in the minority.
  * @param expectedRole Role of the nodes that 'rpcnet.cluster.expected-size' counts.
- * @param onMinority Action to take when this node sees no more than half of the nodes
- * that 'rpcnet.cluster.expected-size' specifies: 'report' logs a warning and sets a gauge
- * for alerting, and 'out-of-service' also marks the node as not ready, so that a load
- * balancer routes clients to other nodes. The value 'out-of-service' requires an odd
- * expected size of at least 3.
+ * @param onMinority Action of a node in the minority of a network partition: 'report'
+ * logs a warning and sets a gauge. With 'out-of-service', which requires an odd expected
+ * size of at least 3, the node is also not ready.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.cluster")
@@ -94,13 +87,11 @@ public record ClusterProperties(@Nullable Boolean enabled, @Nullable InetAddress
 	 * TLS configuration for gossip between members.
 	 *
 	 * @param enabled Whether gossip uses mutual TLS (mTLS).
-	 * @param bundle Name of the SSL bundle for gossip, which contains this node's
-	 * certificate, its private key and the certificate authority (CA) of the cluster.
-	 * Defaults to 'rpcnet.server.ssl.bundle', and then to 'rpcnet.client.ssl.bundle'.
-	 * @param peerIdentities Identities that are accepted in the certificates of other
-	 * members. Each entry is a DNS name, such as '*.shop.example.com', or a SPIFFE ID,
-	 * such as 'spiffe://example.com/shop/*'. A member's certificate must match at least
-	 * one entry. By default, any certificate from a trusted CA is accepted.
+	 * @param bundle Name of the SSL bundle for gossip. Defaults to
+	 * 'rpcnet.server.ssl.bundle', and then to 'rpcnet.client.ssl.bundle'.
+	 * @param peerIdentities DNS names, such as '*.shop.example.com', or SPIFFE IDs, one
+	 * of which a member's certificate must match. By default, any trusted certificate is
+	 * accepted.
 	 */
 	public record Ssl(@DefaultValue("true") boolean enabled, @Nullable String bundle,
 			@DefaultValue List<String> peerIdentities) {
@@ -159,15 +150,12 @@ public record ClusterProperties(@Nullable Boolean enabled, @Nullable InetAddress
 	/**
 	 * Conditions that must be met for this node to be ready.
 	 *
-	 * @param minWorkers Minimum number of workers that must be available for this node to
-	 * be ready, including this node if it is a worker. Must not be negative. Defaults to
-	 * 1 for a director and 0 for other roles.
-	 * @param requiredContracts Names of the contracts that must be available for this
-	 * node to be ready. Each contract must be exported by at least one node, which can be
-	 * this node. Case, dashes and dots in names are ignored.
+	 * @param minWorkers Number of available workers that this node needs to be ready,
+	 * counting itself if it is a worker. Defaults to 1 for a director, otherwise to 0.
+	 * @param requiredContracts Contracts that this or another node must export for this
+	 * node to be ready. Case, dashes and dots in names are ignored.
 	 * @param damping Time that a ready node stays ready after required workers or
-	 * contracts become unavailable. Set to 0 for no delay. A node that starts draining is
-	 * always marked as not ready immediately.
+	 * contracts become unavailable. It does not delay a drain.
 	 */
 	public record Readiness(@Nullable Integer minWorkers, @DefaultValue List<String> requiredContracts,
 			@DefaultValue("3s") Duration damping) {

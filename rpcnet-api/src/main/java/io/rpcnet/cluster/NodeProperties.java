@@ -12,26 +12,21 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties that describe this node to other nodes, bound to {@code
  * rpcnet.node}.
  *
- * @param label Display name of this node in logs, the CLI and the web UI. Must be 1 to
- * 128 printable characters. Defaults to the application name followed by a short random
- * ID.
- * @param role Role of this node in the cluster: 'worker' hosts services, 'director'
- * forwards external calls to workers, 'peer' hosts services and calls other nodes, and
- * 'client' only calls other nodes.
- * @param zone Availability zone, or other failure domain, that this node runs in. Typed
- * clients prefer nodes in their own zone if 'rpcnet.client.load-balancing.prefer-zone' is
- * true. It is also the value of the 'zone' tag, unless that tag is set.
- * @param region Region that this node runs in. Typed clients do not use it to select
- * nodes.
- * @param weight Load balancing weight, which determines this node's share of calls
- * relative to other nodes. Must be between 1 and 10000.
- * @param tags Tags that callers can use to select this node, as a map from tag name to
- * value. Names and values must not contain spaces, commas or equals signs.
- * @param attachTo Addresses of the directors that this worker attaches to, or of a load
- * balancer in front of them, as a list of 'host:port'. An attached worker receives calls
- * over the connections that it opens to the directors, so it can run behind NAT. It does
- * not listen on the RPC port or join the cluster. Cannot be combined with
- * 'rpcnet.cluster.seeds'.
+ * @param label Name of this node in logs, the CLI and the web UI, with at most 128
+ * printable characters. Defaults to the application name and a random suffix.
+ * @param role Role of this node: 'worker' and 'peer' export and call contracts,
+ * 'director' forwards external calls to workers, and 'client' only makes calls.
+ * @param zone Availability zone of this node, for
+ * 'rpcnet.client.load-balancing.prefer-zone'. It is also the default value of the 'zone'
+ * tag.
+ * @param region Region of this node. Typed clients do not use it to select nodes.
+ * @param weight Load balancing weight of this node relative to other nodes, from 1 to
+ * 10000.
+ * @param tags Tags by which callers can select this node. Names and values must not
+ * contain spaces, commas or equals signs.
+ * @param attachTo Addresses ('host:port') of the directors, or of their load balancer,
+ * that this worker attaches to instead of listening on the RPC port and joining the
+ * cluster. Cannot be combined with 'rpcnet.cluster.seeds'.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.node")

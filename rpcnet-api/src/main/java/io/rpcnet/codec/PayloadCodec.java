@@ -14,6 +14,49 @@ import java.util.List;
  * a time. The codecs that they return are used by many threads at once. A payload that is
  * a single {@code byte[]}, {@code ByteBuffer} or Netty {@code ByteBuf} is never passed to
  * a codec: its bytes are sent unchanged in every format.
+ * <p>
+ * This example adds a format for contracts that use only strings:
+ *
+ * <pre class="code">
+ * &#064;Component
+ * public class TextCodec implements PayloadCodec {
+ *
+ *     public String mimeType() {
+ *         return "text/plain";
+ *     }
+ *
+ *     public ValueCodec value(Type type) {
+ *         if (type != String.class) {
+ *             throw new IllegalArgumentException("%s is not a String".formatted(type.getTypeName()));
+ *         }
+ *         return new TextValueCodec();
+ *     }
+ *
+ *     public ValueCodec array(List&lt;Type&gt; types) {
+ *         throw new IllegalArgumentException("Text cannot encode several parameters. Use one String");
+ *     }
+ *
+ *     private static final class TextValueCodec implements ValueCodec {
+ *
+ *         public ByteBuf encode(Object value) {
+ *             if (value == null) {
+ *                 throw new RpcException(RpcStatus.INTERNAL, "A text cannot be null.");
+ *             }
+ *             return Unpooled.copiedBuffer((String) value, StandardCharsets.UTF_8);
+ *         }
+ *
+ *         public Object decode(ByteBuf data) {
+ *             return data.toString(StandardCharsets.UTF_8);
+ *         }
+ *
+ *         public boolean readsEmpty() {
+ *             return true;
+ *         }
+ *
+ *     }
+ *
+ * }
+ * </pre>
  *
  * @since 0.1.0
  */

@@ -8,11 +8,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * {@code rpcnet.serialization}.
  *
  * @param applyModulesAndViews Whether to apply the application's Jackson module beans,
- * '@JacksonComponent' and '@JacksonMixin' classes, and '@JsonView' on the methods of
- * services. Defaults to false, with a warning about each field that they hide over HTTP.
- * @param maxPageSize Maximum size of a Spring Data 'Pageable' that a handler receives. A
- * larger or unpaged request is reduced to this size. Must be at least 1. Defaults to the
- * limit of controllers: 'spring.data.web.pageable.max-page-size', or 2000.
+ * '@JacksonComponent' and '@JacksonMixin' classes, and '@JsonView' on handlers. Defaults
+ * to false, with a warning about each field that they hide over HTTP.
+ * @param maxPageSize Size to which a larger or unpaged Spring Data 'Pageable' is reduced
+ * for a handler. Defaults to 'spring.data.web.pageable.max-page-size', or 2000.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.serialization")

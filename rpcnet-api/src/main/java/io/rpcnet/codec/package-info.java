@@ -1,6 +1,124 @@
 /**
  * Encodes values as payloads and decodes them. Start with
  * {@link io.rpcnet.codec.PayloadCodec}.
+ * <h2>MIME types</h2>
+ * <p>
+ * MIME types are case-insensitive and may have parameters, as in
+ * {@code application/json;charset=UTF-8}. Charsets other than UTF-8 are rejected.
+ * {@code application/x-protobuf}, {@code application/vnd.google.protobuf} and any type
+ * that ends with {@code +x-protobuf} also select protobuf, unless a format with that name
+ * is registered. A method whose values are all raw bytes accepts any MIME type. A call in
+ * a format that its method does not support fails with INVALID_ARGUMENT.
+ * <h2>Empty payloads</h2>
+ * <p>
+ * In CBOR and JSON, a request without data fails with INVALID_ARGUMENT if the method has
+ * parameters. A typed client reads a response without data as null, and skips a stream
+ * item without data. In protobuf, an empty payload is the default instance.
+ * <h2>Values in CBOR and JSON</h2>
+ * <ul>
+ * <li>A {@code java.time} value is an ISO 8601 string, such as
+ * {@code 2026-07-02T03:04:05+02:00[Europe/Berlin]}, but a {@code Month} is a number from
+ * 1 to 12.</li>
+ * <li>The primitive variants of {@code Optional} are supported.</li>
+ * <li>A number may be sent as a string, such as {@code "3"}.</li>
+ * <li>An empty string for a number or {@code boolean}, or a date with a time for a
+ * {@code LocalDate} or {@code LocalTime}, fails with INVALID_ARGUMENT.</li>
+ * <li>An unpaired surrogate, such as half of an emoji, is replaced with U+FFFD.</li>
+ * </ul>
+ * <p>
+ * The serializers and deserializers of Jackson modules take precedence over RpcNet's.
+ * <h2>JDBC types and Calendar</h2>
+ * <ul>
+ * <li>{@code java.sql.Date} is sent as {@code 2026-12-24T00:00:00.000+01:00}, and arrives
+ * as the same day in the receiver's time zone. A number, or a string that ends with
+ * {@code Z}, is read as an instant.</li>
+ * <li>{@code java.sql.Time} is sent as {@code 10:30:00}. The sender logs a warning the
+ * first time it drops milliseconds.</li>
+ * <li>{@code java.sql.Timestamp} is sent as {@code 2026-12-24T10:00:00.123456Z}, and
+ * keeps its nanoseconds.</li>
+ * <li>{@code Calendar} and {@code XMLGregorianCalendar} are sent as
+ * {@code 2026-12-24T10:00:00.000+01:00}, without the zone name.</li>
+ * <li>{@code java.util.Date} is sent as {@code 2026-12-24T10:00:00.000Z}.</li>
+ * </ul>
+ * <p>
+ * The JDBC types can also be map keys. A {@code @JsonFormat} pattern or time zone takes
+ * precedence.
+ * <h2>Order of collections</h2>
+ * <p>
+ * Collections and maps keep their order, even if declared as {@code Set} or
+ * {@code HashMap}. The exceptions are declared types that define their own order or have
+ * none, such as {@code EnumSet}, {@code PriorityQueue} and {@code ConcurrentMap}. Sorted
+ * types such as {@code TreeMap} use the natural order, or the arrival order if the
+ * elements are not {@code Comparable}.
+ * <p>
+ * A comparator is never sent, but with CBOR a sorted set or map keeps its comparator's
+ * order if both sides declare a sorted type. If the elements arrive in natural or reverse
+ * natural order, the receiver continues to sort that way. Otherwise, elements that are
+ * added later go to the end, and {@code floorKey} and {@code headSet} work only for the
+ * keys that were received. To get the natural order from every caller, annotate the
+ * property with {@code @JsonDeserialize(as = TreeMap.class)} or
+ * {@code @JsonDeserialize(as = TreeSet.class)}.
+ * <p>
+ * With JSON, the comparator's order is lost, and the sender logs a warning once per type
+ * or property. The receiver logs the same warning if Jackson has to buffer CBOR, for
+ * example for {@code @JsonUnwrapped} or for the elements of a collection without a
+ * setter. In both cases, declare a {@code Set}, {@code Map} or {@code List} to keep the
+ * order.
+ * <h2>Classes</h2>
+ * <p>
+ * Jackson creates an object in one of these ways:
+ * <ul>
+ * <li>With the no-argument constructor, and then through setters or directly in fields
+ * that have a getter.</li>
+ * <li>With the public constructor that takes all fields, if the fields are final, or if
+ * the class has several constructors and none without parameters.</li>
+ * <li>With the constructor, factory method or builder that Jackson annotations
+ * select.</li>
+ * </ul>
+ * <p>
+ * A collection or map that has only a getter is populated, even if the getter returns an
+ * unmodifiable view. The value of a computed getter is sent, but the receiver ignores it.
+ * An interface whose abstract methods are all getters arrives as a proxy.
+ * <p>
+ * Startup warns about each property that is written but not read, unless all fields of
+ * its class arrive, and about data that would be lost, such as a field without a getter
+ * or the fields of a class that extends a collection. It also warns about types that
+ * Jackson cannot read or write. Reading such a value fails the call with INTERNAL. A
+ * warning is logged the first time that the additional fields of a subclass are lost.
+ * <p>
+ * If a sealed type has its own {@code @JsonTypeInfo} or serializer, that is used instead
+ * of the {@code @type} property, but {@code @JsonTypeInfo} with class names is rejected
+ * at startup.
+ * <h2>Values declared as Object</h2>
+ * <ul>
+ * <li>{@code String}, {@code Boolean}, {@code Integer}, {@code BigInteger},
+ * {@code Double}, lists and maps arrive unchanged. With JSON, {@code NaN} and infinity
+ * arrive as a {@code String}.</li>
+ * <li>A {@code Long} arrives as an {@code Integer} if it fits.</li>
+ * <li>A {@code UUID}, an enum or a {@code java.time} value arrives as a
+ * {@code String}.</li>
+ * <li>{@code Float} and {@code BigDecimal} arrive unchanged with CBOR, and as a
+ * {@code Double} with JSON.</li>
+ * <li>A {@code byte[]} or {@code ByteBuffer} arrives as a {@code byte[]} with CBOR, and
+ * as a Base64 {@code String} with JSON.</li>
+ * <li>A record or bean arrives as a {@code Map}.</li>
+ * </ul>
+ * <h2>Spring Data</h2>
+ * <p>
+ * A sorted {@code Page} or {@code Slice} also has a {@code sort} property, so that
+ * {@code nextPageable()} keeps the order. An omitted or null {@code Pageable} arrives as
+ * the first page, with the default page size of controllers, and such a {@code Sort} as
+ * unsorted. The server logs a warning if it reduces the size of a page.
+ * <h2>Simple records</h2>
+ * <p>
+ * In CBOR, simple records are serialized without Jackson, which is faster and gives the
+ * same payloads, values and errors. A simple record has no Jackson annotations, and
+ * contains only primitives and their wrappers, {@code String}, {@code byte[]}, enums,
+ * {@code List}, {@code Collection}, {@code Map} with {@code String} keys, and other
+ * simple records. For an unusual value, the codec falls back to Jackson, so a constructor
+ * or accessor may run twice. Jackson is always used in a native image, with a customized
+ * mapper, and if a Jackson module other than the Kotlin module is on the classpath.
+ * <h2>Buffer ownership</h2>
  * <p>
  * The codecs create unpooled heap buffers. They may be released, but nothing leaks if
  * they are not.

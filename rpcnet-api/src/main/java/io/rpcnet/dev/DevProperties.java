@@ -11,13 +11,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Configuration properties for development mode, bound to {@code rpcnet.dev}.
  *
- * @param enabled Whether to enable development mode, which generates certificates on this
- * machine and uses them if no SSL bundle is configured. Do not enable it in production.
- * @param directory Directory for the certificates that development mode generates. All
- * processes of the current user share it, and RpcNet replaces the certificates in it when
- * necessary. Defaults to '~/.rpcnet/dev'.
- * @param permissions Permissions granted to callers that present a development
- * certificate and no token. The value '*' grants all permissions.
+ * @param enabled Whether to enable development mode, which generates certificates and
+ * uses them if no SSL bundle is configured. Do not enable it in production.
+ * @param directory Directory in which development mode generates and replaces the
+ * certificates that all processes of the user share. Defaults to '~/.rpcnet/dev'.
+ * @param permissions Permissions of callers with a development certificate and no token.
+ * The value '*' grants all permissions.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.dev")

@@ -11,31 +11,24 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Configuration properties for a director, bound to {@code rpcnet.director}.
  *
- * @param forward Names of the contracts whose calls this director forwards to other
- * members of the cluster. In a name, '*' matches any characters. Built-in contracts and
- * contracts that the director itself exports are not forwarded. Requires
- * 'rpcnet.node.role' to be 'director'.
- * @param overflow Names of the forwarded contracts whose calls fail over to another
- * region when no worker in this region can accept them. In a name, '*' matches any
- * characters. Requires 'rpcnet.director.regions'.
- * @param regions Other regions that calls can fail over to, in the order in which they
- * are tried. Each entry has a unique 'name' for logs and metrics, 'directors' (the
- * addresses of the region's directors, or of a load balancer in front of them, as a list
- * of 'host:port') and an optional 'ssl.bundle', which defaults to
- * 'rpcnet.client.ssl.bundle'.
- * @param attach Contracts that workers outside the cluster may serve by attaching to this
- * director, as a map from the identity in a worker's certificate to a list of contract
- * names. In a name, '*' matches any characters. A worker that serves a contract can read
- * the data that its callers send.
- * @param withholdTokens Whether this director verifies the token of a call to an attached
- * worker and forwards only the caller's name and permissions instead of the token. By
- * default, tokens are relayed and a warning is logged. Set to false to relay tokens
- * without the warning. Calls to built-in contracts never carry a token to an attached
- * worker.
- * @param contracts Director properties for individual forwarded contracts, keyed by
- * contract name. Each entry supports 'peer-identities': DNS names or SPIFFE IDs, one of
- * which must be in the certificate of a worker that serves the contract. Case, dashes and
- * dots in contract names are ignored.
+ * @param forward Contracts whose calls this director forwards, with '*' as a wildcard.
+ * Built-in contracts and those that the director exports are not forwarded. Requires the
+ * 'director' role.
+ * @param overflow Forwarded contracts whose calls fail over to 'rpcnet.director.regions'
+ * when no local worker can accept them, with '*' as a wildcard.
+ * @param regions Regions that calls can fail over to, in order. Each entry has a unique
+ * 'name', 'directors' (their 'host:port' addresses, or their load balancer's) and
+ * 'ssl.bundle', which defaults to 'rpcnet.client.ssl.bundle'.
+ * @param attach Contracts that attached workers may export, as a map from certificate
+ * identity to contract names, with '*' as a wildcard. Such a worker can read the data
+ * that its callers send.
+ * @param withholdTokens Whether attached workers receive only the caller's verified name
+ * and permissions instead of the token. By default, tokens are relayed with a warning.
+ * Set to false to suppress the warning. Calls to built-in contracts never carry a token
+ * to an attached worker.
+ * @param contracts Director properties by name of a forwarded contract. Each entry
+ * supports 'peer-identities': DNS names or SPIFFE IDs, one of which a worker's
+ * certificate must match. Case, dashes and dots in names are ignored.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.director")

@@ -11,27 +11,24 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Configuration properties for calls over HTTP, bound to {@code rpcnet.http}.
  *
- * @param contracts Names of the contracts that the application's web server offers as
- * JSON over HTTP. In a name, '*' matches any characters. A director also offers the
- * matching contracts that it forwards. Built-in contracts are never offered. Empty by
- * default, which turns HTTP calls off.
- * @param anonymous Names of the offered contracts that may be called without
- * authentication. In a name, '*' matches any characters. The access rules of their
- * methods still apply.
- * @param path Path under which the contracts are offered. It must begin with '/' and must
- * not be the root path.
+ * @param contracts Contracts that the web server offers as JSON over HTTP, with '*' as a
+ * wildcard. This includes forwarded contracts, but never built-in ones. By default, none
+ * are offered.
+ * @param anonymous Contracts that may be called over HTTP without authentication, with
+ * '*' as a wildcard. Their access rules still apply.
+ * @param path Path under which the contracts are offered. It must not be the root path.
  * @param readTimeout Time in which the next 16KB of a request body, or its end, must
- * arrive. A slower request is rejected with the status 408. Must be greater than zero.
+ * arrive. A slower request is rejected with status 408.
  * @param heartbeatInterval Interval between the comments that keep an event stream open
- * through proxies and reveal a disconnected client. Must be greater than zero.
+ * through proxies and reveal a disconnected client.
  * @param openapi Configuration of the OpenAPI document.
- * @param headers Request headers that become metadata of the call. Each key is the name
- * of a header, and its value is the MIME type of the metadata entry, such as
- * 'text/x.shop.tenant'. Callers can send any value, so an interceptor must verify it.
+ * @param headers Request headers that become call metadata, as a map from header name to
+ * MIME type, such as 'text/x.shop.tenant'. Callers can send any value, so an interceptor
+ * must verify it.
  * @param lenient Whether to accept arguments that become other values, such as an unknown
  * enum constant, a fraction for an integer, or a number for a date after the year 9999.
  * @param writeTimeout Time after which a client that reads nothing of a pending response
- * is disconnected. Must be greater than zero.
+ * is disconnected.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.http")

@@ -9,12 +9,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for draining and graceful shutdown, bound to {@code
  * rpcnet.lifecycle}.
  *
- * @param drainTimeout Maximum time for in-flight requests to complete when the node
- * drains or shuts down gracefully. Requests that are still running after this time are
- * terminated. Must not be negative.
- * @param streamDrainTimeout Maximum time for open streams and channels to complete when
- * the node drains or shuts down gracefully. Streams and channels that are still open
- * after this time are terminated. Must not be negative.
+ * @param drainTimeout Time after which in-flight requests are terminated when the node
+ * drains or shuts down gracefully.
+ * @param streamDrainTimeout Time after which streams and channels are terminated when the
+ * node drains or shuts down gracefully.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.lifecycle")

@@ -12,6 +12,27 @@ import org.springframework.context.SmartLifecycle;
  * <p>
  * Draining starts automatically when the application shuts down. After {@link #drain()},
  * the node stays idle until it is resumed or stopped. Thread-safe. No method blocks.
+ * <p>
+ * The node gossips its state, notifies its clients, and changes its readiness to
+ * {@code REFUSING_TRAFFIC}. In a cluster of n nodes, it then accepts calls for another
+ * {@code (2 * (floor(log2(n)) + 1) + 1) * 100 + 200} ms. Outside a cluster, the delay is
+ * 100 ms, or zero without connections. The node also waits until each notified client has
+ * confirmed the notice or has sent nothing for two seconds, except that an attached
+ * worker keeps waiting for its directors. Partly received requests count as in flight.
+ * Typed clients close their connection after its last call, and try to reconnect at most
+ * once a second. Other connections are closed at the end of the drain.
+ * <p>
+ * A handler of a cancelled call is awaited for up to
+ * {@code spring.lifecycle.timeout-per-shutdown-phase}, also without a shutdown. It is not
+ * interrupted then, but a shutdown closes the beans that it uses. Stopping a drained node
+ * waits only for such handlers.
+ * <p>
+ * A shutdown continues with {@link io.rpcnet.cluster.ClusterMembership#PHASE}, in which
+ * connections stay open for work that is still running, and
+ * {@link io.rpcnet.transport.RpcServer#PHASE}. The web server stops later, so a separate
+ * management server responds to probes until the end.
+ * <p>
+ * Define a bean of this type to replace the whole procedure.
  *
  * @since 0.1.0
  */

@@ -9,8 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for the access log, bound to {@code rpcnet.access-log}.
  *
  * @param info Whether to log slow and failed calls at INFO level instead of DEBUG level.
- * @param slow Duration at or above which the access log treats a call as slow. Must not
- * be negative.
+ * @param slow Duration at or above which the access log treats a call as slow.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.access-log")

@@ -12,23 +12,21 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for authorization, bound to {@code rpcnet.security}.
  *
  * @param defaultRule Access rule for methods without an explicit rule: 'permit' allows
- * any caller that can connect, 'authenticated' allows callers with a valid token or
- * certificate, and 'deny' rejects all callers. Defaults to 'authenticated' if any method
- * has a rule, otherwise to 'permit'.
+ * any caller, 'authenticated' requires a valid token or certificate, and 'deny' rejects
+ * all callers. Defaults to 'authenticated' if any method has a rule, otherwise to
+ * 'permit'.
  * @param enforce Whether to reject calls that violate an access rule. If false, such
  * calls are executed, logged and counted.
- * @param identities Permissions granted to callers without a token, as a map from
- * certificate identity to a list of permissions. A key is a DNS name, such as
- * '*.shop.example.com', a SPIFFE ID, such as 'spiffe://example.com/director/*', or '*' to
- * match any certificate.
- * @param directors Certificate identities (DNS names or SPIFFE IDs) of the directors that
- * are trusted to forward the identity of the original caller. Needed only for callers
- * without a token. In development mode, all development certificates are trusted.
- * @param contracts Access rules for individual contracts, including 'rpcnet.Catalog',
- * keyed by contract name. Each entry supports 'permissions', a list of permissions that
- * are all required, and 'methods', a map keyed by method name whose entries also support
- * 'permissions'. These rules replace '@RequiresPermission' on the contract or service
- * class, and on the method, respectively. Case, dashes and dots in names are ignored.
+ * @param identities Permissions of callers without a token, by certificate identity: a
+ * DNS name such as '*.shop.example.com', a SPIFFE ID such as
+ * 'spiffe://example.com/director/*', or '*' for any certificate.
+ * @param directors DNS names or SPIFFE IDs of the directors that are trusted to forward
+ * the identity of a caller without a token. Development mode trusts all development
+ * certificates.
+ * @param contracts Access rules by contract name, including 'rpcnet.Catalog'. Each entry
+ * supports 'permissions', which are all required, and 'methods', which sets 'permissions'
+ * by method name. They replace '@RequiresPermission' at the same level. Case, dashes and
+ * dots in names are ignored.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.security")

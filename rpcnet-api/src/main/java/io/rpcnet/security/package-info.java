@@ -1,5 +1,61 @@
 /**
  * Configuration properties for authorization (access control).
+ * <h2>Callers and rules</h2>
+ * <p>
+ * A caller is identified by the token of its request, otherwise by the token in the
+ * RSocket SETUP frame, and otherwise by its certificate. Each call has its own security
+ * context, which is cleared when the call completes. An invalid token does not close the
+ * connection, and methods that are open to any caller still accept the call.
+ * <p>
+ * The application fails to start if a rule is empty, refers to an unknown method or can
+ * never be satisfied. After a Spring Cloud refresh, changed properties also apply to open
+ * connections. If any new value is invalid, the node logs the reason and applies none of
+ * the changes. See {@link io.rpcnet.RequiresPermission} for the precedence of rules.
+ * <h2>JWT verification</h2>
+ * <p>
+ * RPC calls accept the same tokens as HTTP requests to the same application, and get the
+ * same Spring Security authorities:
+ * <ul>
+ * <li>All properties under {@code spring.security.oauth2.resourceserver.jwt} apply.
+ * {@code public-key-location} is used only if neither {@code issuer-uri} nor
+ * {@code jwk-set-uri} is set. {@code authorities-claim-expressions} needs
+ * {@code spring-security-oauth2-resource-server}. With that library on the classpath, a
+ * handler also receives a {@code JwtAuthenticationToken}, as it does over HTTP.</li>
+ * <li>{@code OAuth2TokenValidator<Jwt>} beans, decoder builder customizers, and a
+ * {@code JwtAuthenticationConverter} bean or its reactive counterpart apply. Converter
+ * beans of other types also apply, unless the application uses Spring Boot's default
+ * filter chain, which ignores them.</li>
+ * <li>A {@code JwtDecoder} or {@code ReactiveJwtDecoder} bean replaces the properties,
+ * unless its {@code defaultCandidate} is false.</li>
+ * </ul>
+ * <p>
+ * RPC differs from HTTP as follows:
+ * <ul>
+ * <li>Tokens of type {@code at+jwt} or {@code application/at+jwt} are also accepted.</li>
+ * <li>Permissions are read from the {@code permissions} claim, in addition to
+ * {@code scope} and {@code scp}.</li>
+ * <li>Each scope becomes two authorities, one with the {@code SCOPE_} prefix and one
+ * without. A scope that begins with {@code ROLE_} or {@code FACTOR_} gets only the
+ * prefixed form, so that a scope cannot grant a role.</li>
+ * <li>The issuer's keys are fetched when the first token arrives, and refreshed every
+ * five minutes. If the issuer is unreachable, the cached keys are used for up to one
+ * day.</li>
+ * </ul>
+ * <p>
+ * A certificate-bound token (RFC 8705) is accepted only on a connection that uses that
+ * certificate. A verified token is cached for one minute. Calls with an expired token
+ * fail, even on a connection that was opened before the token expired.
+ * <h2>Audit events</h2>
+ * <ul>
+ * <li>{@code RPC_CALL_REFUSED} contains the route, the reason, and the caller's address
+ * and certificate name.</li>
+ * <li>{@code RPC_PEER_REFUSED} is recorded once an hour per certificate and host.</li>
+ * <li>{@code RPC_DRAIN}, {@code RPC_RESUME}, {@code RPC_RELOAD} and {@code RPC_SNAPSHOT}
+ * contain the requester's address. Repeated requests to drain are not recorded.</li>
+ * <li>{@code RPC_TAGS} and {@code RPC_WEIGHT} contain the old and new values.</li>
+ * </ul>
+ * <p>
+ * At shutdown, the application waits up to five seconds for pending events to be stored.
  */
 @NullMarked
 package io.rpcnet.security;

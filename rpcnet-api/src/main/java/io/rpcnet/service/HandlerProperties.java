@@ -12,34 +12,26 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * the concurrency limits affect reactive and non-blocking handlers, which run on event
  * loops.
  *
- * @param maxThreads Maximum number of threads that run blocking handlers. When all
- * threads are busy, additional calls wait in a queue. Has no effect if
- * 'spring.threads.virtual.enabled' is true, because each call then runs on its own
- * virtual thread. Must be at least 1. Defaults to 10 per processor, plus 8 reserve
- * threads for other contracts when one contract has filled the pool, plus up to 256 that
- * replace threads while they wait for RpcNet responses.
- * @param queueCapacity Maximum number of calls to blocking handlers that can wait in the
- * queue, per thread. Additional calls fail with a retryable 'RESOURCE_EXHAUSTED' error.
- * Has no effect if 'spring.threads.virtual.enabled' is true. Must be at least 1.
- * @param interruptOnCancel Whether to interrupt the thread of a blocking handler when its
- * call is cancelled or times out. Defaults to true, unless the application has a
- * 'DataSource' or a transaction manager.
- * @param contracts Handler properties for individual contracts, keyed by contract name.
- * Each entry supports 'max-concurrent-requests', which limits the in-flight calls and
- * streams of the contract, 'interrupt-on-cancel', which overrides
- * 'rpcnet.server.handlers.interrupt-on-cancel', and 'methods', a map keyed by method name
- * whose entries support the same two properties. Case, dashes and dots in names are
- * ignored.
+ * @param maxThreads Maximum number of threads for blocking handlers. Has no effect with
+ * virtual threads. Defaults to 10 per processor, plus 8 reserve threads, plus up to 256
+ * that replace threads waiting for RpcNet responses.
+ * @param queueCapacity Maximum number of waiting calls per handler thread. Additional
+ * calls fail with a retryable 'RESOURCE_EXHAUSTED'. Has no effect with virtual threads.
+ * @param interruptOnCancel Whether to interrupt a blocking handler when its call is
+ * cancelled or times out. Defaults to true, unless the application has a 'DataSource' or
+ * a transaction manager.
+ * @param contracts Handler properties by contract name. Each entry supports
+ * 'max-concurrent-requests', which also counts streams, 'interrupt-on-cancel', and
+ * 'methods', which sets the same two properties by method name. Case, dashes and dots in
+ * names are ignored.
  * @param earlyRejection Whether to reject a call to a blocking handler with a retryable
- * 'RESOURCE_EXHAUSTED' error as soon as it is expected to miss its deadline. If false,
- * calls wait until their deadline.
+ * 'RESOURCE_EXHAUSTED' as soon as it is expected to miss its deadline.
  * @param validateArguments Whether to apply the Bean Validation constraints of a
- * contract's parameters if the application has a validator. Spring validates a service
- * with '@Validated' in any case.
+ * contract's parameters if the application has a validator. Spring always validates a
+ * service with '@Validated'.
  * @param openEntityManager Whether to keep a JPA 'EntityManager' open while a blocking
- * handler runs and its result is serialized, as 'spring.jpa.open-in-view' does for
- * controllers. Defaults to false, with a warning if open-in-view is active and a contract
- * uses an entity.
+ * handler runs and its result is serialized. Defaults to false, with a warning if
+ * 'spring.jpa.open-in-view' is active and a contract uses an entity.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.server.handlers")

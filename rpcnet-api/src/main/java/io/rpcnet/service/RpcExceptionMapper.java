@@ -10,6 +10,9 @@ import io.rpcnet.RpcException;
  * maps reaches the caller as {@link io.rpcnet.RpcStatus#INTERNAL}, without any detail. An
  * {@link RpcException} or a declared {@link io.rpcnet.RpcError business error} is sent as
  * is and not passed to mappers.
+ * <p>
+ * If the JDK, Reactor or Spring has wrapped an exception, and no mapper handles the
+ * wrapper, the mappers are called with the wrapped exception.
  *
  * @since 0.1.0
  */

@@ -10,6 +10,8 @@ import java.time.Instant;
  * first event is published when the remaining validity falls to {@code
  * rpcnet.certificates.warn-before} or to a quarter of the certificate's lifetime,
  * whichever happens later.
+ * <p>
+ * Not published for development certificates.
  *
  * @param bundle the name of the SSL bundle that contains the certificate
  * @param chain the alias of its chain in the bundle's key store

@@ -14,6 +14,15 @@ import org.jspecify.annotations.Nullable;
  * change. Call {@link #reload()} for other bundles, or to reload immediately. New
  * connections use the new certificates, and existing connections stay open. If the new
  * files cannot be used, the old certificates stay in use.
+ * <p>
+ * Files cannot be used if one is incomplete, the certificate has expired, or the
+ * certificate does not match the key yet. The node logs the reason, and tries again when
+ * the files next change. This safeguard does not cover other users of the bundle, such as
+ * a web server. Certificates that are written inline in a property are not reloaded.
+ * <p>
+ * A connection is replaced if the peer's CA is no longer trusted or its certificate has
+ * expired. An RPC connection then closes after its last in-flight call or after 30
+ * seconds, whichever comes first. A gossip connection reconnects immediately.
  *
  * @since 0.1.0
  */

@@ -1,5 +1,25 @@
 /**
  * Certificate {@link io.rpcnet.tls.RpcCertificates reloading} and expiry events.
+ * <h2>Revocation</h2>
+ * <p>
+ * A peer whose certificate is listed in {@code rpcnet.certificates.revoked} loses its RPC
+ * and gossip connections, and cannot reconnect, not even by resuming a TLS session. If a
+ * line of a file is not a serial number, the application fails to start. A running node
+ * logs a warning instead, and adds the other lines to its previous list. It also logs a
+ * warning that names each serial number that disappears from a file.
+ * <h2>Peer identities of a contract</h2>
+ * <p>
+ * The {@code peer-identities} of a client's contract need TLS. They apply to all calls of
+ * typed clients, including one-way calls, broadcasts and calls to fixed addresses, and to
+ * the form of the node's web UI. They are checked against the certificate with which a
+ * connection was opened. The caller connects to an excluded node to check its
+ * certificate, but sends its token only if the node may serve another contract that the
+ * caller uses.
+ * <p>
+ * A client that calls the contract through directors cannot see which worker is called,
+ * and fails to start with this property. The director's property applies to members and
+ * attached workers. After a failover, only the property of the other region's directors
+ * applies.
  */
 @NullMarked
 package io.rpcnet.tls;

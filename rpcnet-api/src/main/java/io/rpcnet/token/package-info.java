@@ -1,5 +1,13 @@
 /**
  * Bearer tokens that authenticate this application's outgoing calls.
+ * <p>
+ * The application's token is sent once per connection, in the SETUP frame. Before it
+ * expires, the client gets a new one and moves new calls to new connections. The token of
+ * a single contract is sent with each request. An application that would send a token
+ * without TLS fails to start.
+ * <p>
+ * With {@code rpcnet.client.token.relay}, calls to fixed addresses are anonymous, unless
+ * their contract has its own {@code token} properties.
  */
 @NullMarked
 package io.rpcnet.token;

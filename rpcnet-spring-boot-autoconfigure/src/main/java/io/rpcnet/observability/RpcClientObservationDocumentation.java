@@ -13,7 +13,10 @@ import io.micrometer.observation.docs.ObservationDocumentation;
 public enum RpcClientObservationDocumentation implements ObservationDocumentation {
 
 	/**
-	 * An outgoing call with all its attempts.
+	 * An outgoing call with all its attempts, with a span of kind CLIENT. Its parent
+	 * comes from the subscriber's Reactor context, or else from the current thread. The
+	 * span of a stream lasts until the stream ends. If no node is found, the span ends
+	 * with {@code UNAVAILABLE}.
 	 */
 	CALL;
 

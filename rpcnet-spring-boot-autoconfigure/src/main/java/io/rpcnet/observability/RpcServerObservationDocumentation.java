@@ -13,7 +13,8 @@ import io.micrometer.observation.docs.ObservationDocumentation;
 public enum RpcServerObservationDocumentation implements ObservationDocumentation {
 
 	/**
-	 * One received call.
+	 * One received call, with a span of kind SERVER. The span of a stream lasts until the
+	 * stream ends. A request for an unknown route has no span.
 	 */
 	CALL;
 

@@ -26,7 +26,13 @@ import io.rpcnet.internal.wire.Baggage;
 
 /**
  * Auto-configuration of observations. Calls are observed if there is a tracer or any
- * other handler.
+ * other handler. Without a tracer, that requires an {@code ObservationHandler},
+ * {@code ObservationRegistryCustomizer} or {@code ObservationRegistry} bean of the
+ * application.
+ * <p>
+ * A node creates no observation for a call of an unsampled trace if the call has no
+ * baggage, the tracer is the only receiver of observations, and its sampler follows the
+ * caller's decision, as Spring Boot's sampler does.
  *
  * @since 0.1.0
  */

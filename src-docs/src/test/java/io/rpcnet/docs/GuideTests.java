@@ -79,10 +79,6 @@ class GuideTests {
 	private static final Pattern GRADLE_DEPENDENCY = Pattern.compile("(implementation|runtimeOnly)\\(\".+?\"\\)");
 
 	static Stream<String> pages() throws IOException {
-		return list(PAGES).filter((name) -> !name.startsWith("_"));
-	}
-
-	static Stream<String> pagesAndParts() throws IOException {
 		return list(PAGES);
 	}
 
@@ -113,7 +109,7 @@ class GuideTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("pagesAndParts")
+	@MethodSource("pages")
 	void eachLinkLeadsSomewhere(String page) throws IOException {
 		for (MatchResult link : matches(LINK, read(page)).toList()) {
 			assertExists((link.group(1) != null) ? link.group(1) : page, link.group(2));
@@ -121,8 +117,9 @@ class GuideTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "benchmarks/README.md",
-			"deploy/README.md", "sample-greeter/README.md" })
+	@ValueSource(strings = { "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "RELEASING.md", "SECURITY.md",
+			"UPGRADING.md", "benchmarks/README.md", "benchmarks/RESULTS.md", "deploy/README.md",
+			"deploy/logging/README.md", "deploy/systemd/README.md", "sample-greeter/README.md" })
 	void eachLinkFromMarkdownLeadsSomewhere(String file) throws IOException {
 		for (MatchResult link : matches(MARKDOWN_LINK, Files.readString(Path.of("..", file))).toList()) {
 			assertExists(link.group(1), link.group(2));
@@ -183,7 +180,7 @@ class GuideTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("pagesAndParts")
+	@MethodSource("pages")
 	void eachSettingInTheTextExists(String page) throws IOException {
 		assertThat(matches(KEY, read(page)).map((key) -> key.group(1))).allMatch(GuideTests::isKnown);
 	}

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  *
  * <pre>
  * // properties rpcnet.server
- * [cols="2,3"]
+ * [cols="4,6,2"]
  * |===
  * |===
  * </pre>
@@ -25,6 +25,8 @@ final class PropertyTables {
 
 	private static final Pattern TABLE = Pattern
 		.compile("(?ms)^(// properties (\\S+)\n\\[[^\n]*\n\\|===\n).*?^\\|===$");
+
+	private static final String HEADER = "|Property |Description |Default\n\n";
 
 	/**
 	 * Descriptions are plain text, in which names and values are in single quotes.
@@ -48,8 +50,8 @@ final class PropertyTables {
 			.collect(Collectors.groupingBy((property) -> prefix(name(property), prefixes),
 					Collectors.mapping(PropertyTables::row, Collectors.joining())));
 		return TABLE.matcher(page)
-			.replaceAll((table) -> Matcher.quoteReplacement(
-					table.group(1) + "| Property | Description\n" + rows.getOrDefault(table.group(2), "") + "|==="));
+			.replaceAll((table) -> Matcher
+				.quoteReplacement(table.group(1) + HEADER + rows.getOrDefault(table.group(2), "") + "|==="));
 	}
 
 	private static String name(JsonNode property) {
@@ -60,7 +62,8 @@ final class PropertyTables {
 		return prefixes.stream()
 			.filter((prefix) -> name.startsWith(prefix + "."))
 			.max(Comparator.comparing(String::length))
-			.orElseThrow(() -> new IllegalStateException("configuration-properties.adoc has no table for '%s'".formatted(name)));
+			.orElseThrow(() -> new IllegalStateException(
+					"configuration-properties.adoc has no table for '%s'".formatted(name)));
 	}
 
 	private static String row(JsonNode property) {
@@ -69,8 +72,8 @@ final class PropertyTables {
 			.replaceAll((quoted) -> Matcher.quoteReplacement(code(quoted.group(1))))
 			.replace("|", "\\|");
 		JsonNode value = property.path("defaultValue");
-		String defaultValue = value.isMissingNode() ? "" : " Default: " + code(text(value)) + ".";
-		return "\n| %s\n| %s%s\n".formatted(code(name(property) + keys), description, defaultValue);
+		String defaultValue = value.isMissingNode() ? "" : code(text(value));
+		return "|%s |%s |%s\n".formatted(code(name(property) + keys), description, defaultValue);
 	}
 
 	private static String text(JsonNode value) {

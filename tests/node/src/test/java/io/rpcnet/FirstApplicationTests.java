@@ -1,11 +1,13 @@
 package io.rpcnet;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -20,8 +22,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.io.DefaultResourceLoader;
 
 import io.rpcnet.client.RpcClient;
+import io.rpcnet.security.TestIssuer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 /**
  * Tests for the least code and the fewest properties with which two applications call
@@ -34,6 +39,29 @@ class FirstApplicationTests {
 
 	@Test
 	void listingOfTheReadmeRuns(@TempDir Path classes) throws Exception {
+		try (URLClassLoader loader = prepareListingOfTheReadme(classes)) {
+			start(loader.loadClass("GreeterService"));
+			assertThat(start(loader.loadClass("Caller")).getBean("caller", Supplier.class).get())
+				.isEqualTo("Hello Ada");
+		}
+	}
+
+	@Test
+	void curlCommandOfTheReadmeRuns(@TempDir Path classes) throws Exception {
+		assumeThatCode(() -> shell("true")).doesNotThrowAnyException();
+		assumeThat(shell("curl --help all")).as("curl 7.82 or later is installed").contains("--json");
+		String command = readme().lines().filter((line) -> line.startsWith("curl ")).findFirst().orElseThrow();
+		try (TestIssuer issuer = new TestIssuer(); URLClassLoader loader = prepareListingOfTheReadme(classes)) {
+			this.nodes.webServer().properties("rpcnet.http.contracts=demo.Greeter");
+			ConfigurableApplicationContext greeter = start(loader.loadClass("GreeterService"), issuer.settings());
+			String url = "http://127.0.0.1:" + greeter.getEnvironment().getRequiredProperty("local.server.port");
+			String variables = "export no_proxy='*' TOKEN=" + issuer.token() + "; ";
+			assertThat(command).contains("https://example.org/");
+			assertThat(shell(variables + command.replace("https://example.org", url))).isEqualTo("\"Hello Ada\"");
+		}
+	}
+
+	private URLClassLoader prepareListingOfTheReadme(Path classes) throws IOException {
 		Path source = Files.writeString(classes.resolve("Caller.java"), """
 				import io.rpcnet.*;
 				import io.rpcnet.client.*;
@@ -43,16 +71,16 @@ class FirstApplicationTests {
 					%s
 					public String get() { return greeter.greet("Ada"); }
 				}""".formatted((Object[]) listing("java").split("\n\n")));
-		assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()))
-			.isZero();
+		String[] arguments = { "-proc:none", "-parameters", source.toString() };
+		assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
 		this.nodes.properties(listing("properties").split("\n"))
 			.properties("rpcnet.dev.directory=" + this.nodes.newDirectory());
-		try (URLClassLoader loader = new URLClassLoader(new URL[] { classes.toUri().toURL() },
-				getClass().getClassLoader())) {
-			start(loader.loadClass("GreeterService"));
-			assertThat(start(loader.loadClass("Caller")).getBean("caller", Supplier.class).get())
-				.isEqualTo("Hello Ada");
-		}
+		return new URLClassLoader(new URL[] { classes.toUri().toURL() }, getClass().getClassLoader());
+	}
+
+	private static String shell(String command) throws IOException {
+		Process process = new ProcessBuilder("sh", "-c", command).redirectError(Redirect.DISCARD).start();
+		return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
 	}
 
 	@Test
@@ -78,14 +106,18 @@ class FirstApplicationTests {
 		}
 	}
 
-	private ConfigurableApplicationContext start(Class<?> bean) {
+	private ConfigurableApplicationContext start(Class<?> bean, String... arguments) {
 		return this.nodes.start(Application.class,
-				(builder) -> builder.sources(bean).resourceLoader(new DefaultResourceLoader(bean.getClassLoader())));
+				(builder) -> builder.sources(bean).resourceLoader(new DefaultResourceLoader(bean.getClassLoader())),
+				arguments);
 	}
 
 	private static String listing(String language) throws IOException {
-		return String.join("\n", Files.readAllLines(Path.of("../../README.md"))).split("```" + language + "\n")[1]
-			.split("```")[0];
+		return readme().split("```" + language + "\n")[1].split("```")[0];
+	}
+
+	private static String readme() throws IOException {
+		return String.join("\n", Files.readAllLines(Path.of("../../README.md")));
 	}
 
 	@EnableAutoConfiguration

@@ -5,16 +5,34 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what the other commands have measured into the tables of the guide and the
- * README.
+ * Turns what the other commands have measured into the tables of
+ * {@code benchmarks/RESULTS.md}, the guide and the README.
  *
  * @since 0.1.0
  */
 public final class PerformanceTables {
 
-	static final String GUIDE = "src-docs/src/docs/asciidoc/_performance-tables.adoc";
+	static final String RESULTS = "benchmarks/RESULTS.md";
+
+	static final String GUIDE = "src-docs/src/docs/asciidoc/performance.adoc";
+
+	static final List<Source> SOURCES = List.of(
+			new Source("side-by-side", ResultTables::sideBySide, GuideTables::calls),
+			new Source("side-by-side-java-tls", ResultTables::javaTls, null),
+			new Source("side-by-side-watching", ResultTables::watching, GuideTables::watching),
+			new Source("side-by-side-platform-threads", ResultTables::blocking, null),
+			new Source("side-by-side-blocking", ResultTables::blocking, null),
+			new Source("http", ResultTables::http, null),
+			new Source("idle-connections", ResultTables::idleConnections, null),
+			new Source("start-up", ResultTables::startUp, null),
+			new Source("overload", ResultTables::overload, GuideTables::overload),
+			new Source("overload-virtual", ResultTables::overload, null),
+			new Source("fairness", ResultTables::fairness, null));
 
 	private PerformanceTables() {
 	}
@@ -35,15 +53,59 @@ public final class PerformanceTables {
 
 	/**
 	 * Write the tables. Those whose results are missing or rejected stay as they are.
-	 * @return the reasons for which results were rejected
+	 * @return the reasons for which tables were not written
 	 */
 	static List<String> write(Path results, Path repository) throws IOException {
-		List<String> problems = new ArrayList<>(GuideTables.write(results, repository.resolve(GUIDE)));
+		List<String> problems = new ArrayList<>();
+		for (Source source : SOURCES) {
+			Path json = results.resolve(source.name() + ".json");
+			if (Files.exists(json)) {
+				problems.addAll(write(source, new Run(json), repository));
+			}
+		}
 		Path readme = results.resolve("side-by-side-readme.json");
 		if (Files.exists(readme)) {
 			problems.addAll(ReadmeTable.write(new Run(readme), repository.resolve("README.md")));
 		}
 		return problems;
+	}
+
+	private static List<String> write(Source source, Run run, Path repository) throws IOException {
+		String markdown = ResultTables.markdown(run, source.tables().apply(run));
+		if (!run.problems().isEmpty()) {
+			return run.problems();
+		}
+		List<String> problems = new ArrayList<>(source.inResults(repository).replace(markdown, run));
+		Function<Run, Table> excerpt = source.excerpt();
+		if (excerpt != null) {
+			Table table = excerpt.apply(run);
+			if (table.isEmpty()) {
+				problems.add(run.file() + ": has none of the rows of the guide. Use the command in " + RESULTS);
+			}
+			else {
+				problems.addAll(source.inGuide(repository).replace(GuideTables.asciidoc(run, table), run));
+			}
+		}
+		return problems;
+	}
+
+	/**
+	 * A file of results, and the tables that show it.
+	 *
+	 * @param name the name of the file without {@code .json}, and of the marked parts
+	 * @param tables the full tables
+	 * @param excerpt the table of the guide, if there is one
+	 */
+	record Source(String name, Function<Run, List<Table>> tables, @Nullable Function<Run, Table> excerpt) {
+
+		MarkedPart inResults(Path repository) {
+			return MarkedPart.inMarkdown(repository.resolve(RESULTS), this.name);
+		}
+
+		MarkedPart inGuide(Path repository) {
+			return MarkedPart.inAsciidoc(repository.resolve(GUIDE), this.name);
+		}
+
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.rpcnet.benchmarks.tables;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,16 @@ final class ReadmeTable {
 	static final String BEGIN = "<!-- Written by benchmarks/performance-tables -->\n";
 
 	static final String END = "<!-- End of the written part -->\n";
+
+	private static final String TEXT = """
+			CPU time of client and server for one call, relative to the baseline: the median and the range of the rounds. Lower is better.
+
+			%s
+			Measured with `benchmarks/side-by-side --readme` over loopback, on %s.
+			All use mTLS: RpcNet and gRPC on %s, and HTTP on the JDK.
+			""";
+
+	private static final String BORING_SSL = "[BoringSSL](src-docs/src/docs/asciidoc/tls.adoc#boringssl)";
 
 	private static final List<Integer> IN_FLIGHT = List.of(1, 64);
 
@@ -43,45 +52,18 @@ final class ReadmeTable {
 		if (!run.problems().isEmpty()) {
 			return run.problems();
 		}
-		String text = Files.readString(readme);
-		int begin = text.indexOf(BEGIN);
-		int end = text.indexOf(END, begin);
-		if (begin < 0 || end < 0) {
-			return List.of("%s: the place of the table is not marked. Add the lines '%s' and '%s'".formatted(readme,
-					BEGIN.strip(), END.strip()));
-		}
-		Files.writeString(readme, text.substring(0, begin) + BEGIN + markdown + text.substring(end));
-		System.out.println("Table of the README: written");
-		return List.of();
+		return new MarkedPart(readme, BEGIN, END).replace(markdown, run);
 	}
 
 	private static String markdown(Run run) {
-		StringBuilder text = new StringBuilder(
-				"""
-						CPU time of client and server for one call, relative to the baseline: the median and the range of the rounds. Lower is better.
-
-						| RpcNet call | Baseline | 1 call in flight | 64 calls in flight |
-						| --- | --- | --- | --- |
-						""");
+		Table table = new Table("RpcNet call", "Baseline", "1 call in flight", "64 calls in flight");
 		for (Row row : ROWS) {
-			text.append("| %s | %s |".formatted(row.call(), row.comparedWith()));
-			for (int inFlight : IN_FLIGHT) {
-				JsonNode ratio = row.ratio(run, inFlight);
-				text.append(Tool.format(" %.2f (%.2f–%.2f) |", ratio.path("median").asDouble(0),
-						ratio.path("least").asDouble(0), ratio.path("most").asDouble(0)));
-			}
-			text.append('\n');
+			List<String> cells = new ArrayList<>(List.of(row.call(), row.comparedWith()));
+			IN_FLIGHT.forEach((inFlight) -> cells.add(Table.ratio(row.ratio(run, inFlight))));
+			table.add(cells);
 		}
-		JsonNode root = run.root();
-		return text + """
-
-				Measured with `benchmarks/side-by-side --readme` over loopback, on %s with JDK %s, and with %s.
-				All use mTLS: RpcNet and gRPC on %s, and HTTP on the JDK.
-				""".formatted(root.path("machine").path("processor").asString(),
-				root.path("jvm").path("version").asString().replaceFirst("\\D.*", ""),
-				root.path("pinned").asBoolean(false) ? "one core for each side" : "shared cores",
-				root.path("tls").asString().equals("JDK") ? "the JDK"
-						: "[BoringSSL](src-docs/src/docs/asciidoc/tls.adoc#boringssl)");
+		String tls = run.root().path("tls").asString().equals("JDK") ? "the JDK" : BORING_SSL;
+		return TEXT.formatted(table.markdown(), run.platform(), tls);
 	}
 
 	/**

@@ -60,8 +60,26 @@ final class Run {
 		}
 	}
 
+	Path file() {
+		return this.file;
+	}
+
 	JsonNode root() {
 		return this.root;
+	}
+
+	List<JsonNode> results() {
+		return this.root.path("results").valueStream().toList();
+	}
+
+	/**
+	 * Return the processor, the JDK and the use of cores, to follow the word "on".
+	 */
+	String platform() {
+		String processor = this.root.path("machine").path("processor").asString();
+		String jdk = this.root.path("jvm").path("version").asString().replaceFirst("\\D.*", "");
+		String cores = this.root.path("pinned").asBoolean(false) ? "one core for each side" : "shared cores";
+		return "%s with JDK %s, and with %s".formatted(processor, jdk, cores);
 	}
 
 	static String contender(JsonNode result) {
@@ -80,7 +98,7 @@ final class Run {
 	 * Return a result of {@code side-by-side}, or a missing node.
 	 */
 	JsonNode find(String load, String contender) {
-		for (JsonNode result : this.root.path("results")) {
+		for (JsonNode result : results()) {
 			if (load(result).equals(load) && contender(result).equals(contender)) {
 				return result;
 			}

@@ -3,6 +3,7 @@ package io.rpcnet.benchmarks.tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.rpcnet.benchmarks.harness.Pipe;
 import io.rpcnet.benchmarks.harness.Ratio;
+import io.rpcnet.benchmarks.tables.PerformanceTables.Source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,9 +43,13 @@ class PerformanceTablesTests {
 	@BeforeEach
 	void createRepository(@TempDir Path directory) throws IOException {
 		this.directory = directory;
-		Files.createDirectories(directory.resolve(PerformanceTables.GUIDE).resolve("..").normalize());
-		Files.writeString(directory.resolve(PerformanceTables.GUIDE),
-				"// tag::watching[]\nold table\n// end::watching[]\n");
+		for (Source source : PerformanceTables.SOURCES) {
+			for (MarkedPart part : List.of(source.inResults(directory), source.inGuide(directory))) {
+				Files.createDirectories(part.file().resolve("..").normalize());
+				String text = "Before\n" + part.begin() + old(source.name()) + part.end();
+				Files.writeString(part.file(), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+			}
+		}
 		Files.writeString(directory.resolve("README.md"), OLD_README);
 		for (String contender : CONTENDERS) {
 			for (String shape : List.of("record:1", "record:64", "64k:1", "64k:64")) {
@@ -64,12 +70,36 @@ class PerformanceTablesTests {
 	}
 
 	@Test
-	void whenRunIsValidThenGuideShowsItsPinningButNoEarlierCommit() throws IOException {
+	void whenRunIsValidThenResultsShowItsPinningButNoEarlierCommit() throws IOException {
 		this.rounds.put("rpcnet@d319dc4b:record:1", new double[] { 1 });
 		assertThat(publish("side-by-side-watching.json")).isEmpty();
-		assertThat(read(PerformanceTables.GUIDE))
-			.contains("2 processors (one for each JVM)", "| 0.50 [.range]#(0.40–0.70)#")
-			.doesNotContain("old table", "d319dc4b");
+		assertThat(read(PerformanceTables.RESULTS)).contains("2 processors (one for each JVM)", "6 rounds of 2 s")
+			.contains("| record, 1 in flight | `rpcnet` | 20.0 | 0.50 (0.40–0.70) |\n")
+			.doesNotContain(old("side-by-side-watching"), "d319dc4b");
+	}
+
+	@Test
+	void whenRunIsValidThenGuideShowsAnExcerpt() throws IOException {
+		assertThat(publish("side-by-side.json")).isEmpty();
+		assertThat(read(PerformanceTables.GUIDE)).contains("| Load | `rpcnet` | `grpc-direct` | `grpc`\n\n")
+			.contains("| record, 1 in flight | 0.50 [.range]#(0.40–0.70)# |", "_Measured on Z80 with JDK 17")
+			.doesNotContain(old("side-by-side"), "64 KB, 1 in flight", "stream");
+		assertThat(read(PerformanceTables.RESULTS)).contains("64 KB, 1 in flight");
+	}
+
+	@Test
+	void whenRunLacksTheRowsOfTheGuideThenOnlyResultsAreWritten() throws IOException {
+		this.rounds.keySet().removeIf((key) -> key.endsWith("record:64"));
+		assertThat(publish("side-by-side-watching.json")).singleElement().asString().contains("none of the rows");
+		assertThat(read(PerformanceTables.GUIDE)).contains(old("side-by-side-watching"));
+		assertThat(read(PerformanceTables.RESULTS)).doesNotContain(old("side-by-side-watching"));
+	}
+
+	@Test
+	void whenNothingWasMeasuredThenFilesStay() throws IOException {
+		String before = read(PerformanceTables.RESULTS) + read(PerformanceTables.GUIDE);
+		assertThat(PerformanceTables.write(this.directory, this.directory)).isEmpty();
+		assertThat(read(PerformanceTables.RESULTS) + read(PerformanceTables.GUIDE)).isEqualTo(before);
 	}
 
 	@Test
@@ -78,7 +108,8 @@ class PerformanceTablesTests {
 		assertThat(publish("side-by-side-watching.json")).singleElement()
 			.asString()
 			.contains("side-by-side-watching.json: the CPU use before the run was 11.0%", "on an idle machine");
-		assertThat(read(PerformanceTables.GUIDE)).contains("old table");
+		assertThat(read(PerformanceTables.RESULTS)).contains(old("side-by-side-watching"));
+		assertThat(read(PerformanceTables.GUIDE)).contains(old("side-by-side-watching"));
 	}
 
 	@Test
@@ -105,12 +136,13 @@ class PerformanceTablesTests {
 	}
 
 	@Test
-	void whenBaselineOfGuideVariesThenOnlyThatTableIsRejected() throws IOException {
+	void whenBaselineOfOneRunVariesThenOnlyThatTableIsRejected() throws IOException {
 		this.rounds.put("bare:64k:1", new double[] { 1, 2, 2, 2, 2, 2 });
 		save("side-by-side-blocking.json");
 		assertThat(publish("side-by-side.json")).isNotEmpty()
 			.allMatch((problem) -> problem.contains("side-by-side.json: the baseline of"));
-		assertThat(read(PerformanceTables.GUIDE)).contains("| `http-exchange`", "side-by-side[]\nNot measured.");
+		assertThat(read(PerformanceTables.RESULTS)).contains("| `http-exchange`", old("side-by-side"));
+		assertThat(read(PerformanceTables.GUIDE)).contains(old("side-by-side"));
 	}
 
 	@Test
@@ -144,6 +176,16 @@ class PerformanceTablesTests {
 	}
 
 	@Test
+	void resultsAndGuideOfThisRepositoryHaveTheMarkers() {
+		for (Source source : PerformanceTables.SOURCES) {
+			assertMarked(source.inResults(Path.of("..")));
+			if (source.excerpt() != null) {
+				assertMarked(source.inGuide(Path.of("..")));
+			}
+		}
+	}
+
+	@Test
 	void whenRatiosRepeatWithinAQuarterThenRunsAgree() throws IOException {
 		Run first = new Run(save("first.json"));
 		this.median = 0.625;
@@ -167,6 +209,14 @@ class PerformanceTablesTests {
 			.contains("second.json", "was not measured");
 	}
 
+	private static void assertMarked(MarkedPart part) {
+		assertThat(part.file()).content().containsSubsequence(part.begin(), part.end());
+	}
+
+	private static String old(String name) {
+		return "old table of " + name + "\n";
+	}
+
 	private List<String> publish(String file) throws IOException {
 		save(file);
 		return PerformanceTables.write(this.directory, this.directory);
@@ -182,9 +232,10 @@ class PerformanceTablesTests {
 					"median", Map.of("cpuSecondsPer100k", cpu[0]), "cpuRatioTo", ratios, "rounds",
 					DoubleStream.of(cpu).mapToObj((seconds) -> Map.of("cpuSecondsPer100k", seconds)).toList()));
 		});
-		return Files.writeString(this.directory.resolve(file),
-				Pipe.JSON.writeValueAsString(Map.of("when", "2026-12-29T00:00:00Z", "machine", this.machine, "jvm",
-						Map.of("version", "17.0.15+6"), "pinned", true, "tls", "BoringSSL", "results", results)));
+		Map<String, Object> root = Map.of("when", "2026-12-29T00:00:00Z", "machine", this.machine, "jvm",
+				Map.of("version", "17.0.15+6"), "pinned", true, "tls", "BoringSSL", "rounds", 6, "secondsPerRound", 2.0,
+				"results", results);
+		return Files.writeString(this.directory.resolve(file), Pipe.JSON.writeValueAsString(root));
 	}
 
 	private String read(String file) throws IOException {

@@ -1,5 +1,6 @@
 /**
- * Finds out who calls, and decides who may. Open {@link CallGate} first.
+ * Authenticates callers and enforces access rules. Open {@link CallGate} first. The
+ * {@code io.rpcnet.security} package describes the behavior that users observe.
  */
 @NullMarked
 package io.rpcnet.internal.security;

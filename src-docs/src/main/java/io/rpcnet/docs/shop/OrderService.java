@@ -15,9 +15,9 @@ import io.rpcnet.RpcStatus;
 @RpcService
 public class OrderService implements Orders {
 
+	// end::service[]
 	private final Map<String, Order> orders = new ConcurrentHashMap<>(Map.of("o-1", new Order("o-1", "ada", 3)));
 
-	// end::service[]
 	private final Set<OrderId> touched = ConcurrentHashMap.newKeySet();
 
 	// tag::failure[]
@@ -36,13 +36,13 @@ public class OrderService implements Orders {
 	public Flux<Order> latest(String customer, int limit) {
 		return Flux.range(1, limit).map((number) -> new Order("o-" + number, customer, number));
 	}
+	// end::service[]
 
 	@Override
 	public Flux<Receipt> place(Flux<Order> orders) {
 		return orders.doOnNext((order) -> this.orders.put(order.id(), order))
 			.index((index, order) -> new Receipt(order.id(), index.intValue() + 1));
 	}
-	// end::service[]
 
 	@Override
 	public Mono<Void> cancel(OrderId id) {

@@ -35,6 +35,7 @@ class OrderController {
 		};
 	}
 
+	// end::controller[]
 	@MessageMapping("latest")
 	Flux<Order> latest(List<Object> customerAndLimit) { // two parameters: an array
 		String customer = (String) customerAndLimit.get(0);
@@ -42,23 +43,22 @@ class OrderController {
 			.map((number) -> new Order("o-" + number, customer, number));
 	}
 
+	// tag::controller[]
 	@MessageMapping("place")
 	Flux<Receipt> place(@Payload(required = false) Flux<Order> orders) { // may be empty
 		return orders.index((index, order) -> new Receipt(order.id(), index.intValue() + 1));
 	}
-
 	// end::controller[]
+
 	@MessageMapping("touch")
 	Mono<Void> touch(OrderId id) {
 		return Mono.fromRunnable(() -> this.touched.add(id.id()));
 	}
 
-	// tag::controller[]
 	@MessageMapping("customerOf")
 	Mono<JsonNode> customerOf(JsonNode id) { // a String would get the plain bytes
 		return find(new OrderId(id.asString())).map((order) -> StringNode.valueOf(order.customer()));
 	}
-	// end::controller[]
 
 	Queue<String> touched() {
 		return this.touched;

@@ -74,7 +74,7 @@ class Checkout {
 		return Mono.fromFuture(() -> this.stock.reserve(article, pieces))
 			.map((left) -> "reserved, %d left".formatted(left))
 			.onErrorResume(RpcException.class, (ex) -> switch (ex.type()) {
-				case "shop/out-of-stock" -> Mono.just("wait for " + ex.retryAfter());
+				case "shop/awaiting-delivery" -> Mono.just("wait for " + ex.retryAfter());
 				default -> Mono.error(ex);
 			});
 	}

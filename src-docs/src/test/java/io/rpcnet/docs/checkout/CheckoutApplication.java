@@ -10,10 +10,8 @@ import io.rpcnet.docs.stock.StockV2;
 import io.rpcnet.docs.stock.TextCodec;
 
 @Import(TextCodec.class)
-// tag::import[]
 @SpringBootApplication
 @ImportRpcClients(types = { Stock.class, StockV2.class, Notices.class }, basePackages = "io.rpcnet.docs.checkout")
 class CheckoutApplication {
 
 }
-// end::import[]

@@ -60,8 +60,8 @@ class CheckoutTests {
 	}
 
 	private static ConfigurableApplicationContext start(Map<String, Object> environment) {
-		return server.start(CheckoutApplication.class, "checkout.yml,cluster.yml,contracts.yml,load-balancing.yml", environment,
-				"--rpcnet.cluster.seeds=" + server.seed(), "--rpcnet.cluster.port=0",
+		return server.start(CheckoutApplication.class, "checkout.yml,cluster.yml,contracts.yml,load-balancing.yml",
+				environment, "--rpcnet.cluster.seeds=" + server.seed(), "--rpcnet.cluster.port=0",
 				"--rpcnet.cluster.address=127.0.0.1");
 	}
 

@@ -5,7 +5,6 @@ import io.reactivex.rxjava3.core.Single;
 
 import io.rpcnet.RpcContract;
 
-// tag::contract[]
 @RpcContract(name = "shop.Stock")
 interface RxStock {
 
@@ -14,4 +13,3 @@ interface RxStock {
 	Flowable<Integer> watch(String article);
 
 }
-// end::contract[]

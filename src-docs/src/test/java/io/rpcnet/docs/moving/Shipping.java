@@ -5,7 +5,6 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
 
-// tag::contract[]
 @RpcContract(name = "shop.Shipping")
 public interface Shipping {
 
@@ -23,4 +22,3 @@ public interface Shipping {
 	}
 
 }
-// end::contract[]

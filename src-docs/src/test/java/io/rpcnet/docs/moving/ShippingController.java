@@ -9,7 +9,6 @@ import io.rpcnet.docs.moving.Shipping.Parcel;
 import io.rpcnet.docs.moving.Shipping.Quote;
 import io.rpcnet.docs.moving.Shipping.Stop;
 
-// tag::before[]
 @Controller
 @MessageMapping("shop.Shipping")
 class ShippingController {
@@ -25,4 +24,3 @@ class ShippingController {
 	}
 
 }
-// end::before[]

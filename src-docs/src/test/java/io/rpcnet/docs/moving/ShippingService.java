@@ -5,7 +5,6 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcService;
 
-// tag::service[]
 @RpcService
 class ShippingService implements Shipping {
 
@@ -20,4 +19,3 @@ class ShippingService implements Shipping {
 	}
 
 }
-// end::service[]

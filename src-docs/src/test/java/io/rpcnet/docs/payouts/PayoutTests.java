@@ -99,7 +99,8 @@ class PayoutTests {
 	@Test
 	void tokenOfABean() {
 		try (ConfigurableApplicationContext checkout = start(VaultClient.class, "checkout.yml")) {
-			assertThat(checkout.getBean(Payouts.class).pay("ada", 300, null)).isEqualTo("ada gets 300 from tokens/checkout");
+			assertThat(checkout.getBean(Payouts.class).pay("ada", 300, null))
+				.isEqualTo("ada gets 300 from tokens/checkout");
 		}
 	}
 

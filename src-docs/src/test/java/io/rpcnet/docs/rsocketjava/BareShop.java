@@ -53,7 +53,6 @@ class BareShop {
 		// end::connect[]
 	}
 
-	// tag::client[]
 	Mono<Order> find(String id) {
 		return this.connection.requestResponse(request("shop.Orders.find", new OrderId(id)))
 			.map((answer) -> read(answer, Order.class));
@@ -70,12 +69,10 @@ class BareShop {
 			.map((answer) -> read(answer, Receipt.class));
 	}
 
-	// end::client[]
 	Mono<Void> cancel(String id) {
 		return this.connection.requestResponse(request("shop.Orders.cancel", new OrderId(id))).then();
 	}
 
-	// tag::client[]
 	Mono<Void> touch(String id) {
 		return this.connection.fireAndForget(request("shop.Orders.touch", new OrderId(id)));
 	}
@@ -118,7 +115,6 @@ class BareShop {
 			answer.release();
 		}
 	}
-	// end::client[]
 
 	record OrderId(String id) {
 	}

@@ -75,9 +75,7 @@ class RSocketJavaTests {
 
 	private static SslContext tls(Path certificates) {
 		try {
-			// tag::tls[]
 			return SslContextBuilder.forClient().trustManager(certificates.resolve("ca.pem").toFile()).build();
-			// end::tls[]
 		}
 		catch (Exception ex) {
 			throw new IllegalStateException(ex);
@@ -152,7 +150,6 @@ class RSocketJavaTests {
 	private static Mono<Payload> findWithHeader(int millisLeft) {
 		RSocket connection = connections.computeIfAbsent("application/cbor", RSocketJavaTests::connect);
 		byte[] unknown = new CBORMapper().writeValueAsBytes(new OrderId("o-9"));
-		// tag::header[]
 		CompositeByteBuf metadata = BareShop.metadata("shop.Orders.find");
 		byte[] requestId = "checkout-42".getBytes(StandardCharsets.US_ASCII);
 		ByteBuf header = Unpooled.buffer();
@@ -160,7 +157,6 @@ class RSocketJavaTests {
 		header.writeByte(2).writeByte(requestId.length).writeBytes(requestId);
 		CompositeMetadataCodec.encodeAndAddMetadata(metadata, ByteBufAllocator.DEFAULT, "message/x.rpcnet.call.v0",
 				header);
-		// end::header[]
 		return connection.requestResponse(ByteBufPayload.create(Unpooled.wrappedBuffer(unknown), metadata));
 	}
 
@@ -177,14 +173,12 @@ class RSocketJavaTests {
 	void requestMayHaveItsOwnFormat(String format) {
 		RSocket octets = connect("application/octet-stream");
 		byte[] id = mappers.get(format).writeValueAsBytes(new OrderId("o-1"));
-		// tag::format[]
 		CompositeByteBuf metadata = BareShop.metadata("shop.Orders.find");
 		byte[] name = format.getBytes(StandardCharsets.US_ASCII);
 		CompositeMetadataCodec.encodeAndAddMetadata(metadata, ByteBufAllocator.DEFAULT,
 				WellKnownMimeType.MESSAGE_RSOCKET_MIMETYPE,
 				Unpooled.buffer().writeByte(name.length - 1).writeBytes(name));
 		Payload request = ByteBufPayload.create(Unpooled.wrappedBuffer(id), metadata);
-		// end::format[]
 		StepVerifier.create(octets.requestResponse(request).map(BareShop::bytes))
 			.assertNext((answer) -> assertThat(mappers.get(format).readValue(answer, Order.class))
 				.isEqualTo(new Order("o-1", "ada", 3)))

@@ -13,7 +13,22 @@ import org.springframework.stereotype.Component;
 import software.amazon.awssdk.services.secretsmanager.SecretsManagerClient;
 import software.amazon.awssdk.services.secretsmanager.model.GetSecretValueResponse;
 
-// tag::bundle[]
+/**
+ * Registers the {@code node} SSL bundle with a certificate and key from AWS Secrets
+ * Manager. To use it:
+ * <ol>
+ * <li>Store both as binary or text secrets, as
+ * {@code src-docs/src/docs/examples/create-secrets.sh} does.</li>
+ * <li>Add the {@code software.amazon.awssdk:secretsmanager} dependency, and a
+ * {@code @Bean} method that returns {@code SecretsManagerClient.create()}.</li>
+ * <li>Set the properties in {@code src-docs/src/docs/yaml/shop-secrets.yml}.</li>
+ * </ol>
+ * <p>
+ * With {@code @EnableScheduling}, the node picks up a new certificate within five
+ * minutes. If the key has not been updated yet, the node keeps the old pair until the
+ * next attempt. While Secrets Manager is unreachable, running applications keep their
+ * certificates, and new instances fail to start.
+ */
 @Component
 class SecretsManagerBundle implements SslBundleRegistrar {
 
@@ -51,4 +66,3 @@ class SecretsManagerBundle implements SslBundleRegistrar {
 	}
 
 }
-// end::bundle[]

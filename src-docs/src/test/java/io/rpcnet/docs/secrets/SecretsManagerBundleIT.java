@@ -119,10 +119,11 @@ class SecretsManagerBundleIT {
 	}
 
 	private void assertPresentsCertificateIn(Path expected, ConfigurableApplicationContext shop) throws IOException {
-		PemSslStoreDetails checkout = PemSslStoreDetails.forCertificate(this.directory.resolve("checkout.pem").toString())
+		PemSslStoreDetails checkout = PemSslStoreDetails
+			.forCertificate(this.directory.resolve("checkout.pem").toString())
 			.withPrivateKey(this.directory.resolve("checkout-key.pem").toString());
-		SslBundle caller = SslBundle
-			.of(new PemSslStoreBundle(checkout, PemSslStoreDetails.forCertificate(expected.resolve("ca.pem").toString())));
+		SslBundle caller = SslBundle.of(new PemSslStoreBundle(checkout,
+				PemSslStoreDetails.forCertificate(expected.resolve("ca.pem").toString())));
 		Certificate certificate = PemContent.load(expected.resolve("shop.pem")).getCertificates().get(0);
 		int port = shop.getEnvironment().getRequiredProperty("local.rpcnet.server.port", Integer.class);
 		try (SSLSocket socket = (SSLSocket) caller.createSslContext()

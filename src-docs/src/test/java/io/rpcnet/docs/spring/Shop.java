@@ -18,14 +18,10 @@ import tools.jackson.databind.node.StringNode;
  */
 class Shop {
 
-	// tag::token[]
 	private static final MimeType AUTHENTICATION = MimeType.valueOf("message/x.rsocket.authentication.v0");
 
-	// end::token[]
-	// tag::version[]
 	private static final MimeType ROUTING = MimeType.valueOf("message/x.rsocket.routing.v0");
 
-	// end::version[]
 	private final RSocketRequester requester;
 
 	Shop(RSocketRequester requester) {
@@ -43,6 +39,7 @@ class Shop {
 			.retrieveFlux(Order.class);
 	}
 
+	// end::calls[]
 	Flux<Receipt> place(Flux<Order> orders) {
 		return this.requester.route("shop.Orders.place").data(orders, Order.class).retrieveFlux(Receipt.class);
 	}
@@ -55,17 +52,13 @@ class Shop {
 		return this.requester.route("shop.Orders.touch").data(new OrderId(id)).send();
 	}
 
-	// end::calls[]
-	// tag::bare[]
 	Mono<String> customerOf(String id) {
 		return this.requester.route("shop.Orders.customerOf")
 			.data(StringNode.valueOf(id)) // a String would be sent as plain bytes
 			.retrieveMono(JsonNode.class)
 			.map(JsonNode::asString);
 	}
-	// end::bare[]
 
-	// tag::token[]
 	Mono<Order> findFor(String token, String id) {
 		return Mono.defer(() -> {
 			ByteBuf bearer = AuthMetadataCodec.encodeBearerMetadata(ByteBufAllocator.DEFAULT, token.toCharArray());
@@ -75,9 +68,7 @@ class Shop {
 				.retrieveMono(Order.class);
 		});
 	}
-	// end::token[]
 
-	// tag::version[]
 	Mono<Order> findInVersion(int version, String id) {
 		return Mono.defer(() -> {
 			ByteBuf tags = TaggingMetadataCodec.createTaggingContent(ByteBufAllocator.DEFAULT,
@@ -85,7 +76,6 @@ class Shop {
 			return this.requester.metadata(tags, ROUTING).data(new OrderId(id)).retrieveMono(Order.class);
 		});
 	}
-	// end::version[]
 
 	record OrderId(String id) {
 	}

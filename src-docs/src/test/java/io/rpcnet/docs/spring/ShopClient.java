@@ -11,7 +11,6 @@ import io.rpcnet.docs.spring.Shop.Order;
 import io.rpcnet.docs.spring.Shop.OrderId;
 import io.rpcnet.docs.spring.Shop.Receipt;
 
-// tag::interface[]
 @RSocketExchange("shop.Orders")
 interface ShopClient {
 
@@ -31,4 +30,3 @@ interface ShopClient {
 	Mono<Void> touch(@Payload OrderId id);
 
 }
-// end::interface[]

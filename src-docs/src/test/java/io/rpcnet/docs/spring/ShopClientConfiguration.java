@@ -5,7 +5,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.messaging.rsocket.RSocketRequester;
 import org.springframework.messaging.rsocket.service.RSocketServiceProxyFactory;
 
-// tag::proxy[]
 @Configuration(proxyBeanMethods = false)
 class ShopClientConfiguration {
 
@@ -15,4 +14,3 @@ class ShopClientConfiguration {
 	}
 
 }
-// end::proxy[]

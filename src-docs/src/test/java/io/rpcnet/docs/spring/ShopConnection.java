@@ -13,7 +13,6 @@ import org.springframework.messaging.rsocket.RSocketRequester;
 import org.springframework.util.MimeType;
 import reactor.netty.tcp.TcpClient;
 
-// tag::connect[]
 @Configuration(proxyBeanMethods = false)
 class ShopConnection {
 
@@ -33,4 +32,3 @@ class ShopConnection {
 	}
 
 }
-// end::connect[]

@@ -9,12 +9,10 @@ import io.rpcnet.RpcService;
 @SpringBootApplication
 public class StockApplication {
 
-	// tag::notices[]
 	@Bean
 	@RpcService
 	Notices notices() {
 		return (text) -> "%s: %s".formatted(MDC.get("tenant"), text);
 	}
-	// end::notices[]
 
 }

@@ -13,10 +13,10 @@ class StockFailures implements RpcExceptionMapper {
 
 	@Override
 	public @Nullable RpcException map(Throwable failure) {
-		if (failure instanceof OutOfStockException sold) {
-			return new RpcException(RpcStatus.NOT_FOUND, "There are not as many left.", sold)
-				.withType("shop/out-of-stock")
-				.withRetryAfter(sold.delivery());
+		if (failure instanceof AwaitingDeliveryException late) {
+			return new RpcException(RpcStatus.NOT_FOUND, "The delivery has not arrived.", late)
+				.withType("shop/awaiting-delivery")
+				.withRetryAfter(late.delivery());
 		}
 		return null; // falls through to the next mapper, or to INTERNAL
 	}

@@ -43,7 +43,7 @@ class StockService implements Stock {
 
 	private static int take(@Nullable Integer left, int pieces) {
 		if (left == null || left < pieces) {
-			throw new OutOfStockException(Duration.ofHours(1));
+			throw new AwaitingDeliveryException(Duration.ofHours(1));
 		}
 		return left - pieces;
 	}
@@ -53,12 +53,10 @@ class StockService implements Stock {
 		return articles.doOnNext((article) -> this.pieces.merge(article, 1, Integer::sum)).count().map(Long::intValue);
 	}
 
-	// tag::watch[]
 	@Override
 	public Flux<Integer> watch(String article, @Nullable RpcContext context) {
 		return Flux.interval(Duration.ofMillis(1)).onBackpressureLatest().map((tick) -> count(article));
 	}
-	// end::watch[]
 
 	@Override
 	public Mono<String> sell(String article, Payment payment) {

@@ -17,7 +17,6 @@ import io.rpcnet.codec.ValueCodec;
 /**
  * A plain-text format for contracts that use only strings.
  */
-// tag::codec[]
 @Component
 public class TextCodec implements PayloadCodec {
 
@@ -62,4 +61,3 @@ public class TextCodec implements PayloadCodec {
 	}
 
 }
-// end::codec[]

@@ -21,7 +21,8 @@ class ShopTests {
 
 	@Test
 	void isCalledByACheckout(@Value("${local.rpcnet.cluster.port}") int port) {
-		try (ConfigurableApplicationContext checkout = new SpringApplicationBuilder(CheckoutApplication.class).profiles("test")
+		try (ConfigurableApplicationContext checkout = new SpringApplicationBuilder(CheckoutApplication.class)
+			.profiles("test")
 			.run("--rpcnet.cluster.seeds=127.0.0.1:" + port)) {
 			Orders orders = checkout.getBean(Orders.class);
 			StepVerifier.create(orders.customerOf("o-1")).expectNext("ada").verifyComplete();

@@ -11,6 +11,10 @@ import org.springframework.stereotype.Component;
 
 import io.rpcnet.tls.RpcCertificates;
 
+/**
+ * Moves renewed files that are delivered under different names into place, and reloads
+ * them.
+ */
 @Component
 class RenewedCertificates {
 
@@ -22,7 +26,6 @@ class RenewedCertificates {
 		this.certificates = certificates;
 	}
 
-	// tag::renewed[]
 	@Scheduled(fixedDelay = 1, timeUnit = TimeUnit.HOURS)
 	void take() throws IOException {
 		Path certificate = this.folder.resolve("shop.pem.new");
@@ -33,6 +36,5 @@ class RenewedCertificates {
 			this.certificates.reload();
 		}
 	}
-	// end::renewed[]
 
 }

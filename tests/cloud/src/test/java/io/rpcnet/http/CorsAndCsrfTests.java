@@ -92,7 +92,6 @@ class CorsAndCsrfTests {
 	@Import({ Users.class, DeskService.class, RpcCors.class })
 	static class Shop {
 
-		// tag::csrf[]
 		@Bean
 		SecurityFilterChain security(HttpSecurity http) {
 			http.authorizeHttpRequests(
@@ -103,7 +102,6 @@ class CorsAndCsrfTests {
 			http.csrf((csrf) -> csrf.ignoringRequestMatchers("/rpc/**"));
 			return http.build();
 		}
-		// end::csrf[]
 
 		@Bean
 		UserDetailsService userDetails() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -31,9 +32,13 @@ class CommandFileIT {
 	private Path directory;
 
 	private Result run(String... arguments) throws Exception {
-		return Script.run(Map.of("JAVA_HOME", System.getProperty("java.home"), "XDG_CACHE_HOME",
+		return Script.run(environment(), COMMAND, arguments);
+	}
+
+	private Map<String, String> environment() {
+		return Map.of("JAVA_HOME", System.getProperty("java.home"), "XDG_CACHE_HOME",
 				this.directory.resolve("cache").toString(), "RPCNET_DEV_DIRECTORY",
-				KeptCluster.certificates(this.directory).toString()), COMMAND, arguments);
+				KeptCluster.certificates(this.directory).toString());
 	}
 
 	@Test
@@ -49,7 +54,24 @@ class CommandFileIT {
 				assertThat(listed.out()).contains("director-1  director  UP", "worker-1    worker    UP");
 				assertThat(listed.err()).isEmpty();
 			});
+			assertThat(commandsOfTheReadme()).satisfiesExactly(
+					(list) -> assertThat(runInProject(list)).contains("director-1", "worker-1"),
+					(describe) -> assertThat(runInProject(describe)).contains("count("),
+					(call) -> assertThat(runInProject(call)).contains("\"tea\"", "\"for\"", "\"two\""));
 		}
+	}
+
+	private static List<String> commandsOfTheReadme() throws IOException {
+		return Files.readAllLines(Path.of("../../README.md"))
+			.stream()
+			.filter((line) -> line.startsWith("rpcnet-cli/target/rpcnet"))
+			.toList();
+	}
+
+	private String runInProject(String command) throws Exception {
+		Result result = Script.run(environment(), "/bin/sh", "-c", "cd ../.. && " + command);
+		assertThat(result.status()).as(result.err()).isZero();
+		return result.out();
 	}
 
 	private boolean hasArchive() throws IOException {

@@ -77,8 +77,8 @@ class GuidePagesIT {
 	@CsvSource(textBlock = """
 			getting started, getting-started
 			architecture, concepts
-			configuration, settings
-			CLI, command
+			configuration, configuration-properties
+			CLI, cli
 			mTLS, tls
 			mutual TLS, tls
 			CA, tls
@@ -87,10 +87,10 @@ class GuidePagesIT {
 			authorization, security
 			access control, security
 			vulnerability, security
-			threat model, security
-			service discovery, cluster
-			SWIM, cluster
-			split brain, cluster
+			threat model, threat-model
+			service discovery, service-discovery
+			SWIM, service-discovery
+			split brain, service-discovery
 			load balancer, load-balancing
 			consistent hashing, load-balancing
 			sticky, load-balancing
@@ -98,26 +98,31 @@ class GuidePagesIT {
 			failover, directors
 			multi-region, directors
 			NAT, directors
-			retries, failures
-			retry, failures
-			timeout, failures
-			circuit breaker, failures
-			delivery guarantees, failures
+			retries, timeouts-and-retries
+			retry, timeouts-and-retries
+			timeout, timeouts-and-retries
+			circuit breaker, timeouts-and-retries
+			delivery guarantees, timeouts-and-retries
 			load shedding, limits
 			backpressure, services
 			streaming, services
-			serialization, payloads
-			compression, payloads
+			serialization, serialization
+			compression, serialization
 			graceful shutdown, health
-			zero downtime, operations
-			rollback, operations
-			compatibility, versions
-			migration, moving
+			zero downtime, rolling-updates
+			rollback, rolling-updates
+			compatibility, compatibility
+			migration, migration
 			monitoring, metrics
 			troubleshooting, runbooks
 			thread dump, runbooks
 			GraalVM, deployment
 			service mesh, faq
+			Kubernetes, kubernetes
+			Docker Compose, deployment
+			Python, http
+			headers, clients
+			without a cluster, clients
 			""")
 	void usualTermFindsItsPageFirst(String term, String page) throws Exception {
 		open("index.html");

@@ -35,14 +35,17 @@ import io.rpcnet.NodesExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests every place for a rule that the guide lists, with every form that a service may
- * have. Each combination is a service compiled from text, in which comments mark the
- * places.
+ * Tests every place for a rule that the Javadoc of {@code @RequiresPermission} lists,
+ * with every form that a service may have. Each combination is a service compiled from
+ * text, in which comments mark the places.
  */
 @Tag("whole")
 class RulePlacesTests {
 
-	private static final Path GUIDE = Path.of("..", "..", "src-docs", "src", "docs", "asciidoc", "security.adoc");
+	private static final Path ANNOTATION = Path.of("../../rpcnet-api/src/main/java/io/rpcnet/RequiresPermission.java");
+
+	/** The rank and the place in a row of the annotation's table. */
+	private static final Pattern ROW = Pattern.compile("<td>\\d</td>[\\s*]*<td>([^<]+)</td>");
 
 	/** The source text of each form, by its name. */
 	private static final Map<String, String> FORMS = forms();
@@ -126,13 +129,10 @@ class RulePlacesTests {
 	}
 
 	@Test
-	void guideHasEachPlace() throws IOException {
-		Set<String> listed = Files.readString(GUIDE)
-			.lines()
-			.dropWhile((line) -> !line.contains("tag::places[]"))
-			.takeWhile((line) -> !line.contains("end::places[]"))
-			.filter((line) -> line.matches("\\| \\d \\| .*"))
-			.map((line) -> line.split("\\|")[2].strip())
+	void javadocHasEachPlace() throws IOException {
+		Set<String> listed = ROW.matcher(Files.readString(ANNOTATION))
+			.results()
+			.map((row) -> row.group(1).replace("&#64;", "@"))
 			.collect(Collectors.toSet());
 		assertThat(listed)
 			.isEqualTo(cells().flatMap((cell) -> cell.rules().keySet().stream()).collect(Collectors.toSet()));

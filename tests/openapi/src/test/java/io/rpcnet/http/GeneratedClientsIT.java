@@ -10,8 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcService;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 /**
  * Tests for the clients that openapi-generator creates from the document of a node. Needs
@@ -19,10 +22,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GeneratedClientsIT {
 
+	private static final Path EXAMPLES = Path.of("../../src-docs/src/docs/examples");
+
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.standalone().webServer();
 
 	private static ClientDirectory directory;
+
+	private static ClientDirectory greeter;
 
 	private static List<String> generated;
 
@@ -32,6 +39,9 @@ class GeneratedClientsIT {
 			.variables(nodes.start(TicketsApplication.class, "--rpcnet.http.contracts=shop.Tickets")));
 		Files.copy(Path.of("target/openapi-generator-cli.jar"), directory.path().resolve("openapi-generator-cli.jar"));
 		generated = directory.run("sh", "generate.sh");
+		greeter = new ClientDirectory(directory.path(),
+				TicketsApplication.variables(nodes.start(TicketsApplication.class,
+						(builder) -> builder.sources(GreeterService.class), "--rpcnet.http.contracts=demo.Greeter")));
 	}
 
 	@Test
@@ -46,9 +56,20 @@ class GeneratedClientsIT {
 	}
 
 	@Test
+	void curlExampleOfTheGuideCallsTheGreeter() throws Exception {
+		assertThat(runExample("sh", "greet.sh")).containsExactly("\"Hello Ada\"");
+	}
+
+	@Test
+	void pythonExampleOfTheGuideCallsTheGreeter() throws Exception {
+		assumeThatCode(() -> new ProcessBuilder("python3", "--version").start().waitFor()).doesNotThrowAnyException();
+		assertThat(runExample("python3", "greet.py")).containsExactly("Hello Ada");
+	}
+
+	@Test
 	void doubleThatMayBeNotANumberStaysADoubleInJava() throws Exception {
-		assertThat(directory.path().resolve("java-client/src/main/java/org/openapitools/client/model/ShopTicketsValues.java"))
-			.content()
+		assertThat(directory.path()
+			.resolve("java-client/src/main/java/org/openapitools/client/model/ShopTicketsValues.java")).content()
 			.contains("Double getRatio()");
 	}
 
@@ -79,8 +100,33 @@ class GeneratedClientsIT {
 					"foundByNumber null");
 	}
 
+	private static List<String> runExample(String program, String file) throws Exception {
+		String script = Files.readString(EXAMPLES.resolve(file));
+		assertThat(script).contains("http://localhost:8080/");
+		Files.writeString(greeter.path().resolve(file),
+				script.replace("http://localhost:8080", greeter.variables().get("NODE_URL")));
+		return greeter.run(program, file);
+	}
+
 	private static String jdkTool(String name) {
 		return Path.of(System.getProperty("java.home"), "bin", name).toString();
+	}
+
+	@RpcContract(name = "demo.Greeter")
+	interface Greeter {
+
+		String greet(String name);
+
+	}
+
+	@RpcService
+	static class GreeterService implements Greeter {
+
+		@Override
+		public String greet(String name) {
+			return "Hello " + name;
+		}
+
 	}
 
 }

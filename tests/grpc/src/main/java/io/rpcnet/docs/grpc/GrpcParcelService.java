@@ -9,7 +9,6 @@ import io.rpcnet.docs.grpc.proto.ParcelId;
 import io.rpcnet.docs.grpc.proto.ParcelsGrpc;
 import io.rpcnet.docs.grpc.proto.Stop;
 
-// tag::before[]
 @GrpcService
 class GrpcParcelService extends ParcelsGrpc.ParcelsImplBase {
 
@@ -31,4 +30,3 @@ class GrpcParcelService extends ParcelsGrpc.ParcelsImplBase {
 	}
 
 }
-// end::before[]

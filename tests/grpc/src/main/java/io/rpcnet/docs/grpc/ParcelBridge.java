@@ -11,7 +11,6 @@ import io.rpcnet.docs.grpc.proto.ParcelId;
 import io.rpcnet.docs.grpc.proto.ParcelsGrpc;
 import io.rpcnet.docs.grpc.proto.Stop;
 
-// tag::both[]
 @GrpcService
 class ParcelBridge extends ParcelsGrpc.ParcelsImplBase {
 
@@ -46,4 +45,3 @@ class ParcelBridge extends ParcelsGrpc.ParcelsImplBase {
 	}
 
 }
-// end::both[]

@@ -9,7 +9,6 @@ import io.rpcnet.docs.grpc.proto.Parcel;
 import io.rpcnet.docs.grpc.proto.ParcelId;
 import io.rpcnet.docs.grpc.proto.Stop;
 
-// tag::service[]
 @RpcService
 class ParcelService implements Parcels {
 
@@ -27,4 +26,3 @@ class ParcelService implements Parcels {
 	}
 
 }
-// end::service[]

@@ -10,7 +10,6 @@ import org.springframework.web.server.ResponseStatusException;
 
 import io.rpcnet.docs.rest.Prices.Price;
 
-// tag::before[]
 @RestController
 class PriceController {
 
@@ -26,4 +25,3 @@ class PriceController {
 	}
 
 }
-// end::before[]

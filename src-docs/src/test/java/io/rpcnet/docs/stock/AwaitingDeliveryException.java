@@ -2,13 +2,13 @@ package io.rpcnet.docs.stock;
 
 import java.time.Duration;
 
-class OutOfStockException extends RuntimeException {
+class AwaitingDeliveryException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
 	private final Duration delivery;
 
-	OutOfStockException(Duration delivery) {
+	AwaitingDeliveryException(Duration delivery) {
 		this.delivery = delivery;
 	}
 

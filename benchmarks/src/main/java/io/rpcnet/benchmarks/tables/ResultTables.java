@@ -1,0 +1,219 @@
+package io.rpcnet.benchmarks.tables;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import tools.jackson.databind.JsonNode;
+
+import io.rpcnet.benchmarks.harness.Tool;
+
+/**
+ * The full tables of {@code benchmarks/RESULTS.md}.
+ */
+final class ResultTables {
+
+	private static final List<String> COMPARED = List.of("floor", "bare", "rpcnet", "spring", "grpc-direct", "grpc",
+			"armeria");
+
+	private static final Set<String> BLOCKING = Set.of("rpcnet-blocking", "rpcnet-nonblocking", "grpc-blocking",
+			"http-exchange");
+
+	private ResultTables() {
+	}
+
+	/**
+	 * Render tables below a line that describes their run. Empty tables are omitted.
+	 */
+	static String markdown(Run run, List<Table> tables) {
+		String rendered = tables.stream()
+			.filter((table) -> !table.isEmpty())
+			.map((table) -> table.markdown() + "\n")
+			.collect(Collectors.joining());
+		return "\n" + caption(run.root()) + "\n\n" + rendered;
+	}
+
+	private static String caption(JsonNode root) {
+		JsonNode machine = root.path("machine");
+		List<String> state = new ArrayList<>();
+		state.add(machine.path("processor").asString());
+		int processors = machine.path("processors").asInt();
+		String pinned = root.path("pinned").asBoolean(false) ? " (one for each JVM)" : "";
+		state.add(processors + ((processors == 1) ? " processor" : " processors") + pinned);
+		state.add(machine.path("system").asString());
+		state.add("CPU use " + Table.number(machine.path("cpuPercentAtStart"), "%.0f%%") + " before");
+		if (machine.has("stealPercent")) {
+			state.add("steal time " + Table.number(machine.path("stealPercent"), "%.0f%%"));
+		}
+		String jdk = root.path("jvm").path("version").asString();
+		String commit = root.path("versions").path("rpcnet").asString();
+		String day = root.path("when").asString().substring(0, 10);
+		return "_%s; JDK %s; %scommit %s, %s_".formatted(String.join(", ", state), jdk, rounds(root), commit, day);
+	}
+
+	private static String rounds(JsonNode root) {
+		if (!root.has("rounds")) {
+			return "";
+		}
+		JsonNode seconds = root.path(root.has("secondsPerLoad") ? "secondsPerLoad" : "secondsPerRound");
+		String duration = seconds.isNumber() ? Table.number(seconds, " of %.0f s") : "";
+		int rounds = root.path("rounds").asInt();
+		return rounds + ((rounds == 1) ? " round" : " rounds") + duration + "; ";
+	}
+
+	static List<Table> sideBySide(Run run) {
+		return List.of(ratios(run), detail(run, Run.load("record", 64)));
+	}
+
+	static List<Table> javaTls(Run run) {
+		return List.of(ratios(run));
+	}
+
+	private static Table ratios(Run run) {
+		List<String> loads = run.results().stream().map(Run::load).distinct().toList();
+		List<String> compared = new ArrayList<>(COMPARED);
+		compared.remove("bare");
+		return ratios(run, loads, compared);
+	}
+
+	/**
+	 * Return the CPU time relative to {@code bare}, with a row for each of the loads and
+	 * a column for each of the contenders, as far as they were measured.
+	 */
+	static Table ratios(Run run, List<String> loads, List<String> contenders) {
+		List<String> measuredLoads = new ArrayList<>(loads);
+		measuredLoads.retainAll(run.results().stream().map(Run::load).toList());
+		List<String> measured = new ArrayList<>(contenders);
+		measured.retainAll(run.results().stream().map(Run::contender).toList());
+		List<String> head = new ArrayList<>(List.of("Load"));
+		measured.forEach((contender) -> head.add(Table.code(contender)));
+		Table table = new Table(head);
+		for (String load : measuredLoads) {
+			List<String> row = new ArrayList<>(List.of(load));
+			for (String contender : measured) {
+				JsonNode result = run.find(load, contender);
+				row.add(result.isObject() ? cpuRatio(run, result, "bare") : Table.MISSING);
+			}
+			table.add(row);
+		}
+		return table;
+	}
+
+	private static Table detail(Run run, String load) {
+		Table table = new Table("Contender (" + load + ")", "Calls/s", "p50 µs", "p99 µs", "CPU s per 100,000 calls",
+				"Client allocation, bytes per call", "Server allocation, bytes per call");
+		for (String contender : COMPARED) {
+			JsonNode median = run.find(load, contender).path("median");
+			if (median.isObject()) {
+				table.add(Table.code(contender), whole(median, "callsPerSecond"), whole(median, "p50Micros"),
+						whole(median, "p99Micros"), Table.number(median.path("cpuSecondsPer100k"), "%.2f"),
+						whole(median, "clientBytesPerCall"), whole(median, "serverBytesPerCall"));
+			}
+		}
+		return table;
+	}
+
+	static List<Table> watching(Run run) {
+		Table table = new Table("Load", "Contender", "CPU µs per call", "CPU relative to `bare`");
+		for (JsonNode result : run.results()) {
+			table.add(Run.load(result), contender(result), cpuMicros(result), cpuRatio(run, result, "bare"));
+		}
+		return List.of(table);
+	}
+
+	static List<Table> blocking(Run run) {
+		Table table = new Table("Load", "Contender", "Calls/s", "p99 µs", "CPU s per 100,000 calls",
+				"CPU relative to `grpc-blocking`");
+		for (JsonNode result : run.results()) {
+			if (BLOCKING.contains(Run.contender(result))) {
+				JsonNode median = result.path("median");
+				String cpu = Table.number(median.path("cpuSecondsPer100k"), "%.2f");
+				table.add(Run.load(result), contender(result), whole(median, "callsPerSecond"),
+						whole(median, "p99Micros"), cpu, cpuRatio(run, result, "grpc-blocking"));
+			}
+		}
+		return List.of(table);
+	}
+
+	static List<Table> http(Run run) {
+		Table table = new Table("Web stack", "Method", "Connections", "Controller, µs", "`/rpc`, µs",
+				"`/rpc` relative to the controller");
+		for (JsonNode result : run.results()) {
+			table.add(Table.code(result.path("stack").asString()), result.path("method").asString(),
+					result.path("connections").asString(), whole(result, "controllerMicros"),
+					whole(result, "gatewayMicros"), Table.ratio(result.path("ratio")));
+		}
+		return List.of(table);
+	}
+
+	static List<Table> idleConnections(Run run) {
+		Table table = new Table("Server", "Heap", "Direct", "Heap + direct", "Off-heap");
+		for (JsonNode result : run.results()) {
+			table.add(contender(result), whole(result, "heap"), whole(result, "direct"), whole(result, "heapAndDirect"),
+					whole(result, "outsideHeap"));
+		}
+		return List.of(table);
+	}
+
+	static List<Table> startUp(Run run) {
+		Table times = new Table("Application", "Time until ready, ms", "Added time, ms", "Added CPU, ms",
+				"Added heap, KB");
+		for (JsonNode result : run.results()) {
+			String ready = Table.range(result.path("millis"), "%,.0f (%,.0f–%,.0f)");
+			String heap = Tool.format("%,.0f", result.path("addedHeap").asDouble() / 1024);
+			times.add(contender(result), ready, whole(result, "addedMillis"), whole(result, "addedCpuMillis"), heap);
+		}
+		Table comparisons = new Table("Application", "Baseline", "Time relative to the baseline", "Difference, ms");
+		for (JsonNode comparison : run.root().path("comparisons")) {
+			String baseline = Table.code(comparison.path("baseline").asString());
+			String difference = Table.range(comparison.path("addedMillis"), "%.0f (%.0f to %.0f)");
+			comparisons.add(contender(comparison), baseline, Table.ratio(comparison.path("ratio")), difference);
+		}
+		return List.of(times, comparisons);
+	}
+
+	static List<Table> overload(Run run) {
+		Table table = new Table("Work", "Contender", "Peak goodput, calls/s",
+				"Goodput under overload, relative to peak", "p99 under overload, relative to low load");
+		for (JsonNode result : run.results()) {
+			table.add(result.path("work").asString(), contender(result), whole(result, "bestGoodput"),
+					Table.ratio(result.path("goodputRatio")), Table.ratio(result.path("p99Ratio")));
+		}
+		return List.of(table);
+	}
+
+	static List<Table> fairness(Run run) {
+		String size = run.root().path("mebibytes").asString() + " MB";
+		Map<String, String> traffic = Map.of("NOTHING", "none", "DOWNLOAD", "responses of " + size, "UPLOAD",
+				"requests of " + size, "READ", "a stream of records to the client", "WRITE",
+				"a stream of records to the server");
+		Table table = new Table("Contender", "Other traffic", "p50 µs", "p99 µs", "p99 relative to no other traffic",
+				"MB/s", "MB ahead", "Records/s");
+		for (JsonNode result : run.results()) {
+			table.add(contender(result), traffic.getOrDefault(result.path("beside").asString(), ""),
+					whole(result, "p50Micros"), whole(result, "p99Micros"), Table.ratio(result.path("p99RatioToAlone")),
+					whole(result, "mebibytesPerSecond"), Table.number(result.path("mebibytesAhead"), "%.1f"),
+					whole(result, "recordsPerSecond"));
+		}
+		return List.of(table);
+	}
+
+	static String cpuMicros(JsonNode result) {
+		return Tool.format("%.1f", result.path("median").path("cpuSecondsPer100k").asDouble() * 10);
+	}
+
+	static String cpuRatio(Run run, JsonNode result, String baseline) {
+		return Table.ratio(run.cpuRatio(Run.load(result), Run.contender(result), baseline));
+	}
+
+	private static String contender(JsonNode result) {
+		return Table.code(Run.contender(result));
+	}
+
+	private static String whole(JsonNode values, String name) {
+		return Table.number(values.path(name), "%,.0f");
+	}
+
+}
