@@ -8,6 +8,10 @@
  * <p>
  * A worker that rejects a call because {@code rpcnet.security.directors} does not list
  * the director logs the director's name.
+ * <p>
+ * A director buffers only about 128 KB of each stream, or one or two larger items, so it
+ * can forward a gigabyte with a heap of 128 MB. An application that calls only directors
+ * cannot broadcast, because it has no list of the workers.
  * <h2>Failover</h2> After joining its cluster, a director waits up to
  * {@code rpcnet.client.wait-for-worker} for local workers before it fails over. A region
  * without a worker rejects a call immediately. A one-way call also goes to the first

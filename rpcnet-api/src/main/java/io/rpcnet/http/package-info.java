@@ -28,7 +28,12 @@
  * responds with 204. A one-way call gets 202 when the handler is about to run, or when a
  * director has sent the call. Later failures, such as of Bean Validation or of a worker
  * that cannot read the arguments, are only logged. A response that is too large for the
- * director gets 500.
+ * director gets 500. A contract, version or method that is not offered gets 404.
+ * <p>
+ * A nested call whose failure is not passed on as a 4xx results in 500, with these
+ * exceptions: {@code DEADLINE_EXCEEDED} gets 504, and {@code ABORTED} gets 502.
+ * {@code UNAVAILABLE}, {@code CANCELLED} and {@code RESOURCE_EXHAUSTED} get 503 if the
+ * method is idempotent, and otherwise 502.
  * <p>
  * A stream is sent in UTF-8, only as fast as the client reads. The first heartbeat is
  * sent after one second (ten if a director has no worker), and then one every
