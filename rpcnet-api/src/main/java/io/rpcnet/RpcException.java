@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <li>Spring Security's {@code AccessDeniedException} and {@code AuthenticationException}
  * become {@link RpcStatus#PERMISSION_DENIED} or {@link RpcStatus#UNAUTHENTICATED}.</li>
  * <li>If a getter fails while the result is serialized, the caller also receives the type
- * and the field path.</li>
+ * and the field path. A typical cause is a lazy JPA collection whose transaction has
+ * already ended.</li>
  * <li>If a constructor or setter fails while the request is deserialized, the caller
  * receives {@link RpcStatus#INVALID_ARGUMENT}, because types often validate their values
  * there. The server logs the exception at WARN.</li>

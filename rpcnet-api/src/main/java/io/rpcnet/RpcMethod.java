@@ -64,6 +64,9 @@ public @interface RpcMethod {
 	 * duration. For a stream, it covers the time until the last item. When it expires,
 	 * the call is cancelled on both sides and fails with
 	 * {@link RpcStatus#DEADLINE_EXCEEDED}.
+	 * <p>
+	 * The timeout of a stream starts at the subscription, even if the subscriber has not
+	 * requested an item yet.
 	 * @return the timeout, or empty for {@code rpcnet.client.timeout}, which for a stream
 	 * covers only the time until the first item
 	 */

@@ -59,7 +59,9 @@ import org.springframework.stereotype.Component;
  * <p>
  * {@code rpcnet.server.handlers.interrupt-on-cancel} determines whether the blocking
  * handler of a cancelled call is interrupted. The value for a method overrides that for
- * its contract, which overrides that for all handlers.
+ * its contract, which overrides that for all handlers. For the {@code count} method of
+ * {@code shop.Stock}, the environment variable is
+ * {@code RPCNET_SERVER_HANDLERS_CONTRACTS_SHOPSTOCK_METHODS_COUNT_INTERRUPTONCANCEL}.
  * <ul>
  * <li>The property also applies to virtual threads, about which the node warns at startup
  * until it is set, and to a custom {@code rpcHandlerScheduler}, whose tasks are

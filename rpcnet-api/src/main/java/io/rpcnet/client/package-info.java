@@ -14,6 +14,10 @@
  * <p>
  * Connections close after the beans that use a client are destroyed, so
  * {@code @PreDestroy} methods and {@code SmartLifecycle.stop()} can make calls.
+ * <h2>Connections</h2>
+ * <p>
+ * A client replaces a connection after about 940 million calls, before RSocket runs out
+ * of stream ids, and at the maximum age that the server sets. No call fails or waits.
  * <h2>DNS addresses</h2>
  * <p>
  * A {@code dns:host:port} address stands for all IPv4 and IPv6 addresses of the name, and
