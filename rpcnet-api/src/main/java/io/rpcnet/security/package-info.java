@@ -7,6 +7,10 @@
  * context, which is cleared when the call completes. An invalid token does not close the
  * connection, and methods that are open to any caller still accept the call.
  * <p>
+ * Each key of {@code rpcnet.security.identities} is a DNS name or a SPIFFE ID, and is
+ * written in brackets and quotes. An asterisk matches one whole label of a DNS name, or
+ * one segment of a path.
+ * <p>
  * The application fails to start if a rule is empty, refers to an unknown method or can
  * never be satisfied. After a Spring Cloud refresh, changed properties also apply to open
  * connections. If any new value is invalid, the node logs the reason and applies none of
@@ -45,6 +49,14 @@
  * A certificate-bound token (RFC 8705) is accepted only on a connection that uses that
  * certificate. A verified token is cached for one minute. Calls with an expired token
  * fail, even on a connection that was opened before the token expired.
+ * <p>
+ * The issuer's keys are refreshed in the background by the first verification after the
+ * five minutes, which still uses the old keys. While calls arrive, a removed signing key
+ * therefore works for up to seven minutes: five until the refresh is due, one until a
+ * cached token is verified again, and one for which that result is cached. After an idle
+ * period of less than one day, the first token is also verified with the old keys. A
+ * token with an unknown key causes an immediate refresh, at most every ten seconds. These
+ * times do not apply to the keys of a decoder bean.
  * <h2>Audit events</h2>
  * <ul>
  * <li>{@code RPC_CALL_REFUSED} contains the route, the reason, and the caller's address

@@ -20,6 +20,9 @@
  * and fails to start with this property. The director's property applies to members and
  * attached workers. After a failover, only the property of the other region's directors
  * applies.
+ * <p>
+ * Without peer identities, each caller and director logs one warning if applications with
+ * different values of {@code spring.application.name} export the same contract.
  */
 @NullMarked
 package io.rpcnet.tls;

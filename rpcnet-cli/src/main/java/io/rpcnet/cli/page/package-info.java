@@ -4,6 +4,9 @@
  * <p>
  * The page presents the summaries of the nodes by these rules:
  * <ul>
+ * <li>Problems include unresponsive, slow, failing or drained nodes, denied calls, nodes
+ * that have not joined, version mismatches, expiring certificates, unreachable regions,
+ * and contracts that no node exports.</li>
  * <li>Slow nodes are detected from the last minute. Nodes that have left remain visible
  * for one minute, and failed nodes for ten minutes or until they are replaced.</li>
  * <li>The graph puts callers to the left of the nodes that they call, and nodes with the
@@ -18,6 +21,8 @@
  * <li>The metrics of a contract are marked as partial if a node denies access or does not
  * report metrics for each method. A node without Micrometer counts as having no
  * calls.</li>
+ * <li>The signatures of a contract are requested from one node, and again only after that
+ * node has left.</li>
  * <li>If the node that {@code rpcnet ui} is connected to does not describe a contract,
  * the command connects to a member that exports the contract.</li>
  * </ul>
@@ -27,6 +32,10 @@
  * month names before the first other field, such as a weekday. Text for a {@code byte[]}
  * argument is sent as UTF-8, and bytes in a response are shown as Base64. If the contract
  * changes, the form keeps the values of unchanged parameters.
+ * <p>
+ * An argument can be null or omitted if its type allows that. The form warns if the
+ * service may read a value differently, such as a number for an {@code Instant}. It also
+ * shows the call as a CLI command, quoted for a POSIX shell.
  * <p>
  * The public types of this package serve the CLI and the web UI. They are not meant for
  * applications.
