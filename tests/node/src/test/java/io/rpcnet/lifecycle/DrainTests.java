@@ -27,6 +27,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 import io.rpcnet.NodesExtension;
@@ -38,6 +39,7 @@ import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests for {@code CoordinatedDrain} with a client and two workers, of which one drains.
@@ -314,6 +316,19 @@ class DrainTests {
 		CompletableFuture<String> call = this.work.name().toFuture();
 		this.drainOfTwo.resume();
 		assertThat(call.orTimeout(10, TimeUnit.SECONDS).join()).isEqualTo("two");
+	}
+
+	@Test
+	@Tag("whole")
+	void whenMembershipStillListsADrainingNodeThenFailureNamesTheDrain() {
+		this.drainOfOne.drain();
+		this.drainOfTwo.drain();
+		awaitDrained();
+		Mono<String> call = this.work.name()
+			.contextWrite((context) -> RpcContext.ofDeadlineAfter(Duration.ofMillis(100)).putInto(context));
+		Awaitility.await()
+			.atMost(SOON)
+			.untilAsserted(() -> assertThatThrownBy(call::block).hasMessageMatching(".*:\\d+ is draining.*"));
 	}
 
 	@Test
