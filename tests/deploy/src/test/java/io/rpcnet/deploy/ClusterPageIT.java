@@ -41,6 +41,9 @@ class ClusterPageIT {
 
 	private static KeptCluster cluster;
 
+	/** The time for several JVMs to start at once on a busy machine. */
+	private static final Duration WORKER_STARTUP = Duration.ofMinutes(4);
+
 	private static ConfigurableApplicationContext till;
 
 	private static Disposable calls;
@@ -127,9 +130,9 @@ class ClusterPageIT {
 		Process killed = startWorker("killed");
 		Process frozen = startWorker("frozen");
 		startWorker("drained");
-		awaitText(Duration.ofMinutes(1), "9 nodes");
+		awaitText(WORKER_STARTUP, "9 nodes");
 		startWorker("slow", "--sample.slow-share=1");
-		awaitText(Duration.ofMinutes(1), "10 nodes");
+		awaitText(WORKER_STARTUP, "10 nodes");
 		awaitText(SOON, "slow responds", "\u00d7 slower than comparable nodes and receives");
 		killed.destroyForcibly();
 		awaitText(SOON, "killed does not respond");

@@ -29,7 +29,8 @@ class FuzzTests {
 	private static final Duration EACH = Duration.ofMinutes(Integer.getInteger("fuzz.minutes", 10))
 		.dividedBy(FuzzTarget.values().length);
 
-	private static final Duration START = Duration.ofMinutes(2);
+	/** Instrumenting Jackson takes minutes on a busy machine. */
+	private static final Duration START = Duration.ofMinutes(10);
 
 	private static final Pattern DONE = Pattern.compile("Done (\\d+) runs");
 
