@@ -86,7 +86,7 @@ class GuidePagesIT {
 			authentication, security
 			authorization, security
 			access control, security
-			vulnerability, security
+			vulnerability, threat-model
 			threat model, threat-model
 			service discovery, service-discovery
 			SWIM, service-discovery
