@@ -63,18 +63,23 @@ public final class PayloadMemory {
 	}
 
 	/**
-	 * Reserve memory for an unfinished payload whose sender cannot be paced, such as the
-	 * body of an HTTP request.
-	 * @param bytes the additional size
-	 * @return false if there is not enough memory, in which case nothing is reserved
+	 * Reserve more memory for an unfinished payload whose sender cannot be paced, such as
+	 * the body of an HTTP request. A payload that does not fit loses its memory in the
+	 * same step, so that the last two payloads cannot both fail because of each other.
+	 * @param held what the payload has reserved so far
+	 * @param more the additional size
+	 * @return false if there is not enough memory, in which case it holds nothing
 	 */
-	public boolean tryReserve(long bytes) {
-		addPartial(bytes);
-		if (used() <= reservable()) {
-			return true;
+	public boolean tryReserve(long held, long more) {
+		while (true) {
+			long before = this.partial.get();
+			boolean fits = before + more + this.whole.get() <= reservable();
+			long change = fits ? more : -held;
+			if (this.partial.compareAndSet(before, before + change)) {
+				wakeIfFree(change);
+				return fits;
+			}
 		}
-		release(bytes);
-		return false;
 	}
 
 	/**

@@ -52,6 +52,17 @@ class PayloadMemoryTests {
 	}
 
 	@Test
+	void reservationThatDoesNotFitLeavesItsMemoryToTheOther() {
+		PayloadMemory small = new PayloadMemory(800);
+		long half = small.reservable() / 2;
+		assertThat(small.tryReserve(0, half)).isTrue();
+		assertThat(small.tryReserve(0, half)).isTrue();
+		assertThat(small.tryReserve(half, half)).isFalse();
+		assertThat(small.tryReserve(half, half)).isTrue();
+		assertThat(small.tryReserve(0, 1)).isFalse();
+	}
+
+	@Test
 	void whenMuchIsInUseThenPeersWaitWithFragmentsAndNothingElse() {
 		Runnable end = this.memory.use(31 * FRAGMENT);
 		ByteBuf probe = probe();

@@ -180,8 +180,8 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 		if (capacity <= SMALL) {
 			return true;
 		}
-		boolean granted = PayloadMemory.OF_PROCESS.tryReserve(WEIGHT * capacity - this.reserved);
-		this.reserved = granted ? WEIGHT * capacity : this.reserved;
+		boolean granted = PayloadMemory.OF_PROCESS.tryReserve(this.reserved, WEIGHT * capacity - this.reserved);
+		this.reserved = granted ? WEIGHT * capacity : 0;
 		return granted;
 	}
 

@@ -53,7 +53,7 @@ final class UnreadResponse implements StallWatch.Transfer {
 			return true;
 		}
 		long cost = cost(size);
-		if (cost > 0 && !PayloadMemory.OF_PROCESS.tryReserve(cost)) {
+		if (cost > 0 && !PayloadMemory.OF_PROCESS.tryReserve(0, cost)) {
 			return false;
 		}
 		this.reserved += cost;

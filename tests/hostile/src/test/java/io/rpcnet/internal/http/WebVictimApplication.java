@@ -95,7 +95,7 @@ public class WebVictimApplication {
 		public long freeMemory() {
 			long reserved = 0;
 			for (long size = 1L << 30; size > 0; size /= 2) {
-				reserved += PayloadMemory.OF_PROCESS.tryReserve(size) ? size : 0;
+				reserved += PayloadMemory.OF_PROCESS.tryReserve(0, size) ? size : 0;
 			}
 			PayloadMemory.OF_PROCESS.release(reserved);
 			return reserved;
