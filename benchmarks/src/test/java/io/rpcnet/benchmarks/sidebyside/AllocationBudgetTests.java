@@ -49,11 +49,11 @@ class AllocationBudgetTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			# Bytes per call or item    | JDK 17          | JDK 25
 			#                           | client | server | client | server
-			rpcnet          | record:64 |   1219 |   1449 |   1276 |   1515
-			rpcnet-blocking | record:64 |   1336 |   2032 |   1471 |   2866
+			rpcnet          | record:64 |   1115 |   1408 |   1159 |   1458
+			rpcnet-blocking | record:64 |   1235 |   1975 |   1351 |   2789
 			rpcnet          | stream:1  |   1204 |    140 |   1269 |    141
-			rpcnet-all      | record:64 |   1436 |   2150 |   1556 |   2224
-			rpcnet-relayed  | record:64 |   3864 |   2888 |   3926 |   2981
+			rpcnet-all      | record:64 |   1332 |   2077 |   1439 |   2164
+			rpcnet-relayed  | record:64 |   3705 |   2839 |   3760 |   2911
 			""")
 	void callStaysWithinItsBudget(String contender, String shape, int client17, int server17, int client25,
 			int server25) throws Exception {
