@@ -25,9 +25,14 @@
  * not a member for {@code rpcnet.cluster.startup}, partition detection or
  * {@code rpcnet check}.
  * <p>
- * Its {@code identity} tag is the first name in its certificate. A call can also request
- * any other name in the certificate that matches a key of {@code rpcnet.director.attach}.
- * If the requested name matches a key other than the bare wildcard, only attached workers
+ * Each key of {@code rpcnet.director.attach} is a DNS name or a SPIFFE ID, in which an
+ * asterisk matches one whole label or path segment. A key that is only an asterisk
+ * matches every trusted certificate. In contract names, an asterisk matches any
+ * characters. A director rejects a worker that exports more than 256 granted contracts.
+ * <p>
+ * The worker's {@code identity} tag is the first name in its certificate. A call can also
+ * request any other name in the certificate that matches a key of {@code attach}. If the
+ * requested name matches a key other than the bare wildcard, only attached workers
  * receive the call, even if the director exports the contract itself.
  * <p>
  * The worker connects to a new director within seconds. If ten attempts reach only

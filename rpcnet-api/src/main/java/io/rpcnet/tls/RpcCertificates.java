@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * the files next change. This safeguard does not cover other users of the bundle, such as
  * a web server. Certificates that are written inline in a property are not reloaded.
  * <p>
+ * The {@code refusedCertificates} detail of the {@code rpcnet} health indicator also
+ * shows why updated certificates were rejected.
+ * <p>
  * A connection is replaced if the peer's CA is no longer trusted or its certificate has
  * expired. An RPC connection then closes after its last in-flight call or after 30
  * seconds, whichever comes first. A gossip connection reconnects immediately.
