@@ -21,6 +21,10 @@ import java.lang.annotation.Target;
  * wildcard other than {@code super} is treated as its bound, so {@code ?} and Kotlin's
  * {@code Any} mean {@code Object}.
  * <p>
+ * If a contract is public, the classes that its methods return must also be public.
+ * Otherwise, a warning is logged when the client is created, and calls of such a method
+ * fail without being sent.
+ * <p>
  * The application fails to start if two imported interfaces get the same name by
  * accident, such as {@code a.Types} and {@code b.Types}. Two interfaces with the same
  * explicit name are treated as copies of one contract.

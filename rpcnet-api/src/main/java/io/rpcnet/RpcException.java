@@ -201,7 +201,8 @@ public class RpcException extends RuntimeException {
 	 * Return whether the call may be retried on another node. Use this method, not the
 	 * status, to decide whether to retry. For example, {@link RpcStatus#ABORTED} is
 	 * retryable only for an idempotent method, and a failure that a handler propagates
-	 * from a nested call is never retryable.
+	 * from a nested call is never retryable, so that retries do not multiply along a call
+	 * chain.
 	 * @return whether the call is retryable
 	 */
 	public boolean isRetryable() {

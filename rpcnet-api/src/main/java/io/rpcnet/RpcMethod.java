@@ -54,7 +54,8 @@ public @interface RpcMethod {
 	 * still waiting for a thread when its deadline passed or a drain timed out.</li>
 	 * </ul>
 	 * <p>
-	 * No node can report a call that is lost in the network or in a crash.
+	 * The warnings begin with "Interrupted the handler of a one-way call" and "Dropped a
+	 * one-way call". No node can report a call that is lost in the network or in a crash.
 	 * @return whether the call is one-way
 	 */
 	boolean oneway() default false;

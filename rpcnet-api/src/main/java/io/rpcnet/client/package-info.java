@@ -17,7 +17,9 @@
  * <h2>Connections</h2>
  * <p>
  * A client replaces a connection after about 940 million calls, before RSocket runs out
- * of stream ids, and at the maximum age that the server sets. No call fails or waits.
+ * of stream ids. It also does so at the maximum age that the server sets, so that
+ * certificates are verified again and load balancers can choose a new target. No call
+ * fails or waits.
  * <h2>DNS addresses</h2>
  * <p>
  * A {@code dns:host:port} address stands for all IPv4 and IPv6 addresses of the name, and
