@@ -82,8 +82,8 @@
  * <h2>Limits</h2>
  * <ul>
  * <li>A node reads the body only after it has authenticated the caller.</li>
- * <li>The body is limited to {@code rpcnet.server.max-payload-size}, and to about a
- * tenth of the heap that remains after 40 MB, or a twentieth of a heap under 80 MB.</li>
+ * <li>The body is limited to {@code rpcnet.server.max-payload-size}, and to about a tenth
+ * of the heap that remains after 40 MB, or a twentieth of a heap under 80 MB.</li>
  * <li>The nesting depth of 200 includes the object of arguments.</li>
  * <li>The memory for payloads is shared with RSocket. Above 8 KB, a request body counts
  * three times, and a response or an item once until the client has read it.</li>
