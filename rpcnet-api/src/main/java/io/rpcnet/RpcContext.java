@@ -34,7 +34,7 @@ import reactor.util.context.ContextView;
  * method's properties, the contract's properties. With
  * {@code spring.reactor.context-propagation=auto}, Reactor hides the thread's context
  * from a {@code Mono} or {@code Flux} unless {@code block()} or {@code contextCapture()}
- * is called.
+ * is called. The first such call of each method logs a warning.
  * <p>
  * A contract module whose tests create a context needs the starter in the test scope.
  *

@@ -51,12 +51,15 @@ public final class ClientInvoker {
 			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(method, arguments)
 					: await(method, single(method, arguments));
 		}
+		String route = method.contractMethod().route();
 		if (method.contractMethod().result().many()) {
-			return adapter.fromPublisher(withDeclaredErrors(method, many(method, arguments)));
+			return adapter
+				.fromPublisher(HiddenContext.check(route, withDeclaredErrors(method, many(method, arguments))));
 		}
 		Mono<Object> result = withDeclaredErrors(method, single(method, arguments));
 		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
-				? ContextualFuture.of(withCallersContext(result), method.tracer()) : adapter.fromPublisher(result);
+				? ContextualFuture.of(withCallersContext(result), method.tracer())
+				: adapter.fromPublisher(HiddenContext.check(route, result));
 	}
 
 	// Automatic context propagation replaces the thread-locals by the subscriber's
