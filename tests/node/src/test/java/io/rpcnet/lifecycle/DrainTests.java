@@ -122,6 +122,22 @@ class DrainTests {
 	}
 
 	@Test
+	@SuppressWarnings("try")
+	void drainWaitsForTheFutureOfANonBlockingHandler() {
+		CompletableFuture<String> call;
+		try (RpcContext.Scope scope = on("one").makeCurrent()) {
+			call = this.work.hangWithoutBlocking();
+		}
+		Awaitility.await().atMost(SOON).until(() -> hanging() == 1);
+		this.drainOfOne.drain();
+		Awaitility.await().atMost(SOON).until(() -> namesOf(CALLS).equals(Set.of("two")));
+		assertThat(this.drainOfOne.state()).isEqualTo(RpcDrain.State.DRAINING);
+		releaseAll();
+		assertThat(call).succeedsWithin(SOON).isEqualTo("one");
+		awaitDrained();
+	}
+
+	@Test
 	@Tag("whole")
 	void whenItsLastCallIsOverThenItsConnectionIsClosed() {
 		hang(10);
@@ -159,6 +175,7 @@ class DrainTests {
 		assertThat(namesOf(CALLS)).containsExactly("two");
 		for (int i = 0; i < CALLS; i++) {
 			assertThat(this.work.nameIdempotently().block(SOON)).isEqualTo("two");
+			assertThat(this.work.nameWithoutBlocking()).isEqualTo("two");
 			StepVerifier.create(this.work.names()).expectNext("two", "two").expectComplete().verify(SOON);
 		}
 		assertThat(calls(this.one).requests() + calls(this.one).streams()).isZero();

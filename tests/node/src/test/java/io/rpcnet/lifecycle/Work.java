@@ -1,6 +1,7 @@
 package io.rpcnet.lifecycle;
 
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -16,6 +17,7 @@ import reactor.core.publisher.Sinks;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
+import io.rpcnet.RpcNonBlocking;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
@@ -31,6 +33,8 @@ interface Work {
 	@RpcMethod(idempotent = true)
 	Mono<String> nameIdempotently();
 
+	String nameWithoutBlocking();
+
 	Flux<String> names();
 
 	Flux<String> echo(Flux<String> items);
@@ -43,6 +47,8 @@ interface Work {
 	Mono<Void> touch();
 
 	Mono<String> hang();
+
+	CompletableFuture<String> hangWithoutBlocking();
 
 	Flux<String> hangStreaming();
 
@@ -79,6 +85,12 @@ interface Work {
 		}
 
 		@Override
+		@RpcNonBlocking
+		public String nameWithoutBlocking() {
+			return this.name;
+		}
+
+		@Override
 		public Flux<String> names() {
 			return Flux.just(this.name, this.name);
 		}
@@ -108,6 +120,12 @@ interface Work {
 			Sinks.One<String> answer = Sinks.one();
 			this.hanging.add(answer);
 			return answer.asMono().doOnCancel(this.cancelled::incrementAndGet);
+		}
+
+		@Override
+		@RpcNonBlocking
+		public CompletableFuture<String> hangWithoutBlocking() {
+			return hang().toFuture();
 		}
 
 		@Override
