@@ -21,6 +21,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.NodesExtension;
@@ -129,6 +130,33 @@ class SpreadConnectionsTests {
 		worker.close();
 	}
 
+	@Test
+	@Tag("whole")
+	void oneWayCallOfANewClientWaitsForTheDirectorThatHasTheWorker() {
+		ConfigurableApplicationContext first = startDirectorOfAttachedWorkers("--rpcnet.node.label=first");
+		ConfigurableApplicationContext worker = this.tlsNodes.start(Server.class, certificate(),
+				"--rpcnet.node.attach-to=127.0.0.1:" + port(first));
+		ConfigurableApplicationContext second = startDirectorOfAttachedWorkers(NodesExtension.seed(first));
+		await(() -> first.getBean(ClusterMembership.class).nodes().all().size() == 3
+				&& second.getBean(ClusterMembership.class).nodes().all().size() == 2);
+		this.balancer.leadTo(port(first));
+		// The wait is limited, so a busy machine may need another attempt
+		await(() -> {
+			this.balancer.freeze();
+			try (ConfigurableApplicationContext client = this.tlsNodes.start(Client.class, certificate(), client()[0],
+					client()[1], client()[2] + ",127.0.0.1:" + port(second))) {
+				Counter counter = client.getBean(Counter.class);
+				ClientConnections connections = client.getBean(ClientConnections.class);
+				await(() -> connections.all().stream().anyMatch(ClientConnections.Connection::connected));
+				CompletableFuture<Void> sent = counter.addLater().toFuture();
+				this.balancer.thaw();
+				assertThat(sent).succeedsWithin(SOON);
+			}
+			return worker.getBean(CounterService.class).added.get() > 0;
+		});
+		worker.close();
+	}
+
 	private ConfigurableApplicationContext startDirectorOfAttachedWorkers(String argument) {
 		return this.tlsNodes.start(Director.class, certificate(), "--rpcnet.node.role=director",
 				"--rpcnet.director.forward=spread.Counter", "--rpcnet.director.attach.[*]=spread.Counter", argument);
@@ -193,6 +221,9 @@ class SpreadConnectionsTests {
 		@RpcMethod(oneway = true)
 		void add();
 
+		@RpcMethod(oneway = true)
+		Mono<Void> addLater();
+
 		Flux<Integer> numbers();
 
 	}
@@ -207,6 +238,11 @@ class SpreadConnectionsTests {
 		@Override
 		public void add() {
 			this.added.incrementAndGet();
+		}
+
+		@Override
+		public Mono<Void> addLater() {
+			return Mono.fromRunnable(this::add);
 		}
 
 		@Override
