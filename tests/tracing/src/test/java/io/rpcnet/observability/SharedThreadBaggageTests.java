@@ -1,5 +1,6 @@
 package io.rpcnet.observability;
 
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -9,11 +10,15 @@ import io.micrometer.tracing.BaggageInScope;
 import io.micrometer.tracing.Tracer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.micrometer.tracing.brave.autoconfigure.BraveAutoConfiguration;
+import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.OpenTelemetryTracingAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
@@ -30,24 +35,28 @@ import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that OpenTelemetry's baggage stays with its call when calls share a thread.
+ * Tests that baggage stays with its call when calls share a thread, with each tracer.
  */
+@ParameterizedClass(name = "without {0}")
+@ValueSource(classes = { BraveAutoConfiguration.class, OpenTelemetryTracingAutoConfiguration.class })
 class SharedThreadBaggageTests {
 
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.withGossip()
 		.properties("rpcnet.client.timeout=1m", "rpcnet.client.wait-for-worker=1m",
 				"rpcnet.server.handlers.max-threads=1", "management.tracing.baggage.remote-fields=tenant,language",
-				"spring.reactor.context-propagation=auto",
-				"spring.autoconfigure.exclude=" + BraveAutoConfiguration.class.getName());
+				"spring.reactor.context-propagation=auto");
 
 	private static ConfigurableApplicationContext node;
 
 	private static News news;
 
-	@BeforeAll
-	static void start() {
-		node = nodes.start(Application.class);
+	@Parameter
+	Class<?> otherTracer;
+
+	@BeforeParameterizedClassInvocation
+	static void start(Class<?> otherTracer) {
+		node = nodes.start(Application.class, "--spring.autoconfigure.exclude=" + otherTracer.getName());
 		news = node.getBean(RpcClientFactory.class).create(News.class);
 	}
 
@@ -120,12 +129,12 @@ class SharedThreadBaggageTests {
 
 		@Override
 		public Mono<String> baggage() {
-			return Mono.just(this.tracer.getAllBaggage().toString());
+			return Mono.just(new TreeMap<>(this.tracer.getAllBaggage()).toString());
 		}
 
 		@Override
 		public String leaveBaggage() {
-			String found = this.tracer.getAllBaggage().toString();
+			String found = new TreeMap<>(this.tracer.getAllBaggage()).toString();
 			this.tracer.createBaggageInScope("tenant", "forgotten");
 			return found;
 		}
