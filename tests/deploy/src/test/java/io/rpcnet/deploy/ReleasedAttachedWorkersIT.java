@@ -56,35 +56,53 @@ class ReleasedAttachedWorkersIT {
 			await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log(director)).contains("Started "));
 			worker.start(workerProject, List.of("--rpcnet.node.attach-to=" + director.rpc()));
 			await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log(director)).contains("worker-1 is attached"));
-			assertThatCallsArrive(director);
 			assertThatCommandListsTheWorker(director, remark);
+			assertThatCallsArriveAndTopShowsThem(director);
 			assertThatWorkerLeaves(worker, director);
 		}
 	}
 
-	private void assertThatCallsArrive(UpdatedNode director) {
+	private void assertThatCallsArriveAndTopShowsThem(UpdatedNode director) throws Exception {
+		Path shown = this.directory.resolve("top.txt");
+		Process top = command(director, "top").redirectErrorStream(true).redirectOutput(shown.toFile()).start();
 		try (ConfigurableApplicationContext client = SteadyCalls.client(this.directory,
 				List.of("--rpcnet.cluster.enabled=false", "--rpcnet.client.directors=" + director.rpc(),
 						"--rpcnet.client.timeout=1m"))) {
-			assertThat(client.getBean(WordCount.class).count("tea".getBytes()).block().get("worker").asString())
-				.isEqualTo("worker-1");
+			await().atMost(TIMEOUT).untilAsserted(() -> {
+				assertThat(client.getBean(WordCount.class).count("tea".getBytes()).block().get("worker").asString())
+					.isEqualTo("worker-1");
+				assertThat(Files.readString(shown)).containsPattern("localhost +director-1 +\\d")
+					.containsPattern("director-1 +worker-1 +\\d");
+			});
+		}
+		finally {
+			top.destroyForcibly().onExit().join();
 		}
 	}
 
 	private void assertThatCommandListsTheWorker(UpdatedNode director, String remark) throws Exception {
+		ProcessBuilder list = command(director);
+		// On a busy machine, a node may need more than a second for its first response
+		await().atMost(TIMEOUT).untilAsserted(() -> {
+			Result listed = Script.result(list.start());
+			assertThat(listed.out()).as(listed.toString()).containsPattern("worker-1 +attached +UP");
+			assertThat(listed.err()).contains(remark);
+		});
+	}
+
+	private ProcessBuilder command(UpdatedNode director, String... arguments) throws Exception {
 		Path certificates = KeptCluster.certificates(this.directory);
 		String token = Script.run("dev-token", "--directory=" + certificates, "--permissions=rpcnet:read")
 			.out()
 			.strip();
-		Map<String, String> environment = Map.of("JAVA_HOME", System.getProperty("java.home"), "XDG_CACHE_HOME",
-				this.directory.resolve("cache").toString(), "RPCNET_DEV_DIRECTORY", certificates.toString());
-		String command = TODAY.resolve("rpcnet-cli/target/rpcnet").toAbsolutePath().toString();
-		// On a busy machine, a node may need more than a second for its first response
-		await().atMost(TIMEOUT).untilAsserted(() -> {
-			Result listed = Script.run(environment, command, "--to", director.rpc(), "--token", token);
-			assertThat(listed.out()).as(listed.toString()).containsPattern("worker-1 +attached +UP");
-			assertThat(listed.err()).contains(remark);
-		});
+		ProcessBuilder command = new ProcessBuilder(
+				TODAY.resolve("rpcnet-cli/target/rpcnet").toAbsolutePath().toString(), "--to", director.rpc(),
+				"--token", token);
+		command.command().addAll(List.of(arguments));
+		command.environment()
+			.putAll(Map.of("JAVA_HOME", System.getProperty("java.home"), "XDG_CACHE_HOME",
+					this.directory.resolve("cache").toString(), "RPCNET_DEV_DIRECTORY", certificates.toString()));
+		return command;
 	}
 
 	private void assertThatWorkerLeaves(UpdatedNode worker, UpdatedNode director) throws Exception {

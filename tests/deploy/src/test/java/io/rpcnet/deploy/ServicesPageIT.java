@@ -218,6 +218,26 @@ class ServicesPageIT {
 	}
 
 	@Test
+	void channelsHaveSignaturesButNoForm() throws Exception {
+		await(() -> assertThat(texts("#methods code")).contains(
+				"restock(shelf: string, stream of int32) \u2192 stream of string",
+				"total(stream of int32) \u2192 int32"));
+		choose("shop.Stock", "items");
+		assertThat(texts("#method option")).doesNotContain("restock", "total");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "worker, director, false", "worker, peer, true", "director, director, true" })
+	void onlyAMemberThatCannotSeeAttachedWorkersSaysSo(String role, String otherRole, boolean hidden) throws Exception {
+		assertThat(browser.run("""
+				known.clear();
+				learn([{ node: { id: abilities.self, label: 'self', role: arguments[0], state: 'UP' } },
+					{ node: { id: 'other', label: 'other', role: arguments[1], state: 'UP' } }]);
+				render();
+				return byId('attached-note').hidden;""", role, otherRole).asBoolean()).isEqualTo(hidden);
+	}
+
+	@Test
 	void businessErrorHasItsTypeAndDetails() throws Exception {
 		choose("shop.Stock", "reserve");
 		browser.replace(".argument:last-child input", LONG);

@@ -98,6 +98,10 @@ final class Shop implements AutoCloseable {
 
 		Flux<String> items();
 
+		Flux<String> restock(String shelf, Flux<Integer> amounts);
+
+		Mono<Integer> total(Flux<Integer> amounts);
+
 		void reserve(String item, long quantity) throws SoldOutException;
 
 	}
@@ -165,6 +169,16 @@ final class Shop implements AutoCloseable {
 		@Override
 		public Flux<String> items() {
 			return Flux.just("tea").repeat();
+		}
+
+		@Override
+		public Flux<String> restock(String shelf, Flux<Integer> amounts) {
+			return amounts.map((amount) -> shelf + amount);
+		}
+
+		@Override
+		public Mono<Integer> total(Flux<Integer> amounts) {
+			return amounts.reduce(0, Integer::sum);
 		}
 
 		@Override
