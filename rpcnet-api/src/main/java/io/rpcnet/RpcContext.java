@@ -34,7 +34,8 @@ import reactor.util.context.ContextView;
  * method's properties, the contract's properties. With
  * {@code spring.reactor.context-propagation=auto}, Reactor hides the thread's context
  * from a {@code Mono} or {@code Flux} unless {@code block()} or {@code contextCapture()}
- * is called. The first such call of each method logs a warning.
+ * is called. The client logs a warning, once for each method, if a call loses its context
+ * in this way.
  * <p>
  * A contract module whose tests create a context needs the starter in the test scope.
  *

@@ -63,8 +63,9 @@ import org.springframework.stereotype.Component;
  * {@code shop.Stock}, the environment variable is
  * {@code RPCNET_SERVER_HANDLERS_CONTRACTS_SHOPSTOCK_METHODS_COUNT_INTERRUPTONCANCEL}.
  * <ul>
- * <li>The property also applies to virtual threads, about which the node warns at startup
- * until it is set, and to a custom {@code rpcHandlerScheduler}, whose tasks are
+ * <li>The property also applies to virtual threads, where an interrupt closes the socket
+ * in use. The node warns at startup if interrupts are enabled there by default.</li>
+ * <li>The property also applies to a custom {@code rpcHandlerScheduler}, whose tasks are
  * interrupted by disposing them. A custom scheduler that interrupts its threads on
  * shutdown also interrupts handlers that outlast the graceful shutdown.</li>
  * <li>If interrupts are enabled, a returned future is cancelled, unless the method is

@@ -33,7 +33,11 @@ public enum RpcStatus {
 	/** No response arrived before the deadline. */
 	DEADLINE_EXCEEDED(0x306, false),
 
-	/** A size, rate or concurrency limit was reached. */
+	/**
+	 * A size, rate or concurrency limit was reached. The call may have been executed even
+	 * if the failure is retryable, because the limit may have been reached inside the
+	 * handler or by its response.
+	 */
 	RESOURCE_EXHAUSTED(0x307, false),
 
 	/**
