@@ -28,7 +28,9 @@
  * responds with 204. A one-way call gets 202 when the handler is about to run, or when a
  * director has sent the call. Later failures, such as of Bean Validation or of a worker
  * that cannot read the arguments, are only logged. A response that is too large for the
- * director gets 500. A contract, version or method that is not offered gets 404.
+ * director gets 500. A contract, version or method that is not offered gets 404. To map
+ * the application's exceptions, use an {@code RpcExceptionMapper}, because
+ * {@code @ExceptionHandler} methods do not apply.
  * <p>
  * A nested call whose failure is not passed on as a 4xx results in 500, with these
  * exceptions: {@code DEADLINE_EXCEEDED} gets 504, and {@code ABORTED} gets 502.
@@ -65,7 +67,8 @@
  * <p>
  * The filter chain must handle the CORS preflight request, which has no credentials.
  * Calls need no CSRF token, because another site can send {@code application/json} only
- * after a preflight. With Spring WebFlux, declare the CORS mapping as a
+ * after a preflight. This holds as long as CORS allows credentials only for trusted
+ * origins. With Spring WebFlux, declare the CORS mapping as a
  * {@code CorsConfigurationSource} bean, and exclude the path of the calls with
  * {@code requireCsrfProtectionMatcher}.
  * <h2>Directors</h2>

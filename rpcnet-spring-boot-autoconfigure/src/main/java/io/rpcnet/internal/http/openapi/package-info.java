@@ -59,6 +59,9 @@
  * methods, and the node logs a warning.</li>
  * </ul>
  * <p>
+ * JavaScript parses every JSON number as a {@code double}, so a large id that is sent
+ * back can name another object. The generated Java client does not round numbers.
+ * <p>
  * For a stream, the generated Java client returns a file when the stream has ended. In
  * TypeScript, methods such as {@code shopTicketsPaymentsRaw} return the unread
  * {@code Response} in {@code raw}.
