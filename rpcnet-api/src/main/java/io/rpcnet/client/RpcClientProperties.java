@@ -13,6 +13,8 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties for typed clients, bound to {@code rpcnet.client}.
+ * <p>
+ * If a response exceeds {@code max-payload-size}, the server is told to stop sending it.
  *
  * @param ssl TLS configuration for connections to other nodes.
  * @param timeout Default timeout for the response to a call, or for the first item of a

@@ -10,6 +10,8 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties for the RPC listener, bound to {@code rpcnet.server}.
+ * <p>
+ * A request above {@code max-payload-size} fails without affecting other calls.
  *
  * @param enabled Whether to start the RPC listener. Defaults to true if the application
  * has an '@RpcService' bean or sets 'rpcnet.director.forward'. A node with the 'client'

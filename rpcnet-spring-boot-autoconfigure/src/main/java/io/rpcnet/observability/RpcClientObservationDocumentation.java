@@ -42,7 +42,7 @@ public enum RpcClientObservationDocumentation implements ObservationDocumentatio
 	public enum LowCardinalityKeys implements KeyName {
 
 		/**
-		 * The system: {@code rpcnet}.
+		 * The system: {@code rpcnet}. {@code rpc.system.name} has the same value.
 		 */
 		SYSTEM("rpc.system"),
 

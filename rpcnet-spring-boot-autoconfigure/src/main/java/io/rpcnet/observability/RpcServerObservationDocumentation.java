@@ -40,7 +40,7 @@ public enum RpcServerObservationDocumentation implements ObservationDocumentatio
 	public enum LowCardinalityKeys implements KeyName {
 
 		/**
-		 * The system: {@code rpcnet}.
+		 * The system: {@code rpcnet}. {@code rpc.system.name} has the same value.
 		 */
 		SYSTEM("rpc.system"),
 
