@@ -149,6 +149,9 @@ public record ClusterProperties(@Nullable Boolean enabled, @Nullable InetAddress
 
 	/**
 	 * Conditions that must be met for this node to be ready.
+	 * <p>
+	 * An unready node becomes ready again as soon as nothing is missing. Damping does not
+	 * apply when the node resumes after a drain.
 	 *
 	 * @param minWorkers Number of available workers that this node needs to be ready,
 	 * counting itself if it is a worker. Defaults to 1 for a director, otherwise to 0.

@@ -22,6 +22,10 @@ import org.springframework.context.SmartLifecycle;
  * Typed clients close their connection after its last call, and try to reconnect at most
  * once a second. Other connections are closed at the end of the drain.
  * <p>
+ * Waiting for the confirmations lets the last requests of a client on a slow link arrive.
+ * A draining node still executes one-way calls, because their callers cannot receive an
+ * error.
+ * <p>
  * A handler of a cancelled call is awaited for up to
  * {@code spring.lifecycle.timeout-per-shutdown-phase}, also without a shutdown. It is not
  * interrupted then, but a shutdown closes the beans that it uses. Stopping a drained node
