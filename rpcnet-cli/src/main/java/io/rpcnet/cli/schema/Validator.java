@@ -125,6 +125,11 @@ public final class Validator {
 					"%s has %d items, but the service reads only %d".formatted(path, items.size(), positions.size()));
 		}
 		Schema item = type.item();
+		// Jackson reads a Set of enum constants as an EnumSet
+		if (type.keyword("uniqueItems").isTrue() && !item.constants().isEmpty()
+				&& items.stream().anyMatch(Json::isNull)) {
+			warn(path + " is a set of enum constants, so the service may drop null");
+		}
 		for (int i = 0; i < items.size(); i++) {
 			validate(items.get(i), (i < positions.size()) ? positions.get(i) : item, path + "[" + i + "]");
 		}

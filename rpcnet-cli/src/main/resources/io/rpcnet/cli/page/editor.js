@@ -89,7 +89,10 @@ class ArgumentEditor {
 			return value;
 		}
 		if (type.type === 'integer' || type.type === 'number') {
-			return NUMBER.test(text.trim()) ? new Exact(text.trim()) : text.trim();
+			const number = text.trim();
+			// As a string, the service would accept what the CLI rejects
+			isDecimal(number) && !NUMBER.test(number) && reject(this.parameter.label, `must be a JSON number, not '${number}'`);
+			return NUMBER.test(number) ? new Exact(number) : number;
 		}
 		return type.isBytes && !this.raw ? base64(text) : text;
 	}

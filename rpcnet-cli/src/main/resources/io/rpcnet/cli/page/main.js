@@ -34,12 +34,28 @@ async function load(part) {
 async function send(action, content) {
 	try {
 		const response = await fetch(base + action, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(content) });
-		const fields = Object.fromEntries(readJson(await response.text()));
-		return response.ok ? fields : { message: fields.message || `The server responded with HTTP status ${response.status}.` };
+		const text = await response.text();
+		return response.ok ? Object.fromEntries(readJson(text)) : { message: describeRejection(response.status, text) };
 	}
 	catch (failure) {
 		return { message: failure instanceof InputError ? 'The response cannot be read. ' + failure.message : 'This node does not respond.' };
 	}
+}
+
+// The endpoint responds with a message and nothing else. Other responses come from a filter or a proxy
+function describeRejection(status, text) {
+	let fields = {};
+	try {
+		fields = JSON.parse(text) ?? {};
+	}
+	catch {
+		// An error page, or no content
+	}
+	if (status === 403 && (!fields.message || fields.error)) {
+		return 'The application denied this POST request (HTTP status 403). With Spring Security, '
+			+ 'permit it and disable CSRF protection for EndpointRequest.to("rpcnetui").';
+	}
+	return fields.message || `The server responded with HTTP status ${status}.`;
 }
 
 async function poll() {

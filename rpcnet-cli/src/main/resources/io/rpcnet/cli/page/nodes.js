@@ -99,9 +99,7 @@ function offerControl(cell, box) {
 			control.disabled = true;
 			const result = await send(control.dataset.action, {});
 			control.disabled = false;
-			if (result.message) {
-				show(byId('live'), result.message);
-			}
+			show(byId('control-failure'), result.message ?? '');
 			await poll();
 		});
 		cell.append(' ', control);

@@ -52,7 +52,7 @@ function expectation(value, type) {
 		case 'integer': return !isDecimal(text) && 'an integer';
 		case 'number': return !isDecimal(text) && !NOT_FINITE.test(text) && 'a number';
 		case 'boolean': return !/^(true|false|1|0)$/i.test(text) && 'true or false';
-		case 'string': return !fitsString(value, type) && typeName(type);
+		case 'string': return !fitsString(value, type) && [typeName(type), ...listOf(type.keywords.examples).slice(0, 1)].join(' such as ');
 		default: return false;
 	}
 }
@@ -69,7 +69,7 @@ function validateContent(value, type, path, warn, nested) {
 		validateFields(value, type, path, warn, nested);
 	}
 	else if (type.type === 'array') {
-		validateItems(value, type, path, nested);
+		validateItems(value, type, path, warn, nested);
 	}
 	else if (type.type === 'integer') {
 		validateInteger(text, format, path);
@@ -90,10 +90,14 @@ function validateContent(value, type, path, warn, nested) {
 	}
 }
 
-function validateItems(items, type, path, nested) {
+function validateItems(items, type, path, warn, nested) {
 	const positions = listOf(type.keywords.prefixItems);
 	if (positions.length > 0 && items.length > positions.length && entriesOf(type.keywords.items).length === 0) {
 		reject(path, `has ${items.length} items, but the service reads only ${positions.length}`);
+	}
+	// Jackson reads a Set of enum constants as an EnumSet
+	if (type.keywords.uniqueItems && type.item.constants.length > 0 && items.includes(null)) {
+		warn(`${path} is a set of enum constants, so the service may drop null.`);
 	}
 	items.forEach((item, index) => nested(item, index < positions.length ? type.part(positions[index]) : type.item, `${path}[${index}]`));
 }

@@ -237,6 +237,45 @@ class ServicesPageIT {
 				return byId('attached-note').hidden;""", role, otherRole).asBoolean()).isEqualTo(hidden);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "007", "+5", "5." })
+	void numberThatTheCommandRejectsIsRejected(String number) throws Exception {
+		choose("shop.Stock", "reserve");
+		browser.replace(".argument:last-child input", number);
+		call("Nothing was sent");
+		assertThat(texts(".argument:last-child p")).singleElement().asString().contains("must be a JSON number");
+	}
+
+	@Test
+	void rejectedStringIsReportedWithAnExample() throws Exception {
+		assertThat(browser
+			.run("return expectation('5s', new Schema({ type: 'string', format: 'duration', examples: ['PT5M'] }))")
+			.asString()).endsWith("such as PT5M");
+	}
+
+	@Test
+	void whenDrainIsDeniedThenTheReasonOutlastsTheNextPoll() throws Exception {
+		await(() -> assertThat(browser.run("""
+				abilities.control = true;
+				render();
+				const drain = document.querySelector('button[data-action=drain]');
+				drain?.click();
+				return drain !== null;""").asBoolean()).isTrue());
+		await(() -> assertThat(texts("#control-failure").get(0)).contains("must be 'unrestricted'"));
+		long responded = browser.run("return responded").asLong();
+		await(() -> assertThat(browser.run("return responded").asLong()).isGreaterThan(responded));
+		assertThat(texts("#control-failure").get(0)).contains("must be 'unrestricted'");
+		assertThat(browser.console()).singleElement().asString().contains("403");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "An expected CSRF token cannot be found", "{\"status\":403,\"error\":\"Forbidden\"}",
+			"{\"error\":\"Forbidden\",\"message\":\"Forbidden\"}" })
+	void whenAFilterDeniesARequestThenAdviceIsToCheckCsrfProtection(String response) throws Exception {
+		assertThat(browser.run("return describeRejection(403, arguments[0])", response).asString())
+			.contains("disable CSRF protection for EndpointRequest.to(\"rpcnetui\")");
+	}
+
 	@Test
 	void businessErrorHasItsTypeAndDetails() throws Exception {
 		choose("shop.Stock", "reserve");
