@@ -23,7 +23,7 @@ COPY --from=layers /build/extracted/snapshot-dependencies/ ./
 COPY --from=layers /build/extracted/application/ ./
 COPY deploy/image/jvm.options ./
 COPY deploy/image/clusters.properties .rpcnet/
-# A training run up to the context refresh creates a CDS archive. Without it, loading classes takes a third of the startup time.
+# A training run up to the context refresh creates a CDS archive. It shortens class loading.
 # Set TRAINING to arguments that let your application start without its production dependencies.
 ARG TRAINING="--spring.profiles.active=dev --rpcnet.dev.directory=/tmp/dev"
 RUN java -XX:ArchiveClassesAtExit=classes.jsa -Dspring.context.exit=onRefresh @jvm.options -jar application.jar ${TRAINING} \
