@@ -189,10 +189,10 @@ spec:
             runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-certificate-expires"
         - alert: ClusterSplit
           expr: |
-            sum by (job, instance) (cluster_members{job=~"rpcnet_.*", role!="client"})
-            < scalar(count(up{job=~"rpcnet_.*"} == 1 unless on (job, instance)
+            sum by (namespace, job, instance) (cluster_members{job=~"rpcnet_.*", role!="client"})
+            < on (namespace) group_left () count by (namespace) (up{job=~"rpcnet_.*"} == 1 unless on (job, instance)
               (rpc_connections{side="client"} unless on (job, instance) rpc_connections{side="server"})
-              unless on (job, instance) (rpc_connections unless on (job, instance) cluster_members)))
+              unless on (job, instance) (rpc_connections unless on (job, instance) cluster_members))
           for: 2m
           labels:
             severity: warning

@@ -588,6 +588,30 @@ tests:
               summary: "d1 sees only 2 cluster members, but more nodes are running"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#nodes-do-not-find-each-other
 
+  - name: of two clusters in different namespaces, only one is split
+    interval: 30s
+    input_series:
+      - series: 'up{namespace="prod", job="rpcnet_workers", instance="p1"}'
+        values: '1x40'
+      - series: 'up{namespace="staging", job="rpcnet_workers", instance="s1"}'
+        values: '1x40'
+      - series: 'up{namespace="staging", job="rpcnet_workers", instance="s2"}'
+        values: '1x40'
+      - series: 'cluster_members{namespace="prod", job="rpcnet_workers", instance="p1", role="worker", state="up"}'
+        values: '1x40'
+      - series: 'cluster_members{namespace="staging", job="rpcnet_workers", instance="s1", role="worker", state="up"}'
+        values: '2x40'
+      - series: 'cluster_members{namespace="staging", job="rpcnet_workers", instance="s2", role="worker", state="up"}'
+        values: '1x40'
+    alert_rule_test:
+      - alertname: ClusterSplit
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { namespace: staging, job: rpcnet_workers, instance: s2, severity: warning }
+            exp_annotations:
+              summary: "s2 sees only 1 cluster members, but more nodes are running"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#nodes-do-not-find-each-other
+
   - name: a director is cut off from the two others
     interval: 30s
     input_series:
