@@ -9,7 +9,6 @@ import org.springframework.context.annotation.Bean;
 import io.rpcnet.client.RpcClient;
 
 @SpringBootApplication
-
 public class CallerApplication {
 
 	public static void main(String[] args) {
