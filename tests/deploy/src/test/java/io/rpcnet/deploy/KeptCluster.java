@@ -102,7 +102,10 @@ final class KeptCluster implements AutoCloseable {
 		return directory.resolve("nodes.log");
 	}
 
-	private static Path log(Path directory) {
+	/**
+	 * Return the standard error output of the demo.
+	 */
+	static Path log(Path directory) {
 		return directory.resolve("demo.log");
 	}
 

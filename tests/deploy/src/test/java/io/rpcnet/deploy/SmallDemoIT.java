@@ -31,6 +31,7 @@ class SmallDemoIT {
 			assertThat(Script.run(Map.of("RPCNET_MANAGEMENT_URL", cluster.actuator("worker-1")), "health-check"))
 				.isEqualTo(new Result(0, "health: yes\n", ""));
 		}
+		assertThat(KeptCluster.log(this.directory)).content().doesNotContain("--enable-native-access");
 		String log = Files.readString(KeptCluster.nodesLog(this.directory));
 		assertThat(log).contains("Drained in").doesNotContain(" ERROR ");
 		if (System.getProperty("quick") == null) {
