@@ -10,6 +10,7 @@ import java.util.zip.ZipEntry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +34,8 @@ class BootVersionsIT {
 	private final Build newer = new Build(Path.of("../.."), "4.2");
 
 	@Test
-	void noCallFailsWhileNodesAreReplacedOneByOneAndBack(@TempDir Path directory) throws Exception {
+	void noCallFailsWhileNodesAreReplacedOneByOneAndBack(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+			throws Exception {
 		try (MixedCluster cluster = new MixedCluster(directory)) {
 			cluster.start(this.older);
 			cluster.replaceWorkersFirst(this.newer);

@@ -26,7 +26,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Three workers and two directors that are replaced one by one with those of another
- * build, while a client outside the cluster calls them 200 times a second.
+ * build, while a client outside the cluster calls them up to 200 times a second.
  */
 final class MixedCluster implements AutoCloseable {
 

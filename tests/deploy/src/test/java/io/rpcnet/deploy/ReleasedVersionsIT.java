@@ -4,6 +4,7 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.rpcnet.deploy.MixedCluster.Build;
@@ -18,7 +19,8 @@ class ReleasedVersionsIT {
 	private static final Build TODAY = new Build(Path.of("../.."), "today");
 
 	@Test
-	void noCallFailsWhileNodesAreReplacedOneByOneAndBack(@TempDir Path directory) throws Exception {
+	void noCallFailsWhileNodesAreReplacedOneByOneAndBack(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+			throws Exception {
 		Build released = new Build(ReleasedSamples.build(ReleasedSamples.LATEST), "released");
 		try (MixedCluster cluster = new MixedCluster(directory)) {
 			cluster.start(released);
@@ -32,7 +34,8 @@ class ReleasedVersionsIT {
 	}
 
 	@Test
-	void noCallFailsDuringRollingUpgradeFromOlderRelease(@TempDir Path directory) throws Exception {
+	void noCallFailsDuringRollingUpgradeFromOlderRelease(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+			throws Exception {
 		Build older = new Build(ReleasedSamples.build(ReleasedSamples.OLDER), "older");
 		try (MixedCluster cluster = new MixedCluster(directory)) {
 			cluster.start(older);

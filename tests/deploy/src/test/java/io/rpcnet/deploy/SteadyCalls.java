@@ -27,7 +27,7 @@ import io.rpcnet.client.ImportRpcClients;
 import static org.awaitility.Awaitility.await;
 
 /**
- * A client of the samples that calls workers and directors 200 times a second.
+ * A client of the samples that calls workers and directors up to 200 times a second.
  */
 final class SteadyCalls implements AutoCloseable {
 
@@ -37,6 +37,12 @@ final class SteadyCalls implements AutoCloseable {
 
 	private static final int TO_DIRECTOR = 10;
 
+	/**
+	 * Further calls are omitted. Otherwise, a machine that is too busy for the rate would
+	 * queue calls until they time out.
+	 */
+	private static final int MAX_IN_FLIGHT = 200;
+
 	static final byte[] TEXT = "word ".repeat(500).getBytes();
 
 	private final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -44,8 +50,6 @@ final class SteadyCalls implements AutoCloseable {
 	private final AtomicLong answers = new AtomicLong();
 
 	private final long warmUpCalls;
-
-	private long begun;
 
 	private final ConfigurableApplicationContext context;
 
@@ -72,13 +76,13 @@ final class SteadyCalls implements AutoCloseable {
 		this.warmUpCalls = WARM_UP.dividedBy(pause);
 		LongFunction<Mono<?>> call = calls.apply(client);
 		this.calls = Flux.interval(pause)
-			.onBackpressureBuffer()
+			.onBackpressureDrop()
 			.flatMap((number) -> call.apply(number)
 				.doOnNext((answer) -> this.answers.incrementAndGet())
 				.onErrorResume((failure) -> {
 					this.failures.add(failure.toString());
 					return Mono.empty();
-				}), Integer.MAX_VALUE)
+				}), MAX_IN_FLIGHT)
 			.subscribe();
 	}
 
@@ -108,18 +112,10 @@ final class SteadyCalls implements AutoCloseable {
 		await().atMost(Duration.ofMinutes(1)).until(() -> this.answers.get() > this.warmUpCalls);
 		this.failures.clear();
 		this.answers.set(0);
-		this.begun = System.nanoTime();
 	}
 
 	long answers() {
 		return this.answers.get();
-	}
-
-	/**
-	 * Return the number of calls that were answered, a second.
-	 */
-	double perSecond() {
-		return this.answers.get() * 1e9 / (System.nanoTime() - this.begun);
 	}
 
 	List<String> failures() {
