@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * The cluster of a demo that goes on until it is closed, from a shell as some users have
@@ -102,10 +104,7 @@ final class KeptCluster implements AutoCloseable {
 		return directory.resolve("nodes.log");
 	}
 
-	/**
-	 * Return the standard error output of the demo.
-	 */
-	static Path log(Path directory) {
+	private static Path log(Path directory) {
 		return directory.resolve("demo.log");
 	}
 
@@ -205,7 +204,14 @@ final class KeptCluster implements AutoCloseable {
 
 	@Override
 	public void close() {
-		assertThat(stop()).isZero();
+		try {
+			// Until then, a signal interrupts the demo's job, and the exit status says so
+			await().atMost(Duration.ofMinutes(1)).until(() -> !isAlive() || log().contains("The cluster stays up"));
+		}
+		finally {
+			stop();
+		}
+		assertThat(this.demo.exitValue()).isZero();
 	}
 
 }

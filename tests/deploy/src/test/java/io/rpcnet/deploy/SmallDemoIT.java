@@ -30,8 +30,8 @@ class SmallDemoIT {
 			Document.assertResult(cluster.nextResult(), text.toString(), TEXT.length, TEXT);
 			assertThat(Script.run(Map.of("RPCNET_MANAGEMENT_URL", cluster.actuator("worker-1")), "health-check"))
 				.isEqualTo(new Result(0, "health: yes\n", ""));
+			assertThat(cluster.log()).doesNotContain("--enable-native-access");
 		}
-		assertThat(KeptCluster.log(this.directory)).content().doesNotContain("--enable-native-access");
 		String log = Files.readString(KeptCluster.nodesLog(this.directory));
 		assertThat(log).contains("Drained in").doesNotContain(" ERROR ");
 		if (System.getProperty("quick") == null) {
