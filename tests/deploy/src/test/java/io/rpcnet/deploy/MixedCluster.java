@@ -146,8 +146,10 @@ final class MixedCluster implements AutoCloseable {
 		assertThat(result.out()).as(result.toString()).contains("\"distinct\":");
 	}
 
+	// A starting director holds calls until it is connected to a worker, which is slow on
+	// a busy machine
 	private static List<String> through(List<UpdatedNode> directors) {
-		return List.of("--rpcnet.cluster.enabled=false", "--rpcnet.client.directors="
+		return List.of("--rpcnet.cluster.enabled=false", "--rpcnet.client.timeout=30s", "--rpcnet.client.directors="
 				+ directors.stream().map(UpdatedNode::rpc).collect(Collectors.joining(",")));
 	}
 

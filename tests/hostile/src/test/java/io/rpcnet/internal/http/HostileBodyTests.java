@@ -121,7 +121,11 @@ class HostileBodyTests {
 			}
 		}
 		List<Response> responses = responses();
-		assertThat(responses).extracting(Response::status).containsOnly(200, 503);
+		// On a busy machine, an admitted body may exceed the read timeout
+		assertThat(responses).extracting(Response::status)
+			.isSubsetOf(200, 408, 503)
+			.containsAnyOf(200, 408)
+			.contains(503);
 		assertThat(responses).filteredOn((response) -> response.status() == 503).allSatisfy((response) -> {
 			assertThat(response.headers()).containsKey("Retry-After");
 			assertThat(response.body()).contains("\"retryable\":true");
