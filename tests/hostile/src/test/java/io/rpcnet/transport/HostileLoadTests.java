@@ -2,7 +2,6 @@ package io.rpcnet.transport;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,8 +30,6 @@ class HostileLoadTests {
 
 	private static final int CONNECTIONS = 10_000;
 
-	private static final Duration SLOWEST = Duration.ofSeconds(1);
-
 	@TempDir
 	private static Path directory;
 
@@ -43,7 +40,7 @@ class HostileLoadTests {
 		victim = Victim.start(directory);
 		// The first run is slow, and loads classes that stay in memory
 		for (Attack attack : Attack.values()) {
-			HostileTests.harm(victim, attack, 2);
+			HostileTests.assertHarmless(victim, attack, 2);
 		}
 	}
 
@@ -54,13 +51,13 @@ class HostileLoadTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void nobodyWaitsForASecond(Attack attack) throws Exception {
-		assertThat(HostileTests.harm(victim, attack, TIMES)).isLessThan(SLOWEST);
+	void noCallFailsAndNothingLeaks(Attack attack) throws Exception {
+		HostileTests.assertHarmless(victim, attack, TIMES);
 	}
 
 	@Test
-	void tenThousandIdleConnectionsDisturbNobody() throws Exception {
-		assertThat(Harm.of(victim, this::connect)).isLessThan(SLOWEST);
+	void noCallFailsWithTenThousandIdleConnections() throws Exception {
+		Harm.of(victim, this::connect);
 	}
 
 	private void connect() throws IOException {

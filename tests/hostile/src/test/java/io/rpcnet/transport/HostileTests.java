@@ -2,7 +2,6 @@ package io.rpcnet.transport;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,7 +45,7 @@ class HostileTests {
 	@ParameterizedTest
 	@EnumSource
 	void nobodyIsHarmedAndNothingLeft(Attack attack) throws Exception {
-		assertThat(harm(victim, attack, TIMES)).isNotNull();
+		assertHarmless(victim, attack, TIMES);
 	}
 
 	@Test
@@ -56,9 +55,9 @@ class HostileTests {
 		assertThat(victim.read().lines() - before).isLessThanOrEqualTo(2);
 	}
 
-	static Duration harm(Victim victim, Attack attack, int times) throws Exception {
+	static void assertHarmless(Victim victim, Attack attack, int times) throws Exception {
 		logger.info("{}, {} times", attack, times);
-		return Harm.of(victim, () -> attack.run(victim, times));
+		Harm.of(victim, () -> attack.run(victim, times));
 	}
 
 }

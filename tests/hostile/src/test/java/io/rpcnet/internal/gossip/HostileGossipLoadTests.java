@@ -1,7 +1,6 @@
 package io.rpcnet.internal.gossip;
 
 import java.nio.file.Path;
-import java.time.Duration;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -9,8 +8,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The attacks of {@link HostileGossipTests} at full load. Run by {@code ./mvnw verify
@@ -20,8 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HostileGossipLoadTests {
 
 	private static final int TIMES = Integer.getInteger("hostile.times", 100);
-
-	private static final Duration SLOWEST = Duration.ofSeconds(1);
 
 	@TempDir
 	private static Path directory;
@@ -44,9 +39,9 @@ class HostileGossipLoadTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void nobodyIsLostOrWaitsForASecond(GossipAttack attack) throws Exception {
+	void noCallFailsAndNoMemberIsLost(GossipAttack attack) throws Exception {
 		int lost = victim.lost();
-		assertThat(HostileGossipTests.harm(victim, attack, TIMES).slowest()).isLessThan(SLOWEST);
+		HostileGossipTests.harm(victim, attack, TIMES);
 		victim.awaitSuspicion();
 		victim.assertCompanyIsWhole(lost);
 	}

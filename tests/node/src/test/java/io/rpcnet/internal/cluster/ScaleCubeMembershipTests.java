@@ -272,9 +272,10 @@ class ScaleCubeMembershipTests {
 	@Test
 	void whenAloneThenStopsAtOnce() {
 		TestMember a = start("a");
-		long begin = System.nanoTime();
-		a.membership().stop();
-		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(1));
+		CompletableFuture<Thread> stopped = new CompletableFuture<>();
+		a.membership().stop(() -> stopped.complete(Thread.currentThread()));
+		// A node that announces its departure finishes later, on another thread
+		assertThat(stopped).isCompletedWithValue(Thread.currentThread());
 		assertThat(a.membership().isRunning()).isFalse();
 	}
 

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.distribution.HistogramSnapshot;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.util.concurrent.EventExecutor;
 import org.awaitility.Awaitility;
@@ -85,18 +86,24 @@ class CalledNodeMetersTests {
 		work.echo("abc").block(SOON);
 		Gate gate = new Gate();
 		CompletableFuture<String> answer;
+		HistogramSnapshot before;
+		long resumed;
 		synchronized (gate) {
 			server.getBean(EventLoops.class).group().forEach(gate::stop);
 			Awaitility.await().until(() -> gate.stopped.get() == gate.loops);
+			before = serverLatency().takeSnapshot();
 			answer = work.echo("abc").toFuture();
 			long sent = System.nanoTime();
 			Awaitility.await().until(() -> System.nanoTime() - sent > TimeUnit.MILLISECONDS.toNanos(300));
+			resumed = System.nanoTime();
 		}
 		assertThat(answer).succeedsWithin(SOON);
 		awaitCount(2);
 		assertThat(latency().max(TimeUnit.MILLISECONDS)).isGreaterThan(300);
-		Timer atServer = server.getBean(MeterRegistry.class).get("rpc.latency").tag("method", "echo").timer();
-		assertThat(atServer.max(TimeUnit.MILLISECONDS)).isLessThan(300);
+		// The server's timer does not include the wait, because it starts afterwards
+		Awaitility.await().atMost(SOON).until(() -> serverLatency().count() > before.count());
+		assertThat(serverLatency().totalTime(TimeUnit.NANOSECONDS) - before.total(TimeUnit.NANOSECONDS))
+			.isLessThan(System.nanoTime() - resumed);
 	}
 
 	@Test
@@ -158,6 +165,13 @@ class CalledNodeMetersTests {
 
 	private Timer latency() {
 		return registry().get("rpc.node.latency").tag("node", this.node).timer();
+	}
+
+	private static Timer serverLatency() {
+		return server.getBean(MeterRegistry.class)
+			.get("rpc.latency")
+			.tags("service", "nodes.Work", "method", "echo")
+			.timer();
 	}
 
 	private double failures() {
