@@ -32,6 +32,8 @@ public record CallLabels(String service, String method, @Nullable String peer, @
 
 	private static final String WORKER_ID = "worker_id";
 
+	private static final RpcContext.Scope CLEARS_MDC = CallLabels::clearMdc;
+
 	// Static, as logging is configured for the whole process
 	private static volatile String serviceKey = SERVICE;
 
@@ -71,7 +73,19 @@ public record CallLabels(String service, String method, @Nullable String peer, @
 	 */
 	public static RpcContext.Scope saveMdc() {
 		Map<String, String> before = MDC.getCopyOfContextMap();
-		return (before != null && !before.isEmpty()) ? () -> MDC.setContextMap(before) : CallLabels::clearMdc;
+		return (before != null && !before.isEmpty()) ? () -> MDC.setContextMap(before) : CLEARS_MDC;
+	}
+
+	/**
+	 * Empty this thread's MDC, whose keys may belong to another caller.
+	 * @return the scope, to be closed on the same thread; it restores the whole MDC
+	 */
+	public static RpcContext.Scope hideMdc() {
+		RpcContext.Scope scope = saveMdc();
+		if (scope != CLEARS_MDC) {
+			clearMdc();
+		}
+		return scope;
 	}
 
 	/**

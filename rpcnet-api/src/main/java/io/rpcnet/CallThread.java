@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The call context of one thread. Used by that thread alone, except for
- * {@link #context()}.
+ * {@link #observed()}.
  * <p>
  * Only event loops keep this object between calls. On a thread of a servlet container, it
  * would keep an undeployed application in memory.
@@ -17,6 +17,12 @@ final class CallThread implements RpcContext.Scope {
 	private boolean permanent;
 
 	private @Nullable RpcContext current;
+
+	/**
+	 * The incoming call whose scope is the innermost. Unlike {@link #current}, no other
+	 * code sets it.
+	 */
+	private @Nullable RpcContext entered;
 
 	private boolean exclusive;
 
@@ -49,6 +55,21 @@ final class CallThread implements RpcContext.Scope {
 		return this.current;
 	}
 
+	/** Return the call that the thread works for, even if its context is hidden. */
+	@Nullable RpcContext observed() {
+		RpcContext context = this.current;
+		return (context != null) ? context : this.entered;
+	}
+
+	/**
+	 * Return whether the thread is in the scope of a call, and no other code has replaced
+	 * its context since.
+	 */
+	boolean isIn(RpcContext call) {
+		RpcContext handled = (this.entered == call) ? RpcContext.handled(this.current) : null;
+		return handled != null && handled.incoming() == call;
+	}
+
 	/**
 	 * Replace the current context, and the MDC keys with it.
 	 * @param context the context, or null for none
@@ -79,7 +100,7 @@ final class CallThread implements RpcContext.Scope {
 	}
 
 	private void leaveIfUnused() {
-		if (!this.permanent && !this.exclusive && this.current == null) {
+		if (!this.permanent && !this.exclusive && this.current == null && this.entered == null) {
 			// Cheaper than remove(), and the entry refers to no class of the application
 			threads.set(null);
 		}
@@ -87,28 +108,35 @@ final class CallThread implements RpcContext.Scope {
 
 	/**
 	 * Make the context of an incoming call current.
+	 * @param keepsMdc whether the keys in the thread's MDC belong to the call
 	 * @return the scope, which restores the previous context and the whole MDC
 	 */
-	RpcContext.Scope handle(RpcContext call) {
-		if (this.permanent && this.current == null) {
+	RpcContext.Scope handle(RpcContext call, boolean keepsMdc) {
+		boolean idle = this.current == null && this.entered == null;
+		if (this.permanent && idle) {
 			// Operators of earlier handlers also run outside of any scope
 			Thread.interrupted();
 		}
-		if (this.exclusive && this.current == null && call.labels() != null) {
+		if (this.exclusive && idle && call.labels() != null) {
 			this.current = call;
+			this.entered = call;
 			call.putKeys();
 			return this;
 		}
-		if (RpcContext.handled(this.current) == call) {
+		if (isIn(call)) {
 			return call.makeCurrent();
 		}
-		RpcContext.Scope mdc = CallLabels.saveMdc();
+		RpcContext.Scope mdc = keepsMdc ? CallLabels.saveMdc() : CallLabels.hideMdc();
 		RpcContext before = this.current;
-		bringIn(call.within(before));
+		RpcContext outer = this.entered;
+		this.current = call;
+		this.entered = call;
+		call.putKeys();
 		return () -> {
 			// Not bringIn, which would change MDC keys that are replaced next
 			CallThread thread = current();
 			thread.current = before;
+			thread.entered = outer;
 			thread.leaveIfUnused();
 			mdc.close();
 		};
@@ -117,6 +145,7 @@ final class CallThread implements RpcContext.Scope {
 	@Override
 	public void close() {
 		this.current = null;
+		this.entered = null;
 		CallLabels.clearMdc();
 		if (this.permanent) {
 			Thread.interrupted();

@@ -26,4 +26,11 @@ public interface IncomingCall {
 	 */
 	@Nullable Runnable beginWait();
 
+	/**
+	 * Give this thread the thread-locals of the call, and hide its own. Neither this
+	 * method nor the scope throws.
+	 * @return the scope, to be closed on the same thread
+	 */
+	RpcContext.Scope enterQuietly();
+
 }

@@ -107,11 +107,32 @@ public final class InternalRpcContext {
 	/**
 	 * Make the context of an incoming call current on this thread.
 	 * @param call the context
+	 * @param keepsMdc whether the keys in the thread's MDC belong to the call. Otherwise,
+	 * they are hidden
 	 * @return the scope, to be closed on the same thread; it restores the previous
 	 * context and the whole MDC
 	 */
-	public static RpcContext.Scope enter(RpcContext call) {
-		return CallThread.current().handle(call);
+	public static RpcContext.Scope enter(RpcContext call, boolean keepsMdc) {
+		return CallThread.current().handle(call, keepsMdc);
+	}
+
+	/**
+	 * Return whether this thread is in the scope of a call, from {@link #enter}, and no
+	 * other code has replaced its context since.
+	 * @param call the context of the call, or one derived from it
+	 * @return whether the thread's values are those of the call
+	 */
+	public static boolean isEntered(RpcContext call) {
+		CallThread thread = CallThread.find();
+		return thread != null && thread.isIn(call.incoming());
+	}
+
+	/**
+	 * Put the keys of an incoming call into this thread's MDC again.
+	 * @param call the context of the call, which this thread has entered
+	 */
+	public static void renewMdc(RpcContext call) {
+		call.putKeys();
 	}
 
 	/**
@@ -139,7 +160,7 @@ public final class InternalRpcContext {
 	 */
 	public static Supplier<@Nullable RpcContext> observeThread() {
 		CallThread thread = CallThread.permanent();
-		return thread::context;
+		return thread::observed;
 	}
 
 	/**

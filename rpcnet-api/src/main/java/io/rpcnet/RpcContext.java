@@ -256,7 +256,12 @@ public final class RpcContext {
 	}
 
 	@Nullable IncomingCall call() {
-		return (this.origin != null) ? this.origin.call : this.call;
+		return incoming().call;
+	}
+
+	/** Return the context of the incoming call that this one is derived from, or this. */
+	RpcContext incoming() {
+		return (this.origin != null) ? this.origin : this;
 	}
 
 	private boolean isLimited() {

@@ -24,7 +24,7 @@ class CallThreadTests {
 
 	@AfterEach
 	void clear() {
-		RpcContext.restore(null);
+		CallThread.current().close();
 		InternalRpcContext.setExclusive(false);
 		MDC.clear();
 	}
@@ -37,7 +37,7 @@ class CallThreadTests {
 	@Test
 	void callIsCurrentWithItsKeysUntilItsScopeIsClosed() {
 		MDC.put("own", "kept");
-		RpcContext.Scope scope = InternalRpcContext.enter(this.call);
+		RpcContext.Scope scope = InternalRpcContext.enter(this.call, true);
 		assertThat(RpcContext.current()).isSameAs(this.call);
 		assertThat(MDC.getCopyOfContextMap()).containsEntry("request_id", "one").hasSize(6);
 		scope.close();
@@ -59,18 +59,18 @@ class CallThreadTests {
 	@ValueSource(booleans = { true, false })
 	void keysOfAHandlerDoNotReachTheNextCall(boolean exclusive) {
 		InternalRpcContext.setExclusive(exclusive);
-		RpcContext.Scope scope = InternalRpcContext.enter(this.call);
+		RpcContext.Scope scope = InternalRpcContext.enter(this.call, true);
 		MDC.put("order", "17");
 		scope.close();
 		assertThat(MDC.getCopyOfContextMap()).isNullOrEmpty();
-		InternalRpcContext.enter(call("two", "cancel", null));
+		InternalRpcContext.enter(call("two", "cancel", null), true);
 		assertThat(MDC.getCopyOfContextMap()).containsOnlyKeys("request_id", "service", "method", "peer");
 	}
 
 	@Test
 	void keysOfAHandlerStayAfterANestedScopeOfTheSameCall() {
-		InternalRpcContext.enter(this.call);
-		RpcContext.Scope nested = InternalRpcContext.enter(this.call);
+		InternalRpcContext.enter(this.call, true);
+		RpcContext.Scope nested = InternalRpcContext.enter(this.call, true);
 		MDC.put("order", "17");
 		nested.close();
 		assertThat(MDC.getCopyOfContextMap()).containsEntry("order", "17").hasSize(6);
@@ -78,7 +78,7 @@ class CallThreadTests {
 
 	@Test
 	void keysOfATaskOfAHandlerDoNotStayOnItsThread() {
-		RpcContext.Scope scope = InternalRpcContext.enter(this.call);
+		RpcContext.Scope scope = InternalRpcContext.enter(this.call, true);
 		Runnable task = InternalRpcContext.propagateMdc(() -> MDC.put("order", "17"));
 		scope.close();
 		MDC.put("own", "kept");

@@ -181,7 +181,8 @@ public final class RpcHttpAutoConfiguration {
 				if (!HandlerSchedulers.usesLentThreads(handlers)) {
 					logger
 						.warn("Blocking handlers of HTTP calls run on the application's 'rpcHandlerScheduler', so they "
-								+ "see neither the request scope nor the thread-locals of filters and interceptors");
+								+ "see neither the request scope nor those thread-locals of filters and interceptors "
+								+ "that lack a ThreadLocalAccessor");
 				}
 			};
 		}

@@ -3,9 +3,11 @@ package io.rpcnet.internal.call;
 import java.lang.invoke.MethodHandle;
 
 import kotlin.Unit;
+import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.Continuation;
 import kotlin.coroutines.CoroutineContext;
 import kotlinx.coroutines.Dispatchers;
+import kotlinx.coroutines.ThreadContextElement;
 import kotlinx.coroutines.flow.Flow;
 import kotlinx.coroutines.reactive.ReactiveFlowKt;
 import kotlinx.coroutines.reactor.MonoKt;
@@ -15,6 +17,10 @@ import org.springframework.core.PropagationContextElement;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+
+import io.rpcnet.IncomingCall;
+import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcContext;
 
 /**
  * Converts between Kotlin's coroutines and Reactor. This is the only class that refers to
@@ -37,9 +43,13 @@ public final class Coroutines {
 	 * coroutine
 	 */
 	public static Mono<Object> call(MethodHandle function, @Nullable Object[] arguments) {
-		CoroutineContext context = Dispatchers.getUnconfined().plus(new PropagationContextElement());
+		CoroutineContext context = Dispatchers.getUnconfined().plus(threadLocals());
 		return MonoKt.<Object>mono(context, (scope, continuation) -> invoke(function, arguments, continuation))
 			.onErrorMap(Exceptions::unwrap);
+	}
+
+	private static CoroutineContext threadLocals() {
+		return new CallElement().plus(new PropagationContextElement());
 	}
 
 	private static @Nullable Object invoke(MethodHandle function, @Nullable Object[] arguments,
@@ -64,7 +74,7 @@ public final class Coroutines {
 	 */
 	@SuppressWarnings("unchecked")
 	static Flux<Object> collect(Object flow) {
-		CoroutineContext threadLocals = new PropagationContextElement();
+		CoroutineContext threadLocals = threadLocals();
 		return Flux.deferContextual((context) -> ReactiveFlowKt.asPublisher((Flow<Object>) flow,
 				context.isEmpty() ? threadLocals : threadLocals.plus(new ReactorContext(context))));
 	}
@@ -99,6 +109,37 @@ public final class Coroutines {
 			throw new IllegalArgumentException("A suspend function needs a continuation");
 		}
 		return (Continuation<Object>) continuation;
+	}
+
+	/**
+	 * Enters the scope of the incoming call on each thread that resumes its coroutine.
+	 * Spring's element would leave those values of the thread that the call lacks.
+	 */
+	private static final class CallElement extends AbstractCoroutineContextElement
+			implements ThreadContextElement<RpcContext.@Nullable Scope> {
+
+		private static final CoroutineContext.Key<CallElement> KEY = new CoroutineContext.Key<>() {
+		};
+
+		private CallElement() {
+			super(KEY);
+		}
+
+		@Override
+		public RpcContext.@Nullable Scope updateThreadContext(CoroutineContext context) {
+			ReactorContext reactor = context.get(ReactorContext.Key);
+			RpcContext handled = (reactor != null) ? RpcContext.handled(reactor.getContext()) : null;
+			IncomingCall call = (handled != null) ? InternalRpcContext.call(handled) : null;
+			return (call != null) ? call.enterQuietly() : null;
+		}
+
+		@Override
+		public void restoreThreadContext(CoroutineContext context, RpcContext.@Nullable Scope scope) {
+			if (scope != null) {
+				scope.close();
+			}
+		}
+
 	}
 
 }

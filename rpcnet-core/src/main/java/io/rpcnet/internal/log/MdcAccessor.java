@@ -43,6 +43,20 @@ public final class MdcAccessor implements ThreadLocalAccessor<Map<String, String
 		}
 	}
 
+	/**
+	 * Copy the whole MDC of this thread, as a value that only adds missing keys to the
+	 * MDC of other threads.
+	 * @return the copy, which may be empty
+	 */
+	public static Map<String, String> capture() {
+		return new Captured(wholeMdc(), null);
+	}
+
+	private static Map<String, String> wholeMdc() {
+		Map<String, String> whole = MDC.getCopyOfContextMap();
+		return (whole != null) ? whole : Map.of();
+	}
+
 	@Override
 	public Object key() {
 		return Slf4jThreadLocalAccessor.KEY;
@@ -52,8 +66,7 @@ public final class MdcAccessor implements ThreadLocalAccessor<Map<String, String
 	public @Nullable Map<String, String> getValue() {
 		Added current = this.added.get();
 		if (InternalRpcContext.hasMdc() || (current != null && current.captured())) {
-			Map<String, String> whole = MDC.getCopyOfContextMap();
-			return new Captured((whole != null) ? whole : Map.of(), current);
+			return new Captured(wholeMdc(), current);
 		}
 		return (current != null) ? current.entries() : null;
 	}

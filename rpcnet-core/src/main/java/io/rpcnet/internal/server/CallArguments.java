@@ -15,7 +15,7 @@ import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
- * Reads the arguments of a call from its request.
+ * Reads the arguments of a call from its request, in the call's {@link CallScope}.
  */
 final class CallArguments {
 
@@ -72,7 +72,7 @@ final class CallArguments {
 		ValueCodec codec = call.codec().item();
 		Flux<Payload> items = itemFirst ? payloads : withoutFirst(payloads, !valuesFirst && codec.readsEmpty());
 		ContractMethod.Stream stream = ServerCall.opened(method.stream());
-		Flux<Object> decoded = new HandlerRequestFlux(call, new ServerRequestFlux(call, codec, items));
+		Flux<Object> decoded = new ServerRequestFlux(call, codec, items);
 		arguments[stream.position()] = stream.adapter().fromPublisher(call.serviceMethod().validated(decoded));
 		return arguments;
 	}

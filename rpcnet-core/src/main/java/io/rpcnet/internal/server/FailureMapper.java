@@ -29,7 +29,7 @@ import io.rpcnet.service.RpcExceptionMapper;
 
 /**
  * Maps the failure of a call to what the caller receives, and logs the details that it
- * does not receive.
+ * does not receive. Used in the {@link CallScope} of the call.
  */
 public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource messages) {
 
@@ -39,7 +39,6 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 	 * Return the failure for the caller. Never throws.
 	 * @param called the method, or null when the route is unknown
 	 */
-	@SuppressWarnings("try")
 	RpcException map(Throwable failure, @Nullable ServiceMethod called, MonitoredServerCall call) {
 		Throwable unwrapped = unwrap(failure);
 		Throwable described = UserCodeErrors.described(unwrapped);
@@ -54,17 +53,15 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 			// Before the call has begun, only this node can have rejected it
 			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
 		}
-		// The handler's own scope is closed if it threw, and mappers may also log
-		try (CallLogScope scope = call.openLogScope()) {
-			RpcException mapped = mapKnown(unwrapped, called, call);
-			if (mapped == null && reason != described) {
-				mapped = mapKnown(reason, called, call);
-			}
-			if (mapped == null && called != null) {
-				mapped = map((thrown) -> mapAnnotated(thrown, called), reason);
-			}
-			return (mapped != null) ? mapped : mapUnexpected(described, call);
+
+		RpcException mapped = mapKnown(unwrapped, called, call);
+		if (mapped == null && reason != described) {
+			mapped = mapKnown(reason, called, call);
 		}
+		if (mapped == null && called != null) {
+			mapped = map((thrown) -> mapAnnotated(thrown, called), reason);
+		}
+		return (mapped != null) ? mapped : mapUnexpected(described, call);
 	}
 
 	// A nested call has failed with a business error that is in no contract
@@ -127,17 +124,14 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 	 * Encode the details of a failure. Never throws.
 	 * @return the JSON, or null if there are no details or they cannot be sent
 	 */
-	@SuppressWarnings("try")
 	@Nullable String details(RpcException failure, @Nullable ServiceMethod called, MonitoredServerCall call) {
 		try {
 			return (called != null) ? called.errors().details().json(failure) : null;
 		}
 		catch (Throwable ex) {
-			try (CallLogScope scope = call.openLogScope()) {
-				logger.warn("The error '{}' of '{}' is sent without its details, request id {}",
-						Printable.text(failure.type()), Printable.text(call.route()), call.requestId(),
-						UserCodeErrors.logged(ex));
-			}
+			logger.warn("The error '{}' of '{}' is sent without its details, request id {}",
+					Printable.text(failure.type()), Printable.text(call.route()), call.requestId(),
+					UserCodeErrors.logged(ex));
 			return null;
 		}
 	}
@@ -146,19 +140,16 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 	 * Log why a payload could not be encoded or decoded, and return the same failure. The
 	 * caller learns where it failed, but not what the application's classes threw.
 	 */
-	@SuppressWarnings("try")
 	RpcException log(RpcException failure, MonitoredServerCall call) {
 		Throwable thrown = PayloadCodecs.thrownByValue(failure);
 		Throwable cause = (thrown != null) ? UserCodeErrors.logged(thrown) : null;
 		Level level = (failure.status() == RpcStatus.INTERNAL) ? Level.ERROR
 				: (cause != null) ? Level.WARN : Level.DEBUG;
 		if (logger.isEnabledForLevel(level)) {
-			try (CallLogScope scope = call.openLogScope()) {
-				logger.atLevel(level)
-					.setCause(cause)
-					.log("Call to '{}' failed with {}, request id {}: {}", Printable.text(call.route()),
-							failure.status(), call.requestId(), Printable.text(failure.getMessage()));
-			}
+			logger.atLevel(level)
+				.setCause(cause)
+				.log("Call to '{}' failed with {}, request id {}: {}", Printable.text(call.route()), failure.status(),
+						call.requestId(), Printable.text(failure.getMessage()));
 		}
 		return failure;
 	}

@@ -4,15 +4,12 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 
-import io.micrometer.context.ContextSnapshot;
-import io.micrometer.context.ContextSnapshotFactory;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
-import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
@@ -22,16 +19,14 @@ import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.BorrowedPayload;
 
 /**
- * Invokes the handler of a call on the right thread, with the context of the call.
+ * Invokes the handler of a call on the right thread, in the {@link CallScope} of the
+ * call.
  * <p>
  * Reactive and suspending methods, and those that are declared not to block, run on the
  * event loop, or on one of Reactor's parallel threads if the payload is large. All other
- * methods run on the handler scheduler, each as a {@link HandlerTask}. Both kinds see the
- * thread-locals that belong to the Reactor context.
+ * methods run on the handler scheduler, each as a {@link HandlerTask}.
  */
 final class HandlerInvoker {
-
-	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().build();
 
 	private HandlerInvoker() {
 	}
@@ -58,7 +53,7 @@ final class HandlerInvoker {
 			BorrowedPayload.keep(payload);
 		}
 		else if (result.style() != ResultStyle.SUSPENDING && !result.optional()) {
-			invokeReactive(call, CallArguments.read(call, payload), subscriber);
+			invokeReactive(call, payload, subscriber);
 			return;
 		}
 		result(call, () -> CallArguments.read(call, payload)).subscribe(subscriber);
@@ -87,7 +82,7 @@ final class HandlerInvoker {
 				.flux();
 		}
 		if (result.style() == ResultStyle.SUSPENDING) {
-			return method.invokeSuspending(arguments).flatMapMany(method::publisher);
+			return ScopedFlux.ofStep(call, () -> method.invokeSuspending(arguments).flatMapMany(method::publisher));
 		}
 		return reactiveResults(call, arguments);
 	}
@@ -95,20 +90,9 @@ final class HandlerInvoker {
 	// Also subscribe within the scope, because subscribing may run more of the handler's
 	// code
 	@SuppressWarnings("try")
-	private static void invokeReactive(ServerCall call, @Nullable Object[] arguments,
-			CoreSubscriber<Object> subscriber) {
-		ServiceMethod method = call.serviceMethod();
-		if (call.isIntercepted()) {
-			try (RpcContext.Scope security = call.setSecurity(false);
-					ContextSnapshot.Scope snapshot = snapshots.setThreadLocalsFrom(subscriber.currentContext());
-					RpcContext.Scope keys = call.labels().log(call.requestId())) {
-				method.publisher(call.invoke(arguments)).subscribe(subscriber);
-			}
-		}
-		else {
-			try (RpcContext.Scope scope = call.makeCurrent(call.context(), false)) {
-				method.publisher(call.invoke(arguments)).subscribe(subscriber);
-			}
+	private static void invokeReactive(ServerCall call, Payload payload, CoreSubscriber<Object> subscriber) {
+		try (RpcContext.Scope scope = call.enter(subscriber.currentContext())) {
+			call.serviceMethod().publisher(call.invoke(CallArguments.read(call, payload))).subscribe(subscriber);
 		}
 	}
 
@@ -117,9 +101,7 @@ final class HandlerInvoker {
 		ContractMethod.Result declared = method.contractMethod().result();
 		Mono<Object> result = switch (declared.style()) {
 			case REACTIVE -> reactiveResult(call, arguments);
-			// Kotlin's Unit is not a result
-			case SUSPENDING -> (declared.type() != null) ? method.invokeSuspending(arguments)
-					: method.invokeSuspending(arguments).ignoreElement();
+			case SUSPENDING -> suspendingResult(call, arguments);
 			case FUTURE -> method.mayBlock()
 					? blockingResult(call, arguments).flatMap((future) -> Mono.fromDirect(method.publisher(future)))
 					: reactiveResult(call, arguments);
@@ -128,44 +110,24 @@ final class HandlerInvoker {
 		return declared.optional() ? result.mapNotNull(HandlerInvoker::unwrap) : result;
 	}
 
+	// Kotlin's Unit is not a result
+	private static Mono<Object> suspendingResult(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+		ServiceMethod method = call.serviceMethod();
+		Mono<Object> result = Mono.fromDirect(ScopedFlux.ofStep(call, () -> method.invokeSuspending(arguments)));
+		return (method.contractMethod().result().type() != null) ? result : result.ignoreElement();
+	}
+
 	private static Mono<Object> reactiveResult(ServerCall call, Supplier<@Nullable Object[]> arguments) {
 		return Mono.fromDirect(reactiveResults(call, arguments));
 	}
 
 	private static Flux<Object> reactiveResults(ServerCall call, Supplier<@Nullable Object[]> arguments) {
 		ServiceMethod method = call.serviceMethod();
-		return new HandlerResultFlux(call, (context) -> method.publisher(call.isIntercepted()
-				? invokeWithThreadLocals(call, arguments.get(), context) : call.invoke(arguments.get())));
+		return ScopedFlux.ofStep(call, () -> method.publisher(call.invoke(arguments.get())));
 	}
 
 	private static Mono<Object> blockingResult(ServerCall call, Supplier<@Nullable Object[]> arguments) {
-		return Mono.create((sink) -> HandlerTask.schedule(call,
-				() -> invokeBlocking(call, arguments.get(), sink.contextView()), sink));
-	}
-
-	// Without interceptors, the values of the Reactor context do not become thread-locals
-	@SuppressWarnings("try")
-	private static @Nullable Object invokeBlocking(ServerCall call, @Nullable Object[] arguments, ContextView context) {
-		// The filters of a request need their security context afterwards
-		boolean ownsThread = call.lentThread() == null;
-		if (call.isIntercepted()) {
-			try (RpcContext.Scope security = call.setSecurity(ownsThread)) {
-				return invokeWithThreadLocals(call, arguments, context);
-			}
-		}
-		try (RpcContext.Scope scope = call.makeCurrent(call.context(), ownsThread)) {
-			return call.invoke(arguments);
-		}
-	}
-
-	// Set the MDC keys last, because an accessor of the application may remove them
-	@SuppressWarnings("try")
-	private static @Nullable Object invokeWithThreadLocals(ServerCall call, @Nullable Object[] arguments,
-			ContextView context) {
-		try (ContextSnapshot.Scope snapshot = snapshots.setThreadLocalsFrom(context);
-				RpcContext.Scope keys = call.labels().log(call.requestId())) {
-			return call.invoke(arguments);
-		}
+		return Mono.create((sink) -> HandlerTask.schedule(call, () -> call.invoke(arguments.get()), sink));
 	}
 
 	private static @Nullable Object unwrap(Object optional) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.publisher.MonoSink;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.internal.server.pool.PoolTask;
 import io.rpcnet.internal.server.route.ServiceMethod;
 
@@ -120,15 +121,36 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		}
 	}
 
+	// The result is signalled within the scope, so that serializers and exception mappers
+	// see the values that the handler has set
 	private void invoke() {
+		RpcContext.Scope scope = CallScope.NONE;
 		Object result = null;
 		Throwable failure = null;
 		try {
+			scope = this.call.enterTask(this.sink.contextView(), owner());
 			result = this.handler.call();
 		}
 		catch (Throwable ex) {
 			failure = ex;
 		}
+		try {
+			finish(result, failure);
+		}
+		finally {
+			scope.close();
+		}
+	}
+
+	private CallScope.Owner owner() {
+		if (this.call.serviceMethod().executor().isOfApplication()) {
+			return CallScope.Owner.APPLICATION;
+		}
+		// The filters of a request need their security context afterwards
+		return (this.call.lentThread() != null) ? CallScope.Owner.ANY : CallScope.Owner.RPCNET;
+	}
+
+	private void finish(@Nullable Object result, @Nullable Throwable failure) {
 		this.returned = true;
 		// beginWait() writes and reads in the opposite order
 		if (this.hasWaited) {

@@ -13,6 +13,7 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.call.ThreadLocals;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.RejectedCall;
@@ -69,17 +70,19 @@ public final class HttpAcceptor {
 	}
 
 	/**
-	 * Make a one-way call. Cancelling the result does not cancel the call.
+	 * Make a one-way call. Cancelling the result does not cancel the call. The call
+	 * outlives its request, so it gets only the thread-locals in the subscriber's
+	 * context.
 	 * @param caller the caller if it is already authenticated, or null
 	 * @return completes when the handler is about to be invoked, or when a director has
 	 * sent the call. Fails if the call is rejected before that
 	 */
 	public Mono<Void> fireAndForget(SocketAddress peer, @Nullable Caller caller, Payload request) {
-		return Mono.defer(() -> {
+		return Mono.deferContextual((ofFilters) -> {
 			// The first signal wins
 			Sinks.Empty<Void> accepted = Sinks.empty();
 			limited(peer, new CallOrigin(caller, accepted::tryEmitEmpty, null)).fireAndForget(request)
-				.subscribe(null, accepted::tryEmitError, accepted::tryEmitEmpty);
+				.subscribe(null, accepted::tryEmitError, accepted::tryEmitEmpty, ThreadLocals.of(ofFilters));
 			return accepted.asMono();
 		});
 	}

@@ -5,6 +5,8 @@ import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.IncomingCall;
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.MethodMonitor;
@@ -17,7 +19,7 @@ import io.rpcnet.internal.net.EventLoops;
  * The part of a {@link ServerCall} that tracks its progress, and reports it to metrics,
  * the access log and its span. A superclass, so that a call stays one allocation.
  */
-abstract class MonitoredServerCall implements MonitoredCall {
+abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 
 	private static final AtomicReferenceFieldUpdater<MonitoredServerCall, @Nullable Progress> PROGRESS = AtomicReferenceFieldUpdater
 		.newUpdater(MonitoredServerCall.class, Progress.class, "progress");
@@ -191,17 +193,20 @@ abstract class MonitoredServerCall implements MonitoredCall {
 		return this.callersFault;
 	}
 
-	/** Open a scope in which log lines have the MDC keys and trace ids of this call. */
-	final CallLogScope openLogScope() {
-		return CallLogScope.open(this, this.span);
-	}
-
 	/**
 	 * Log an exception of application code that no subscriber can receive. Never throws.
 	 */
 	@SuppressWarnings("try")
 	final void logThrown(Throwable thrown) {
-		try (CallLogScope scope = openLogScope()) {
+		try (RpcContext.Scope scope = enterQuietly()) {
+			UserCodeErrors.log(this, thrown);
+		}
+	}
+
+	/** Log an exception of the call's scope itself, with the MDC keys only. */
+	@SuppressWarnings("try")
+	final void logWithoutScope(Throwable thrown) {
+		try (RpcContext.Scope keys = labels().log(requestId())) {
 			UserCodeErrors.log(this, thrown);
 		}
 	}

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Exceptions;
 
-import io.rpcnet.IncomingCall;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
@@ -19,7 +18,7 @@ import io.rpcnet.internal.server.route.ServiceMethod;
  * The part of a {@link ServerCall} that tracks the work of its handler: the slots that it
  * holds, its thread and its future. A superclass, so that a call stays one allocation.
  */
-abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
+abstract class RunningCall extends MonitoredServerCall {
 
 	private static final AtomicReferenceFieldUpdater<RunningCall, @Nullable HandlerLimit> TAKEN = AtomicReferenceFieldUpdater
 		.newUpdater(RunningCall.class, HandlerLimit.class, "taken");
@@ -61,7 +60,7 @@ abstract class RunningCall extends MonitoredServerCall implements IncomingCall {
 		}
 	}
 
-	/** Set the publisher that sends the response. Call before the handler is invoked. */
+	/** Set the publisher that a fatal error aborts. */
 	final void respondWith(UserCodeErrors.Abortable response) {
 		this.response = response;
 	}

@@ -10,8 +10,10 @@ import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
 import io.rpcnet.InternalRpcContext;
@@ -19,11 +21,11 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.Interaction;
@@ -81,6 +83,14 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	private @Nullable String generatedId;
 
 	private volatile boolean callerFailed;
+
+	/**
+	 * The Reactor context that the call has arrived with, such as that of web filters.
+	 */
+	private ContextView inherited = Context.empty();
+
+	/** The Reactor context of the handler, or of the last interceptor that has begun. */
+	private volatile ContextView values = Context.empty();
 
 	ServerCall(ServerRuntime runtime, RpcPeer peer, ConnectionLabels connection, CallAdmission admission,
 			RequestLimits.Connection limits) {
@@ -269,36 +279,60 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	}
 
 	/**
-	 * Make the call, its span and its caller current on this thread.
-	 * @param context the context of this call, or one derived from it
-	 * @param ownsThread whether the thread does nothing else until the scope is closed
-	 * @return the scope, to be closed on the same thread
+	 * Set the publisher that sends the response. Call before any application code runs.
+	 * @param subscriber the Reactor context of the response's subscriber
+	 * @return the Reactor context of the outermost interceptor, or of the handler
 	 */
-	RpcContext.Scope makeCurrent(RpcContext context, boolean ownsThread) {
-		RpcContext.Scope scope = InternalRpcContext.enter(context);
-		RpcContext.Scope security = null;
-		try {
-			security = setSecurity(ownsThread || InternalRpcContext.isOutermost(scope));
-			CallSpan span = span();
-			RpcContext.Scope traced = (span != null) ? span.makeCurrent() : null;
-			return (security == null && traced == null) ? scope : join(scope, security, traced);
-		}
-		catch (Throwable ex) {
-			join(scope, security, null).close();
-			throw ex;
-		}
+	Context respondWith(UserCodeErrors.Abortable response, Context subscriber) {
+		respondWith(response);
+		Context created = new HandlerContext(subscriber, this);
+		this.inherited = subscriber;
+		this.values = created;
+		return created;
 	}
 
-	// Application code may throw here, but the next call needs a clean thread
-	private static RpcContext.Scope join(RpcContext.Scope scope, RpcContext.@Nullable Scope security,
-			RpcContext.@Nullable Scope traced) {
-		return () -> {
-			try (scope; security) {
-				if (traced != null) {
-					traced.close();
-				}
+	ContextView inherited() {
+		return this.inherited;
+	}
+
+	/**
+	 * Open the {@link CallScope} of an interceptor or the handler. Its values also apply
+	 * to the code that follows, such as serializers.
+	 * @param reactor its Reactor context
+	 */
+	RpcContext.Scope enter(ContextView reactor) {
+		this.values = reactor;
+		return CallScope.open(this, reactor, CallScope.Owner.ANY, false);
+	}
+
+	/** As {@link #enter(ContextView)}, for a task. Closing the scope never throws. */
+	RpcContext.Scope enterTask(ContextView reactor, CallScope.Owner owner) {
+		this.values = reactor;
+		return CallScope.open(this, reactor, owner, true);
+	}
+
+	/** Open the {@link CallScope} of this call, unless the thread is in it. */
+	RpcContext.Scope enter() {
+		return isEntered() ? CallScope.NONE : CallScope.open(this, this.values, CallScope.Owner.ANY, false);
+	}
+
+	@Override
+	public RpcContext.Scope enterQuietly() {
+		try {
+			if (this.context != null) {
+				return isEntered() ? CallScope.NONE : CallScope.open(this, this.values, CallScope.Owner.ANY, true);
 			}
-		};
+		}
+		catch (Throwable ex) {
+			// The same failure ends the call where a handler or a serializer is entered
+		}
+		return labels().log(requestId());
+	}
+
+	// Between operators, automatic propagation removes the values of inner interceptors
+	private boolean isEntered() {
+		return InternalRpcContext.isEntered(context())
+				&& !(isIntercepted() && Hooks.isAutomaticContextPropagationEnabled());
 	}
 
 	/**
@@ -415,15 +449,19 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return OwnedPayload.of(data);
 	}
 
+	@SuppressWarnings("try")
 	ByteBuf encodeValue(ValueCodec codec, Object value) {
-		try {
-			return codec.encode(value);
-		}
-		catch (RpcException ex) {
-			throw log(ex);
+		try (RpcContext.Scope scope = enter()) {
+			try {
+				return codec.encode(value);
+			}
+			catch (RpcException ex) {
+				throw log(ex);
+			}
 		}
 	}
 
+	/** Log why a payload could not be encoded or decoded. Call in the call's scope. */
 	RpcException log(RpcException failure) {
 		return this.runtime.failures().log(failure, this);
 	}
@@ -450,13 +488,19 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/**
 	 * Return a failure with the status that the caller receives, as interceptors see it.
 	 */
+	@SuppressWarnings("try")
 	RpcException mapFailure(Throwable failure) {
-		return this.runtime.failures().map(failure, this.method, this);
+		try (RpcContext.Scope scope = enterQuietly()) {
+			return this.runtime.failures().map(failure, this.method, this);
+		}
 	}
 
 	/** Return the details of a failure as JSON, or null if none are sent. */
+	@SuppressWarnings("try")
 	@Nullable String details(RpcException failure) {
-		return this.runtime.failures().details(failure, this.method, this);
+		try (RpcContext.Scope scope = enterQuietly()) {
+			return this.runtime.failures().details(failure, this.method, this);
+		}
 	}
 
 	@Override

@@ -55,8 +55,7 @@ final class ServerCallFlux extends CallFlux<Object, Payload> {
 
 	@Override
 	protected Context context(Context context) {
-		this.call.respondWith(this);
-		return new HandlerContext(context, this.call);
+		return this.call.respondWith(this, context);
 	}
 
 	@Override

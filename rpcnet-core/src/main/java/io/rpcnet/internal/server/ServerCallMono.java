@@ -141,8 +141,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected Context context(Context context) {
-			call().respondWith(this);
-			return new HandlerContext(context, call());
+			return call().respondWith(this, context);
 		}
 
 		@Override

@@ -11,6 +11,7 @@ import org.slf4j.event.Level;
 import reactor.core.Exceptions;
 import reactor.util.context.Context;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
@@ -140,7 +141,7 @@ final class ServerFailures {
 	 */
 	@SuppressWarnings("try")
 	static void logLate(ServerCall call, Throwable failure) {
-		try (CallLogScope scope = call.openLogScope()) {
+		try (RpcContext.Scope scope = call.enterQuietly()) {
 			Throwable thrown = UserCodeErrors.described(Exceptions.unwrap(failure));
 			boolean unexpected = call.isAbandoned() && Causes.of(thrown).noneMatch(ServerFailures::isCancellation);
 			logger.atLevel(unexpected ? Level.WARN : Level.DEBUG)

@@ -6,7 +6,6 @@ import java.util.function.Supplier;
 
 import reactor.core.publisher.Flux;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.service.RpcServerInterceptor;
 
 /**
@@ -34,19 +33,11 @@ final class ServerInterceptors {
 	private static Flux<Object> apply(ServerCall call, int index, Supplier<Flux<Object>> handler) {
 		List<RpcServerInterceptor> interceptors = call.runtime().interceptors();
 		if (index == interceptors.size()) {
-			return handler.get();
+			return ScopedFlux.of(call, handler.get());
 		}
 		RpcServerInterceptor interceptor = interceptors.get(index);
-		return Flux.defer(() -> intercept(call, interceptor, () -> apply(call, index + 1, handler)))
+		return ScopedFlux.ofStep(call, () -> interceptor.intercept(call, () -> apply(call, index + 1, handler)))
 			.onErrorMap(call::mapFailure);
-	}
-
-	@SuppressWarnings("try")
-	private static Flux<Object> intercept(ServerCall call, RpcServerInterceptor interceptor,
-			RpcServerInterceptor.Chain chain) {
-		try (RpcContext.Scope security = call.setSecurity(false)) {
-			return interceptor.intercept(call, chain);
-		}
 	}
 
 }

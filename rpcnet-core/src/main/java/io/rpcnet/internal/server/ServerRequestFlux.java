@@ -9,7 +9,8 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.CallFlux;
 
 /**
- * Decodes the items of the caller's stream.
+ * Decodes the items of the caller's stream. They arrive on the thread that reads frames,
+ * so each signal enters the scope of the call.
  */
 final class ServerRequestFlux extends CallFlux<Payload, Object> {
 
@@ -18,7 +19,7 @@ final class ServerRequestFlux extends CallFlux<Payload, Object> {
 	private final ValueCodec codec;
 
 	ServerRequestFlux(ServerCall call, ValueCodec codec, Flux<Payload> payloads) {
-		super(payloads.onErrorMap(call::recordCallerFailure));
+		super(ScopedFlux.of(call, payloads.onErrorMap(call::recordCallerFailure)));
 		this.call = call;
 		this.codec = codec;
 	}

@@ -28,6 +28,7 @@ import io.rpcnet.internal.http.catalog.OfferedContracts;
 import io.rpcnet.internal.http.catalog.OfferedMethod;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.server.HttpAcceptor;
+import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -128,6 +129,11 @@ final class HttpCall {
 
 	private Mono<Request> readRequest(OfferedMethod method) {
 		this.head.requireNoLostInput(method.parameters().keySet());
+		LentThread thread = this.exchange.lentThread();
+		if (thread != null && method.interaction() == Interaction.FIRE_AND_FORGET) {
+			// As a void method of a controller, the request ends in one dispatch
+			thread.setReserved(true);
+		}
 		return this.responder.body()
 			.read(hasDeadline(method) ? remaining() : null, !method.parameters().isEmpty())
 			.flatMap((body) -> parse(method, body).onErrorResume(HttpRejection.class,

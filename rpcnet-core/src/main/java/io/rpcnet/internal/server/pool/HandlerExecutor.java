@@ -9,7 +9,7 @@ import reactor.core.scheduler.Scheduler;
 /**
  * Runs the blocking handler of one method.
  */
-@FunctionalInterface
+
 public interface HandlerExecutor {
 
 	/**
@@ -29,12 +29,39 @@ public interface HandlerExecutor {
 	default void setWaiting(boolean waiting) {
 	}
 
+	/**
+	 * Return whether the application has defined the scheduler, which may set
+	 * thread-locals for each task.
+	 */
+	default boolean isOfApplication() {
+		return false;
+	}
+
 	/** Return the executor for a method of a contract. */
 	static HandlerExecutor of(Scheduler scheduler, String contract) {
 		if (scheduler instanceof HandlerPool pool) {
 			return pool.addMethod(contract);
 		}
-		return (scheduler instanceof HandlerExecutor own) ? own : (handler, call, lent) -> scheduler.schedule(handler);
+		return (scheduler instanceof HandlerExecutor own) ? own : new OfApplication(scheduler);
+	}
+
+	/**
+	 * Runs handlers on a scheduler of the application.
+	 *
+	 * @param scheduler the scheduler
+	 */
+	record OfApplication(Scheduler scheduler) implements HandlerExecutor {
+
+		@Override
+		public Disposable schedule(Runnable handler, PoolTask.@Nullable Sheddable call, @Nullable LentThread lent) {
+			return this.scheduler.schedule(handler);
+		}
+
+		@Override
+		public boolean isOfApplication() {
+			return true;
+		}
+
 	}
 
 }

@@ -27,6 +27,7 @@ import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.MethodErrors;
@@ -55,7 +56,7 @@ public final class ServiceMethod {
 
 	private final MethodCodecs codecs;
 
-	private final HandlerExecutor executor;
+	private final Lazy<HandlerExecutor> executor;
 
 	private final boolean async;
 
@@ -85,8 +86,10 @@ public final class ServiceMethod {
 		this.codecs = new MethodCodecs(method, formats, new JsonViews(method, AopUtils.getTargetClass(service)));
 		this.codecs.check(method);
 		// Only methods that use the pool get a place in its queue
-		this.executor = this.mayBlock ? HandlerExecutor.of(handlers, method.service())
-				: (handler, call, lent) -> handlers.schedule(handler);
+		this.executor = new Lazy<>(() -> HandlerExecutor.of(handlers, method.service()));
+		if (this.mayBlock) {
+			this.executor.get();
+		}
 		this.async = method.result().style() == ResultStyle.FUTURE && isAsync(method, AopUtils.getTargetClass(service));
 		this.monitor = monitor.monitor(Side.SERVER, method);
 		this.contract = method.service();
@@ -157,7 +160,7 @@ public final class ServiceMethod {
 	}
 
 	public HandlerExecutor executor() {
-		return this.executor;
+		return this.executor.get();
 	}
 
 	/** Return whether a call that would miss its deadline is rejected. */

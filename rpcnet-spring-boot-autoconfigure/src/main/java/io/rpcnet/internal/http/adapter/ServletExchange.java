@@ -29,7 +29,9 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.SignalType;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 
+import io.rpcnet.internal.call.ThreadLocals;
 import io.rpcnet.internal.http.HttpExchange;
 import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.HttpReply;
@@ -68,6 +70,11 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 	/** The response, until a thread has begun to write it. */
 	private final AtomicReference<@Nullable HttpReply> unsent = new AtomicReference<>();
 
+	/**
+	 * The thread-locals of filters and interceptors, for the other threads of the call.
+	 */
+	private final Context ofFilters = ThreadLocals.capture();
+
 	private volatile Dispatch dispatch;
 
 	/** Starts the next dispatch. Null before the first one has ended. */
@@ -100,6 +107,11 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		}
 		this.dispatch.thread().offer(() -> gateway.handle(this).subscribe(this));
 		serve();
+	}
+
+	@Override
+	public Context currentContext() {
+		return this.ofFilters;
 	}
 
 	/** Handle an async dispatch. */

@@ -1,0 +1,148 @@
+package io.rpcnet.internal.server;
+
+import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Hooks;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcContext;
+import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.call.ThreadLocals;
+
+/**
+ * Gives a thread the context of one incoming call while it runs application code for that
+ * call, and restores the thread's own values afterwards. The thread may be working for
+ * another caller, whose code has only signalled a result. So the scope also hides what
+ * the call lacks.
+ * <p>
+ * Later values override earlier ones:
+ * <ol>
+ * <li>the registered thread-locals and the MDC of web filters</li>
+ * <li>the {@link RpcContext}, the security context and the span of the call</li>
+ * <li>the values that interceptors have written to the Reactor context</li>
+ * <li>the MDC keys of the call</li>
+ * </ol>
+ * Within a scope of the same call, values that its code has set stay visible.
+ */
+final class CallScope implements RpcContext.Scope {
+
+	/** For a thread that is in the scope of the call already. */
+	static final RpcContext.Scope NONE = () -> {
+	};
+
+	private final RpcContext.Scope context;
+
+	/** Logs a failure to restore the thread, or null to throw it. */
+	private final @Nullable ServerCall quiet;
+
+	private RpcContext.@Nullable Scope inherited;
+
+	private RpcContext.@Nullable Scope security;
+
+	private RpcContext.@Nullable Scope traced;
+
+	private RpcContext.@Nullable Scope written;
+
+	private CallScope(RpcContext.Scope context, @Nullable ServerCall quiet) {
+		this.context = context;
+		this.quiet = quiet;
+	}
+
+	/**
+	 * Open a scope, to be closed on the same thread. Throws what the application's
+	 * accessors or its tracer throw.
+	 * @param values the Reactor context of the code that runs next
+	 * @param quiet whether the scope logs a failure when it is closed, instead of
+	 * throwing
+	 */
+	static RpcContext.Scope open(ServerCall call, ContextView values, Owner owner, boolean quiet) {
+		RpcContext context = call.context();
+		boolean nested = InternalRpcContext.isEntered(context);
+		CallScope scope = new CallScope(InternalRpcContext.enter(context, owner == Owner.APPLICATION),
+				quiet ? call : null);
+		try {
+			scope.setOwnValues(call, owner, nested);
+			// Automatic propagation expects the thread to have all values of the context
+			if (!(values instanceof HandlerContext) || Hooks.isAutomaticContextPropagationEnabled()) {
+				scope.setWrittenValues(context, values);
+			}
+			return scope;
+		}
+		catch (Throwable ex) {
+			scope.close();
+			throw ex;
+		}
+	}
+
+	private void setOwnValues(ServerCall call, Owner owner, boolean nested) {
+		if (!nested) {
+			this.inherited = ThreadLocals.replace(call.inherited(), owner == Owner.APPLICATION);
+			if (call.inherited().hasKey(Slf4jThreadLocalAccessor.KEY)) {
+				InternalRpcContext.renewMdc(call.context());
+			}
+		}
+		this.security = call
+			.setSecurity(!nested && (owner == Owner.RPCNET || InternalRpcContext.isOutermost(this.context)));
+		CallSpan span = call.span();
+		if (span != null && !nested) {
+			this.traced = span.makeCurrent();
+		}
+	}
+
+	private void setWrittenValues(RpcContext context, ContextView values) {
+		this.written = ThreadLocals.add(values);
+		RpcContext chosen = RpcContext.from(values);
+		if (chosen != null && chosen != context) {
+			// The scope of the call's context also ends this one
+			chosen.makeCurrent();
+		}
+		if (this.written != null) {
+			// An accessor of the application may have replaced the whole MDC
+			InternalRpcContext.renewMdc(context);
+		}
+	}
+
+	@Override
+	public void close() {
+		try {
+			restore();
+		}
+		catch (Throwable ex) {
+			if (this.quiet == null) {
+				throw ex;
+			}
+			this.quiet.logWithoutScope(ex);
+		}
+	}
+
+	// Application code may throw at each step, but the next call needs a clean thread
+	@SuppressWarnings("try")
+	private void restore() {
+		try (this.context;
+				RpcContext.Scope first = this.inherited;
+				RpcContext.Scope second = this.security;
+				RpcContext.Scope third = this.traced;
+				RpcContext.Scope fourth = this.written) {
+			// Closes them in reverse order
+		}
+	}
+
+	/** The owner of the thread, which determines whose values it has. */
+	enum Owner {
+
+		/** Any thread. Its values may belong to another caller. */
+		ANY,
+
+		/** A handler thread of RpcNet, which has no security context to restore. */
+		RPCNET,
+
+		/**
+		 * A thread of the application's handler scheduler, which sets values for the
+		 * call.
+		 */
+		APPLICATION
+
+	}
+
+}

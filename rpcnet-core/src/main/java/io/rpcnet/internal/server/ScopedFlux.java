@@ -1,0 +1,129 @@
+package io.rpcnet.internal.server;
+
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscription;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Operators;
+
+import io.rpcnet.RpcContext;
+import io.rpcnet.internal.call.PassingSubscriber;
+
+/**
+ * Passes all signals between a source and its subscriber in the {@link CallScope} of a
+ * call, in both directions and whichever thread sends them.
+ *
+ * @param <T> the type of the items
+ */
+final class ScopedFlux<T> extends Flux<T> {
+
+	private final ServerCall call;
+
+	private final Supplier<? extends Publisher<T>> source;
+
+	/** Whether the subscriber's context becomes that of the call. */
+	private final boolean step;
+
+	private ScopedFlux(ServerCall call, Supplier<? extends Publisher<T>> source, boolean step) {
+		this.call = call;
+		this.source = source;
+		this.step = step;
+	}
+
+	/** Return the items of a source. */
+	static <T> Flux<T> of(ServerCall call, Publisher<T> source) {
+		return new ScopedFlux<>(call, () -> source, false);
+	}
+
+	/**
+	 * Return the results of an interceptor or a handler, which sees the values in the
+	 * subscriber's context.
+	 * @param step invokes it when the result is subscribed to
+	 */
+	static <T> Flux<T> ofStep(ServerCall call, Supplier<? extends Publisher<T>> step) {
+		return new ScopedFlux<>(call, step, true);
+	}
+
+	@Override
+	@SuppressWarnings("try")
+	public void subscribe(CoreSubscriber<? super T> actual) {
+		try (RpcContext.Scope scope = this.step ? this.call.enter(actual.currentContext()) : this.call.enter()) {
+			items().subscribe(new Signals<>(this.call, actual));
+		}
+	}
+
+	private Flux<T> items() {
+		try {
+			return Flux.from(this.source.get());
+		}
+		catch (Throwable ex) {
+			return Flux.error(ex);
+		}
+	}
+
+	@SuppressWarnings("try")
+	private static final class Signals<T> extends PassingSubscriber<T, T> implements Subscription, Scannable {
+
+		private final ServerCall call;
+
+		private Subscription upstream = Operators.emptySubscription();
+
+		private Signals(ServerCall call, CoreSubscriber<? super T> actual) {
+			super(actual);
+			this.call = call;
+		}
+
+		@Override
+		public void onSubscribe(Subscription subscription) {
+			this.upstream = subscription;
+			actual().onSubscribe(this);
+		}
+
+		@Override
+		public void request(long n) {
+			try (RpcContext.Scope scope = this.call.enter()) {
+				this.upstream.request(n);
+			}
+		}
+
+		@Override
+		public void cancel() {
+			try (RpcContext.Scope scope = this.call.enterQuietly()) {
+				this.upstream.cancel();
+			}
+		}
+
+		@Override
+		public void onNext(T item) {
+			try (RpcContext.Scope scope = this.call.enterQuietly()) {
+				actual().onNext(item);
+			}
+		}
+
+		@Override
+		public void onError(Throwable failure) {
+			try (RpcContext.Scope scope = this.call.enterQuietly()) {
+				actual().onError(failure);
+			}
+		}
+
+		@Override
+		public void onComplete() {
+			try (RpcContext.Scope scope = this.call.enterQuietly()) {
+				actual().onComplete();
+			}
+		}
+
+		@Override
+		@SuppressWarnings("rawtypes")
+		public @Nullable Object scanUnsafe(Attr key) {
+			return (key == Attr.ACTUAL) ? actual() : Scannable.from(actual()).scanUnsafe(key);
+		}
+
+	}
+
+}
