@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class ReleasedSamples {
 
 	/** The latest released commit, or the one that {@code -Dreleased=COMMIT} selects. */
-	static final String LATEST = System.getProperty("released", "d319dc4b");
+	static final String LATEST = System.getProperty("released", "32807ac3");
 
 	/**
 	 * The last released commit without business errors, baggage and method limits, and
