@@ -27,18 +27,35 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * supports 'permissions', which are all required, and 'methods', which sets 'permissions'
  * by method name. They replace '@RequiresPermission' at the same level. Case, dashes and
  * dots in names are ignored.
+ * @param dpopWithoutProof Where DPoP-bound tokens are accepted as bearer tokens:
+ * 'rpc-only', which token relay needs, 'accept' for RPC and HTTP, or 'reject' for
+ * neither.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.security")
 public record SecurityProperties(@Nullable DefaultRule defaultRule, @DefaultValue("true") boolean enforce,
 		@DefaultValue Map<String, List<String>> identities, @DefaultValue List<String> directors,
-		@DefaultValue Map<String, Contract> contracts) {
+		@DefaultValue Map<String, Contract> contracts, @DefaultValue("rpc-only") DpopWithoutProof dpopWithoutProof) {
 
 	/**
 	 * Create an instance.
 	 */
 	@ConstructorBinding
 	public SecurityProperties {
+	}
+
+	/**
+	 * Create an instance with the default treatment of DPoP-bound tokens.
+	 * @param defaultRule the access rule for methods without an explicit rule, or null
+	 * for the default
+	 * @param enforce whether to reject calls that violate an access rule
+	 * @param identities the permissions by certificate identity
+	 * @param directors the names of the trusted directors
+	 * @param contracts the access rules by contract name
+	 */
+	public SecurityProperties(@Nullable DefaultRule defaultRule, boolean enforce, Map<String, List<String>> identities,
+			List<String> directors, Map<String, Contract> contracts) {
+		this(defaultRule, enforce, identities, directors, contracts, DpopWithoutProof.RPC_ONLY);
 	}
 
 	/**

@@ -36,6 +36,8 @@
  * RPC differs from HTTP as follows:
  * <ul>
  * <li>Tokens of type {@code at+jwt} or {@code application/at+jwt} are also accepted.</li>
+ * <li>DPoP-bound tokens need no proof: see
+ * {@link io.rpcnet.security.DpopWithoutProof}.</li>
  * <li>Permissions are read from the {@code permissions} claim, in addition to
  * {@code scope} and {@code scp}.</li>
  * <li>Each scope becomes two authorities, one with the {@code SCOPE_} prefix and one
@@ -48,7 +50,15 @@
  * <p>
  * A certificate-bound token (RFC 8705) is accepted only on a connection that uses that
  * certificate. A verified token is cached for one minute. Calls with an expired token
- * fail, even on a connection that was opened before the token expired.
+ * fail, even on a connection that was opened before the token expired. Each call gets a
+ * shallow copy of the cached {@code Authentication}.
+ * <p>
+ * An {@code AuthenticationException}, {@code AccessDeniedException} or
+ * {@code BadJwtException} from the decoder, a validator or the converter rejects the
+ * token with {@code UNAUTHENTICATED} and removes it from the cache, as does an empty
+ * result. An {@code AuthenticationServiceException} or any other exception is logged, and
+ * fails the call with {@code UNAVAILABLE}. A cached token outlasts its minute only while
+ * the issuer's keys cannot be fetched.
  * <p>
  * The issuer's keys are refreshed in the background by the first verification after the
  * five minutes, which still uses the old keys. While calls arrive, a removed signing key

@@ -77,8 +77,8 @@ public final class CallGateAutoConfiguration {
 		return (accepted != null) ? new TokenCallers(accepted.decoder().apply(validators.orderedStream().toList()),
 				new TokenReader(settings, decoders.http(), decoders.beans().rolePrefix(),
 						TokenConverters.find(decoders.beans(), decoders.http())),
-				Schedulers.newBoundedElastic(THREADS, MOST_WAITING, "rpcnet-tokens", 60, true), EventLoops::wallTime,
-				Runtime.getRuntime().maxMemory() / PART_OF_HEAP) : null;
+				() -> Schedulers.newBoundedElastic(THREADS, MOST_WAITING, "rpcnet-tokens", 60, true),
+				EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP) : null;
 	}
 
 	private static TokenDecoders decoders(ApplicationContext application, ConfigurableListableBeanFactory beans) {
@@ -98,6 +98,7 @@ public final class CallGateAutoConfiguration {
 		CertificateCallers certificates = CertificateCallers.of(properties, localIssuer.getIfAvailable());
 		TokenGate gate = new TokenGate(verifier, certificates, properties.enforce(), !node.attachTo().isEmpty(),
 				rejected.orderedStream().toList());
+		gate.use(properties.dpopWithoutProof());
 		if (!gate.acceptsAnyPermission(properties)) {
 			rules.requireReachable(rules.now(), certificates.granted());
 		}

@@ -51,11 +51,11 @@ class AllocationBudgetTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			# Bytes per call or item    | JDK 17          | JDK 25
 			#                           | client | server | client | server
-			rpcnet          | record:64 |   1115 |   1408 |   1159 |   1458
-			rpcnet-blocking | record:64 |   1235 |   1975 |   1351 |   2789
+			rpcnet          | record:64 |   1115 |   1440 |   1159 |   1490
+			rpcnet-blocking | record:64 |   1235 |   2007 |   1351 |   2821
 			rpcnet          | stream:1  |   1204 |    140 |   1269 |    141
-			rpcnet-all      | record:64 |   1332 |   2077 |   1439 |   2164
-			rpcnet-relayed  | record:64 |   3705 |   2839 |   3760 |   2911
+			rpcnet-all      | record:64 |   1332 |   2109 |   1439 |   2196
+			rpcnet-relayed  | record:64 |   3705 |   2871 |   3760 |   2943
 			""")
 	void callStaysWithinItsBudget(String contender, String shape, int client17, int server17, int client25,
 			int server25) throws Exception {

@@ -29,6 +29,7 @@ import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.jose.jws.SignatureAlgorithm;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder.JwkSetUriJwtDecoderBuilder;
 import org.springframework.web.client.RestTemplate;
@@ -87,7 +88,9 @@ final class IssuerDecoder {
 			NimbusJwtDecoder built = builder.build();
 			built.setJwtValidator(checks);
 			return built;
-		}).cache((built) -> FOREVER, (failure) -> IssuerKeysCache.PAUSE, () -> Duration.ZERO);
+		})
+			.onErrorMap((failure) -> new JwtDecoderInitializationException("Cannot find the issuer's keys", failure))
+			.cache((built) -> FOREVER, (failure) -> IssuerKeysCache.PAUSE, () -> Duration.ZERO);
 		return (token, certificate) -> decoder.map((built) -> built.decode(token));
 	}
 

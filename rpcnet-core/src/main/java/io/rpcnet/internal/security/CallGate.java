@@ -7,6 +7,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.security.DpopWithoutProof;
 
 /**
  * Identifies the caller of each incoming call, and rejects calls that break a rule. A
@@ -38,12 +39,20 @@ public interface CallGate {
 	boolean verifiesTokens();
 
 	/**
-	 * Verify a token, whether or not rules are enforced.
+	 * Verify the token of an HTTP request, whether or not rules are enforced.
 	 * @param token the token, which must not be bound to a certificate
 	 * @return the caller, on any thread; an {@link RpcException} if the token is not
 	 * valid
 	 */
 	Mono<Caller> authenticate(BearerToken token);
+
+	/**
+	 * Return where DPoP-bound tokens are accepted without a proof.
+	 * @return by default, over RPC only
+	 */
+	default DpopWithoutProof dpopWithoutProof() {
+		return DpopWithoutProof.RPC_ONLY;
+	}
 
 	/**
 	 * Return the source of vouchers for the tokens that this gate accepts.

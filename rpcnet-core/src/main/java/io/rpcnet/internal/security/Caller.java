@@ -45,6 +45,15 @@ public interface Caller extends CallIdentity {
 	}
 
 	/**
+	 * Return whether a filter chain has authenticated the caller, but has not kept a
+	 * token.
+	 * @return false by default
+	 */
+	default boolean isUserWithoutToken() {
+		return false;
+	}
+
+	/**
 	 * Return the names of the certificate that identifies the caller, as directors pass
 	 * them on.
 	 * @return the names, one on each line; null for a caller with a token, or an

@@ -42,6 +42,10 @@ final class CallerAuthentication extends AbstractAuthenticationToken {
 		setAuthenticated(true);
 	}
 
+	CallerAuthentication copy() {
+		return new CallerAuthentication(this.name, this.principal, getAuthorities(), this.byCertificate);
+	}
+
 	@Override
 	public String getName() {
 		return this.name;

@@ -11,12 +11,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.oauth2.core.OAuth2Token;
 import org.springframework.security.oauth2.jwt.Jwt;
-import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.settings.JwtProperties;
-import io.rpcnet.internal.wire.BearerToken;
 
 /**
  * Identifies the callers that Spring Security's filter chain has authenticated. Needs
@@ -39,11 +36,10 @@ public record FilterChainCallers(@Nullable String authorityPrefix, AtomicBoolean
 	/**
 	 * Return the caller of an HTTP request.
 	 * @param principal the principal of the request
-	 * @param token the bearer token of the request, or null
 	 * @return the caller, or null if the principal is anonymous or is not from Spring
 	 * Security
 	 */
-	public @Nullable Caller of(Principal principal, @Nullable BearerToken token) {
+	public @Nullable Caller of(Principal principal) {
 		if (!(principal instanceof Authentication authentication) || !trust.isAuthenticated(authentication)) {
 			return null;
 		}
@@ -53,18 +49,15 @@ public record FilterChainCallers(@Nullable String authorityPrefix, AtomicBoolean
 					+ "HTTP calls. Set '{}.authorities-claim-name'", JwtProperties.PREFIX);
 		}
 		String prefix = Permissions.prefix(this.authorityPrefix);
+		// Not the token of the header: a request with a session can carry any token
 		return new VerifiedCaller(authentication, Permissions.of(authentication.getAuthorities(), prefix),
-				(token != null && Credentials.are(token, authentication)) ? token : null, null);
+				Authentications.token(authentication), null);
 	}
 
 	/**
-	 * Recognizes tokens, whose library is optional. A token may be relayed only if it is
-	 * what identified the caller: a request with a session can carry any token.
+	 * Recognizes tokens, whose library is optional.
 	 */
 	private static final class Credentials {
-
-		private static final boolean tokensPresent = ClassUtils
-			.isPresent("org.springframework.security.oauth2.core.OAuth2Token", Credentials.class.getClassLoader());
 
 		private static boolean lostPermissions(Authentication authentication) {
 			return authentication.getCredentials() instanceof Jwt token && token.getClaims()
@@ -74,11 +67,6 @@ public record FilterChainCallers(@Nullable String authorityPrefix, AtomicBoolean
 						.stream()
 						.noneMatch(
 								(granted) -> Objects.toString(granted.getAuthority()).endsWith(String.valueOf(name))));
-		}
-
-		private static boolean are(BearerToken token, Authentication authentication) {
-			return tokensPresent && authentication.getCredentials() instanceof OAuth2Token verified
-					&& verified.getTokenValue().equals(token.reveal());
 		}
 
 	}

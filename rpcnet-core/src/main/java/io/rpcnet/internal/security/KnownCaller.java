@@ -10,19 +10,21 @@ import org.jspecify.annotations.Nullable;
  * @param caller the caller
  * @param voucher what attached workers get instead of the token
  * @param certificate the certificate that the token is bound to, or null
+ * @param needsProof whether the token is bound to a key of its client (DPoP)
  * @param recheckAt when the token must be verified again, in milliseconds since 1970
  * @param expiresAt when the token expires, in milliseconds since 1970
  * @param bytes the estimated size on the heap
  */
-record KnownCaller(Caller caller, @Nullable String voucher, @Nullable BoundCertificate certificate, long recheckAt,
-		long expiresAt, long bytes) {
+record KnownCaller(Caller caller, @Nullable String voucher, @Nullable BoundCertificate certificate, boolean needsProof,
+		long recheckAt, long expiresAt, long bytes) {
 
 	boolean isFor(@Nullable X509Certificate certificate) {
 		return this.certificate == null || this.certificate.is(certificate);
 	}
 
 	KnownCaller withRecheckAt(long later) {
-		return new KnownCaller(this.caller, this.voucher, this.certificate, later, this.expiresAt, this.bytes);
+		return new KnownCaller(this.caller, this.voucher, this.certificate, this.needsProof, later, this.expiresAt,
+				this.bytes);
 	}
 
 }

@@ -36,7 +36,7 @@ public final class SecurityKeys {
 	private static final String PERMISSIONS = "permissions";
 
 	private static final List<String> SETTINGS = List.of("default-rule", "enforce", "identities", "directors",
-			CONTRACTS);
+			"dpop-without-proof", CONTRACTS);
 
 	private final List<Written> written;
 

@@ -57,6 +57,7 @@ public final class SecurityRefresh {
 					this.rules.requireReachable(decisions, certificates.granted());
 				}
 				gate.use(certificates, read.properties().enforce());
+				gate.use(read.properties().dpopWithoutProof());
 			}
 			boolean changed = !read.properties().equals(this.last) || !decisions.equals(this.rules.now());
 			this.last = read.properties();

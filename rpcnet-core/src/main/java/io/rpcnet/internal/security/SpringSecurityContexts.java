@@ -1,5 +1,7 @@
 package io.rpcnet.internal.security;
 
+import java.util.function.Supplier;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.security.core.Authentication;
@@ -42,28 +44,26 @@ final class SpringSecurityContexts implements CallerContexts {
 
 	@Override
 	public RpcContext.Scope set(Caller caller, boolean ownsThread) {
-		Authentication authentication = authentication(caller);
 		SecurityContextHolderStrategy common = SecurityContextHolder.getContextHolderStrategy();
-		RpcContext.Scope scope = set(common, authentication, ownsThread);
+		RpcContext.Scope scope = set(common, caller, ownsThread);
 		if (this.bean == null || this.bean == common) {
 			return scope;
 		}
-		RpcContext.Scope ofBean = set(this.bean, authentication, ownsThread);
+		RpcContext.Scope ofBean = set(this.bean, caller, ownsThread);
 		return () -> {
 			ofBean.close();
 			scope.close();
 		};
 	}
 
-	private RpcContext.Scope set(SecurityContextHolderStrategy holder, @Nullable Authentication authentication,
-			boolean ownsThread) {
+	private RpcContext.Scope set(SecurityContextHolderStrategy holder, Caller caller, boolean ownsThread) {
 		if (holder != this.emptied && holder.getClass().getName().equals(GLOBAL)) {
 			// The application has chosen one user for the whole process
 			return () -> {
 			};
 		}
 		SecurityContext before = ownsThread ? null : holder.getContext();
-		holder.setContext(context(holder, authentication));
+		holder.setDeferredContext(new DeferredContext(holder, caller));
 		if (before != null) {
 			return () -> holder.setContext(before);
 		}
@@ -94,6 +94,32 @@ final class SpringSecurityContexts implements CallerContexts {
 		Context carried = context.put(THREAD_KEY, security);
 		return (authentication != null) ? carried.put(SecurityContext.class, Mono.just(security))
 				: carried.delete(SecurityContext.class);
+	}
+
+	/** Creates the context on first use, because that copies the authentication. */
+	private static final class DeferredContext implements Supplier<SecurityContext> {
+
+		private final SecurityContextHolderStrategy holder;
+
+		private final Caller caller;
+
+		private volatile @Nullable SecurityContext context;
+
+		private DeferredContext(SecurityContextHolderStrategy holder, Caller caller) {
+			this.holder = holder;
+			this.caller = caller;
+		}
+
+		@Override
+		public SecurityContext get() {
+			SecurityContext known = this.context;
+			if (known == null) {
+				known = context(this.holder, authentication(this.caller));
+				this.context = known;
+			}
+			return known;
+		}
+
 	}
 
 }

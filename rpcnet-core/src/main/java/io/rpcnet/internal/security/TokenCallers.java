@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -54,6 +55,9 @@ public final class TokenCallers implements AutoCloseable {
 
 	private final Scheduler threads;
 
+	/** Verifies known tokens again, so that a flood of new ones cannot lock them out. */
+	private final Scheduler recheckThreads;
+
 	private final LongSupplier clock;
 
 	private final KnownCallers known;
@@ -66,22 +70,31 @@ public final class TokenCallers implements AutoCloseable {
 
 	private final long maxPendingBytes;
 
+	private volatile boolean requiresProof;
+
 	/**
 	 * Create a verifier.
 	 * @param reader reads the caller from a verified token
-	 * @param threads runs the decoder; disposed of with this object
+	 * @param threads creates schedulers that run the decoder; they are disposed of with
+	 * this object
 	 * @param clock returns the time in milliseconds since 1970
 	 * @param memory the number of bytes of heap that verified tokens may take. Pending
 	 * ones may take another quarter of it
 	 */
-	public TokenCallers(TokenDecoder decoder, Function<Jwt, Mono<VerifiedToken>> reader, Scheduler threads,
+	public TokenCallers(TokenDecoder decoder, Function<Jwt, Mono<VerifiedToken>> reader, Supplier<Scheduler> threads,
 			LongSupplier clock, long memory) {
 		this.decoder = decoder;
 		this.reader = reader;
-		this.threads = threads;
+		this.threads = threads.get();
+		this.recheckThreads = threads.get();
 		this.clock = clock;
 		this.known = new KnownCallers(memory);
 		this.maxPendingBytes = memory / 4;
+	}
+
+	/** Set whether DPoP-bound tokens are rejected, because calls have no proof. */
+	void setRequiresProof(boolean requiresProof) {
+		this.requiresProof = requiresProof;
 	}
 
 	boolean readsDefaultClaims() {
@@ -95,7 +108,12 @@ public final class TokenCallers implements AutoCloseable {
 	 */
 	@Nullable KnownCaller known(BearerToken token, @Nullable X509Certificate certificate) {
 		KnownCaller found = this.known.get(token);
-		return (found != null && this.clock.getAsLong() < found.recheckAt() && found.isFor(certificate)) ? found : null;
+		return (found != null && this.clock.getAsLong() < found.recheckAt() && found.isFor(certificate)
+				&& !lacksProof(found)) ? found : null;
+	}
+
+	private boolean lacksProof(KnownCaller known) {
+		return known.needsProof() && this.requiresProof;
 	}
 
 	/**
@@ -116,16 +134,18 @@ public final class TokenCallers implements AutoCloseable {
 		return Mono.defer(() -> this.pending.computeIfAbsent(key, (absent) -> start(key, token)))
 			.filter((known) -> known.isFor(certificate))
 			.switchIfEmpty(Mono.error(() -> new RpcException(RpcStatus.UNAUTHENTICATED,
-					"The token is bound to a different certificate than the one that this connection uses.")));
+					"The token is bound to a different certificate than the one that this connection uses.")))
+			.flatMap((known) -> lacksProof(known) ? Mono.error(DpopTokens.withoutProof()) : Mono.just(known));
 	}
 
 	private Mono<KnownCaller> start(PendingKey key, BearerToken token) {
 		int bytes = PENDING_BYTES + token.length();
+		boolean recheck = unexpired(token, key.certificate()) != null;
 		return Mono
-			.defer(() -> (this.pendingBytes.addAndGet(bytes) <= this.maxPendingBytes) ? decode(key, token)
-					: Mono.error(new RejectedExecutionException()))
-			.onErrorMap(TokenCallers::failure)
-			.onErrorResume(RpcException.class, (failure) -> extend(token, key.certificate(), failure))
+			.defer(() -> (this.pendingBytes.addAndGet(bytes) <= this.maxPendingBytes || recheck)
+					? decode(token, key.certificate(), recheck ? this.recheckThreads : this.threads)
+					: Mono.error(TokenFailures.overloaded()))
+			.doOnError(RpcException.class, (failure) -> forgetIfRejected(token, key.certificate(), failure))
 			.doFinally((signal) -> {
 				this.pending.remove(key);
 				this.pendingBytes.addAndGet(-bytes);
@@ -133,21 +153,22 @@ public final class TokenCallers implements AutoCloseable {
 			.cache();
 	}
 
-	private Mono<KnownCaller> decode(PendingKey key, BearerToken token) {
-		return Mono.defer(() -> this.decoder.decode(token.reveal(), key.certificate()))
-			.subscribeOn(this.threads)
-			.flatMap((jwt) -> read(jwt).map((read) -> remember(token, jwt, read)));
+	private Mono<KnownCaller> decode(BearerToken token, @Nullable X509Certificate certificate, Scheduler scheduler) {
+		return Mono.defer(() -> this.decoder.decode(token.reveal(), certificate))
+			.subscribeOn(scheduler)
+			.flatMap((jwt) -> read(jwt, scheduler).onErrorMap((failure) -> TokenFailures.ofConverter(failure, token))
+				.map((read) -> remember(token, jwt, read)))
+			.switchIfEmpty(Mono.error(TokenFailures::rejectedByApplication))
+			.onErrorResume((failure) -> {
+				RpcException mapped = TokenFailures.ofDecoder(failure, token);
+				return TokenFailures.lacksKeys(failure) ? extend(token, certificate, mapped) : Mono.error(mapped);
+			});
 	}
 
 	// Reactive decoders respond on event loops, which converters must not block
-	private Mono<VerifiedToken> read(Jwt jwt) {
+	private Mono<VerifiedToken> read(Jwt jwt, Scheduler scheduler) {
 		Mono<VerifiedToken> read = Mono.defer(() -> this.reader.apply(jwt));
-		return Schedulers.isInNonBlockingThread() ? read.subscribeOn(this.threads) : read;
-	}
-
-	private static Throwable failure(Throwable failure) {
-		return (failure instanceof RejectedExecutionException) ? new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
-				"Too many tokens are waiting to be verified: try again later.") : TokenFailures.map(failure);
+		return Schedulers.isInNonBlockingThread() ? read.subscribeOn(scheduler) : read;
 	}
 
 	private KnownCaller remember(BearerToken token, Jwt jwt, VerifiedToken read) {
@@ -156,8 +177,9 @@ public final class TokenCallers implements AutoCloseable {
 		long end = (expires != null) ? expires.toEpochMilli() : now + LIFE_WITHOUT_EXPIRY;
 		Caller caller = new VerifiedCaller(read.authentication(), read.permissions(), token, null);
 		String voucher = caller.voucher();
-		return remember(token, new KnownCaller(caller, voucher, BoundCertificate.of(jwt),
-				Math.min(end, now + RECHECK_AFTER), end, HeapSize.of(jwt, read, voucher)));
+		return remember(token,
+				new KnownCaller(caller, voucher, BoundCertificate.of(jwt), DpopTokens.isBound(jwt.getClaims()),
+						Math.min(end, now + RECHECK_AFTER), end, HeapSize.of(jwt, read, voucher)));
 	}
 
 	private KnownCaller remember(BearerToken token, KnownCaller made) {
@@ -168,15 +190,26 @@ public final class TokenCallers implements AutoCloseable {
 
 	// While the issuer cannot be reached, tokens that were verified before stay valid
 	private Mono<KnownCaller> extend(BearerToken token, @Nullable X509Certificate certificate, RpcException failure) {
-		KnownCaller before = this.known.get(token);
-		long now = this.clock.getAsLong();
-		if (failure.status() == RpcStatus.UNAUTHENTICATED && before != null && before.isFor(certificate)) {
-			this.known.remove(token);
+		KnownCaller before = unexpired(token, certificate);
+		if (before == null) {
 			return Mono.error(failure);
 		}
-		return (before != null && now < before.expiresAt() && failure.status() != RpcStatus.UNAUTHENTICATED)
-				? Mono.just(remember(token, before.withRecheckAt(Math.min(before.expiresAt(), now + EXTENSION))))
-				: Mono.error(failure);
+		long recheckAt = Math.min(before.expiresAt(), this.clock.getAsLong() + EXTENSION);
+		return Mono.just(remember(token, before.withRecheckAt(recheckAt)));
+	}
+
+	// A caller without the certificate of a bound token must not evict its owner
+	private void forgetIfRejected(BearerToken token, @Nullable X509Certificate certificate, RpcException failure) {
+		boolean rejected = failure.status() == RpcStatus.UNAUTHENTICATED
+				|| failure.status() == RpcStatus.PERMISSION_DENIED;
+		if (rejected && unexpired(token, certificate) != null) {
+			this.known.remove(token);
+		}
+	}
+
+	private @Nullable KnownCaller unexpired(BearerToken token, @Nullable X509Certificate certificate) {
+		KnownCaller found = this.known.get(token);
+		return (found != null && this.clock.getAsLong() < found.expiresAt() && found.isFor(certificate)) ? found : null;
 	}
 
 	private void tidyLater() {
@@ -201,6 +234,7 @@ public final class TokenCallers implements AutoCloseable {
 	@Override
 	public void close() {
 		this.threads.dispose();
+		this.recheckThreads.dispose();
 	}
 
 	private static ByteBuffer hash(BearerToken token) {

@@ -1,8 +1,12 @@
 package io.rpcnet.internal.security;
 
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.converter.Converter;
@@ -42,6 +46,18 @@ public final class TokenConverters {
 			}
 		}
 		return (found instanceof Converter<?, ?> converter) ? (token) -> convert(converter, token) : null;
+	}
+
+	/**
+	 * Describe the application's converter beans for a message, without creating them.
+	 */
+	public static String describe(ListableBeanFactory beans) {
+		String names = Stream.of(BLOCKING, REACTIVE)
+			.flatMap((type) -> Stream.of(beans.getBeanNamesForType(type, true, false)))
+			.map((name) -> "'%s' (%s)".formatted(name,
+					Objects.requireNonNullElse(beans.getType(name, false), Converter.class).getName()))
+			.collect(Collectors.joining(" or "));
+		return names.isEmpty() ? "the JWT converter of the filter chain" : "the JWT converter " + names;
 	}
 
 	@SuppressWarnings("unchecked")

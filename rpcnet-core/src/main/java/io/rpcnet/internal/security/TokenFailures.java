@@ -1,5 +1,6 @@
 package io.rpcnet.internal.security;
 
+import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -8,21 +9,28 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.KeySourceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.authentication.AuthenticationServiceException;
+import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.BadJwtException;
+import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
 import org.springframework.util.StringUtils;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.internal.wire.BearerToken;
 
 /**
- * Maps failures of the verification to what the caller receives. Messages of parsers are
- * left out, because they may quote the token.
+ * Maps failures of the verification to what the caller receives. The caller gets no
+ * message of a parser or of the application, and the log gets no token.
  */
 final class TokenFailures {
 
@@ -30,22 +38,35 @@ final class TokenFailures {
 
 	private static final WarningThrottle warnings = new WarningThrottle(logger);
 
+	private static final WarningThrottle applicationWarnings = new WarningThrottle(logger);
+
 	// The only message of Spring Security that is about the properties and never has a
 	// token
 	private static final Pattern OTHER_ISSUER = Pattern.compile("The Issuer \"(.*)\" provided .* issuer \"(.*)\"");
 
+	/** The only sign by which Spring Security's reactive decoder reports missing keys. */
+	private static final String NO_REACTIVE_KEYS = "Could not obtain the keys";
+
 	private static final int LONGEST_REASON = 500;
+
+	/** An encrypted JWT has five segments. */
+	private static final int SEGMENTS = 5;
+
+	private static final int SHORTEST_SEGMENT = 16;
 
 	private TokenFailures() {
 	}
 
 	/**
-	 * Return the failure for the caller: UNAUTHENTICATED if the token is not valid, and
-	 * UNAVAILABLE if it cannot be verified now.
+	 * Map a failure of the decoder or of a validator: UNAUTHENTICATED if the token is not
+	 * valid, and UNAVAILABLE if it cannot be verified now.
 	 */
-	static RpcException map(Throwable failure) {
-		if (failure instanceof RpcException known) {
-			return known;
+	static RpcException ofDecoder(Throwable failure, BearerToken token) {
+		if (lacksKeys(failure)) {
+			warnings.warn("Tokens cannot be verified, because {} failed: {}", "fetching the issuer's keys",
+					reason(failure));
+			return new RpcException(RpcStatus.UNAVAILABLE,
+					"The token cannot be verified now: the issuer's keys are not available.");
 		}
 		if (failure instanceof JwtValidationException invalid) {
 			String reasons = invalid.getErrors()
@@ -61,11 +82,73 @@ final class TokenFailures {
 					"The token is not accepted: it is not a signed JWT, or was "
 							+ "not signed with one of the issuer's keys.");
 		}
-		warnings.warn("Tokens cannot be verified, because {} failed: {}", "fetching the issuer's keys",
-				reason(failure));
-		logger.debug("Tokens cannot be verified: {}", failure.getClass().getName());
+		return ofApplication("the JWT decoder or a validator", failure, token);
+	}
+
+	/** Map a failure of the converter, which may look up the user of a valid token. */
+	static RpcException ofConverter(Throwable failure, BearerToken token) {
+		return (failure instanceof BadJwtException) ? rejectedByApplication()
+				: ofApplication("the JWT converter", failure, token);
+	}
+
+	private static RpcException ofApplication(String part, Throwable failure, BearerToken token) {
+		if (failure instanceof RpcException known) {
+			return known;
+		}
+		if (failure instanceof RejectedExecutionException) {
+			return overloaded();
+		}
+		if (isRejection(failure)) {
+			logger.debug("A token was rejected by {}: {}", part, Printable.text(describe(failure, token)));
+			return rejectedByApplication();
+		}
+		applicationWarnings.warn("Tokens cannot be verified, because {} failed: {}", part, describe(failure, token));
 		return new RpcException(RpcStatus.UNAVAILABLE,
-				"The token cannot be verified now: the issuer's keys are not available.");
+				"The token cannot be verified now: see the log of the server for the cause.");
+	}
+
+	// Reactive decoders wrap the exceptions of validators
+	private static boolean isRejection(Throwable failure) {
+		return Causes.of(failure)
+			.filter((cause) -> cause instanceof AuthenticationException || cause instanceof AccessDeniedException
+					|| cause instanceof BadJwtException)
+			.findFirst()
+			.filter((cause) -> !(cause instanceof AuthenticationServiceException))
+			.isPresent();
+	}
+
+	/** Return whether the decoder has failed to get the keys of the issuer. */
+	static boolean lacksKeys(Throwable failure) {
+		return !(failure instanceof RpcException) && !isRejection(failure)
+				&& Causes.of(failure)
+					.anyMatch((cause) -> cause instanceof KeySourceException
+							|| cause instanceof JwtDecoderInitializationException
+							|| NO_REACTIVE_KEYS.equals(cause.getMessage()));
+	}
+
+	static RpcException rejectedByApplication() {
+		return new RpcException(RpcStatus.UNAUTHENTICATED,
+				"The token is not accepted: the application has rejected the token or its user.");
+	}
+
+	static RpcException overloaded() {
+		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
+				"Too many tokens are waiting to be verified: try again later.");
+	}
+
+	private static String describe(Throwable failure, BearerToken token) {
+		return Causes.of(UserCodeErrors.described(failure))
+			.map((cause) -> StringUtils.truncate(withoutToken(cause.toString(), token), LONGEST_REASON))
+			.collect(Collectors.joining(", caused by "));
+	}
+
+	// A parser may also quote only one segment
+	private static String withoutToken(String message, BearerToken token) {
+		String text = message.replace(token.reveal(), "(token)");
+		for (String segment : token.reveal().split("\\.", SEGMENTS)) {
+			text = (segment.length() >= SHORTEST_SEGMENT) ? text.replace(segment, "(token)") : text;
+		}
+		return text;
 	}
 
 	// Spring Security reports this as a failure of the server, and any caller can cause
@@ -83,7 +166,7 @@ final class TokenFailures {
 					+ "'%s'. Use exactly this value, including any trailing slash")
 				.formatted(JwtProperties.PREFIX, names.group(2), names.group(1)))
 			.map((reason) -> StringUtils.truncate(reason, LONGEST_REASON))
-			.orElse(failure.getClass().getSimpleName());
+			.orElse(NestedExceptionUtils.getMostSpecificCause(failure).getClass().getSimpleName());
 	}
 
 }

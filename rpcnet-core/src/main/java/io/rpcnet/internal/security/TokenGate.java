@@ -18,6 +18,7 @@ import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.Voucher;
+import io.rpcnet.security.DpopWithoutProof;
 import io.rpcnet.security.SecurityProperties;
 
 /**
@@ -35,6 +36,8 @@ public final class TokenGate implements CallGate {
 	private final boolean attached;
 
 	private volatile Settings settings;
+
+	private volatile DpopWithoutProof dpop = DpopWithoutProof.RPC_ONLY;
 
 	private final List<RejectedCallListener> rejected;
 
@@ -61,6 +64,19 @@ public final class TokenGate implements CallGate {
 	 */
 	void use(CertificateCallers certificates, boolean enforced) {
 		this.settings = new Settings(certificates, enforced);
+	}
+
+	/** Set where DPoP-bound tokens are accepted without a proof. */
+	public void use(DpopWithoutProof dpop) {
+		this.dpop = dpop;
+		if (this.tokens != null) {
+			this.tokens.setRequiresProof(dpop == DpopWithoutProof.REJECT);
+		}
+	}
+
+	@Override
+	public DpopWithoutProof dpopWithoutProof() {
+		return this.dpop;
 	}
 
 	/**
@@ -99,8 +115,10 @@ public final class TokenGate implements CallGate {
 		}
 		KnownCaller known = this.tokens.known(token, null);
 		// A handler must not continue on one of the few threads that verify tokens
-		return (known != null) ? Mono.just(known.caller())
-				: this.tokens.verify(token, null).publishOn(Schedulers.parallel()).map(KnownCaller::caller);
+		Mono<KnownCaller> verified = (known != null) ? Mono.just(known)
+				: this.tokens.verify(token, null).publishOn(Schedulers.parallel());
+		return verified.flatMap((found) -> (found.needsProof() && this.dpop != DpopWithoutProof.ACCEPT)
+				? Mono.error(DpopTokens.withoutProof()) : Mono.just(SingleCallCaller.of(found.caller())));
 	}
 
 	private static RpcException withoutIssuer() {
@@ -249,7 +267,8 @@ public final class TokenGate implements CallGate {
 			if (rejection != null) {
 				reject(route, caller, rejection);
 			}
-			return caller;
+			// The caller of an HTTP request belongs to that request already
+			return (caller != this.authenticated) ? SingleCallCaller.of(caller) : caller;
 		}
 
 		// A token that is not valid here may be valid on a node that this one calls

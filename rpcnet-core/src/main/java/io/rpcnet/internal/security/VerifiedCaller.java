@@ -43,6 +43,12 @@ record VerifiedCaller(Authentication principal, Set<String> permissions, @Nullab
 	}
 
 	@Override
+	public boolean isUserWithoutToken() {
+		// RpcNet creates the authentication of all other callers without a token
+		return this.token == null && Authentications.isOfApplication(this.principal);
+	}
+
+	@Override
 	public @Nullable String voucher() {
 		if (this.token == null) {
 			return null;

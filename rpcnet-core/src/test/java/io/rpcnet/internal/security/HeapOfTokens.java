@@ -48,7 +48,7 @@ public final class HeapOfTokens {
 		JwtProperties properties = JwtProperties.of(new MockEnvironment());
 		NimbusJwtDecoder decoder = NimbusJwtDecoder.withSecretKey(new SecretKeySpec(secret, "HmacSHA256")).build();
 		TokenCallers verifier = new TokenCallers((token, certificate) -> Mono.fromCallable(() -> decoder.decode(token)),
-				new TokenReader(properties, HttpTokens.NONE, "ROLE_", null), Schedulers.immediate(),
+				new TokenReader(properties, HttpTokens.NONE, "ROLE_", null), Schedulers::immediate,
 				System::currentTimeMillis, Long.MAX_VALUE);
 		List<KnownCaller> known = new ArrayList<>();
 		verifier.verify(BearerToken.of(token(claim, values, 0)), null).block();

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.security;
 
+import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,14 +10,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import com.nimbusds.jose.KeySourceException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.authentication.DisabledException;
+import org.springframework.security.authentication.InternalAuthenticationServiceException;
+import org.springframework.security.core.userdetails.UsernameNotFoundException;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.server.resource.InvalidBearerTokenException;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 import reactor.test.scheduler.VirtualTimeScheduler;
@@ -41,13 +55,16 @@ class TokenCallersTests {
 	private final TokenCallers verifier = new TokenCallers(
 			(token, certificate) -> Mono.fromCallable(() -> decode(token))
 				.delaySubscription(this.answersAfter, this.threads),
-			(token) -> Mono.just(new VerifiedToken(new CallerAuthentication(token.getTokenValue(), token, List.of()),
-					Permissions.of(List.of(), ""))),
-			this.threads, this::now, MEMORY);
+			(token) -> this.lookup.get()
+				.map((user) -> new VerifiedToken(new CallerAuthentication(token.getTokenValue(), token, List.of()),
+						Permissions.of(List.of(), ""))),
+			() -> this.threads, this::now, MEMORY);
 
 	private Duration answersAfter = Duration.ZERO;
 
-	private JwtException failure;
+	private RuntimeException failure;
+
+	private Supplier<Mono<Object>> lookup = () -> Mono.just("ada");
 
 	@AfterEach
 	void close() {
@@ -151,7 +168,7 @@ class TokenCallersTests {
 	void whenTheIssuerIsAwayThenWhoeverWasKnownIsUntilHisTokenEnds() {
 		BearerToken token = token(1);
 		verify(token).block();
-		this.failure = new JwtException("The issuer is away");
+		this.failure = new JwtException("The issuer is away", new KeySourceException("No keys"));
 		this.threads.advanceTimeBy(Duration.ofMinutes(2));
 		StepVerifier.create(verify(token)).expectNextCount(1).verifyComplete();
 		assertThat(this.verifier.known(token, null)).isNotNull();
@@ -167,8 +184,64 @@ class TokenCallersTests {
 		this.threads.advanceTimeBy(Duration.ofMinutes(1));
 		this.failure = new BadJwtException("The user was banned");
 		assertThat(refusal(token)).isEqualTo(RpcStatus.UNAUTHENTICATED);
-		this.failure = new JwtException("The issuer is away");
+		this.failure = new JwtException("The issuer is away", new KeySourceException("No keys"));
 		assertThat(refusal(token)).isEqualTo(RpcStatus.UNAVAILABLE);
+	}
+
+	static Stream<RuntimeException> rejections() {
+		return Stream.of(new DisabledException("The account is disabled"), new InvalidBearerTokenException("Revoked"),
+				new UsernameNotFoundException("Unknown"), new AccessDeniedException("Banned"),
+				new JwtException("Wrapped by a reactive decoder", new DisabledException("The account is disabled")));
+	}
+
+	@ParameterizedTest
+	@MethodSource("rejections")
+	void rejectionByConverterOrDecoderEndsTheCachedEntry(RuntimeException rejection) {
+		assertEndsEntry(() -> this.lookup = () -> Mono.error(rejection));
+		assertEndsEntry(() -> this.failure = rejection);
+	}
+
+	@Test
+	void whenConverterFindsNoUserThenTokenIsRejected() {
+		assertEndsEntry(() -> this.lookup = Mono::empty);
+	}
+
+	private void assertEndsEntry(Runnable reject) {
+		this.failure = null;
+		this.lookup = () -> Mono.just("ada");
+		verify(token(1)).block();
+		this.threads.advanceTimeBy(Duration.ofMinutes(1));
+		reject.run();
+		assertThat(refusal(token(1))).isEqualTo(RpcStatus.UNAUTHENTICATED);
+		this.failure = new JwtException("The issuer is away", new KeySourceException("No keys"));
+		assertThat(refusal(token(1))).isEqualTo(RpcStatus.UNAVAILABLE);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void otherFailuresDoNotExtendAnEntryAndAreLoggedWithoutTheToken(CapturedOutput output) {
+		BearerToken token = BearerToken.of("a-secret-token-of-some-length");
+		verify(token).block();
+		this.threads.advanceTimeBy(Duration.ofMinutes(1));
+		this.lookup = () -> Mono.error(new InternalAuthenticationServiceException("No user for " + token.reveal(),
+				new IOException("The database is down")));
+		assertThat(refusal(token)).isEqualTo(RpcStatus.UNAVAILABLE);
+		assertThat(output).contains("the JWT converter failed", "The database is down")
+			.doesNotContain(token.reveal(), "issuer's keys");
+		this.failure = new JwtException("The list of revoked tokens is not available");
+		assertThat(refusal(token)).isEqualTo(RpcStatus.UNAVAILABLE);
+	}
+
+	@Test
+	void whenTooManyTokensWaitThenKnownTokenIsStillVerifiedAgain() {
+		verify(token(100)).block();
+		this.threads.advanceTimeBy(Duration.ofMinutes(1));
+		this.answersAfter = Duration.ofSeconds(1);
+		IntStream.range(0, 20)
+			.forEach((number) -> this.verifier.verify(token(number), null).onErrorComplete().subscribe());
+		this.answersAfter = Duration.ZERO;
+		assertThat(refusal(token(21))).isEqualTo(RpcStatus.RESOURCE_EXHAUSTED);
+		StepVerifier.create(verify(token(100))).expectNextCount(1).verifyComplete();
 	}
 
 	@Test

@@ -7,8 +7,10 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.security.DpopTokens;
 import io.rpcnet.internal.security.FilterChainCallers;
 import io.rpcnet.internal.wire.BearerToken;
+import io.rpcnet.security.DpopWithoutProof;
 
 /**
  * Identifies the callers of HTTP requests, by Spring Security's filter chain or else by
@@ -26,14 +28,27 @@ public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCa
 	/** Return the caller that a filter chain has authenticated, or none. */
 	Mono<Caller> ofFilterChain(HttpExchange exchange) {
 		FilterChainCallers callers = this.chain;
-		return (callers != null)
-				? exchange.principal().mapNotNull((principal) -> callers.of(principal, exchange.head().token()))
-				: Mono.empty();
+		return (callers != null) ? exchange.principal().mapNotNull(callers::of) : Mono.empty();
+	}
+
+	/**
+	 * Check that a request does not use a DPoP-bound token as a bearer token. Not every
+	 * filter chain does, and a worker cannot tell such a token from a relayed one.
+	 * @param user the caller that a filter chain has authenticated, or null
+	 * @throws RpcException if it does
+	 */
+	void requireProof(RequestHead head, @Nullable Caller user) {
+		boolean accepted = this.gate != null && this.gate.dpopWithoutProof() == DpopWithoutProof.ACCEPT;
+		BearerToken token = (head.token() != null || user == null) ? head.token() : user.token();
+		if (!accepted && !head.dpop() && DpopTokens.isBound(token)) {
+			throw DpopTokens.withoutProof();
+		}
 	}
 
 	/** Return the authenticated caller, or an {@link RpcException}. */
 	Mono<Caller> require(HttpExchange exchange) {
-		return ofFilterChain(exchange).switchIfEmpty(Mono.defer(() -> requireToken(exchange)));
+		return ofFilterChain(exchange).switchIfEmpty(Mono.defer(() -> requireToken(exchange)))
+			.doOnNext((caller) -> requireProof(exchange.head(), caller));
 	}
 
 	/** Return the caller that the bearer token identifies, or an {@link RpcException}. */

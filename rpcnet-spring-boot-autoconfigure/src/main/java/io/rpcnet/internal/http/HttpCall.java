@@ -87,22 +87,38 @@ final class HttpCall {
 
 	private Mono<?> authenticate() {
 		HttpAuthenticator authenticator = this.parts.authenticator();
-		boolean forwarded = this.forwarding != null;
-		Mono<Caller> identified;
-		if (this.parts.settings().isAnonymous(this.path.contract())) {
+		boolean anonymous = this.parts.settings().isAnonymous(this.path.contract());
+		Mono<Caller> user = authenticator.ofFilterChain(this.exchange);
+		if (anonymous) {
 			// A user who lacks a factor is anonymous, even with a token
-			identified = authenticator.ofFilterChain(this.exchange)
-				.doOnError(RpcException.class, (incomplete) -> this.token = null)
+			user = user.doOnError(RpcException.class, (incomplete) -> this.token = null)
 				.onErrorComplete(RpcException.class);
 		}
-		else {
-			identified = forwarded
-					? authenticator.ofFilterChain(this.exchange)
-						.then(Mono.defer(() -> authenticator.requireToken(this.exchange)))
-					: authenticator.require(this.exchange);
+		return user.singleOptional().flatMap((found) -> {
+			Caller known = found.orElse(null);
+			authenticator.requireProof(this.head, known);
+			if (accept(known) || anonymous) {
+				return Mono.empty();
+			}
+			return authenticator.requireToken(this.exchange).doOnNext(this::accept);
+		});
+	}
+
+	/** Take a caller for that of the call. Return false if it cannot identify it. */
+	private boolean accept(@Nullable Caller known) {
+		if (known == null) {
+			return false;
 		}
-		// Only a token can identify the caller to a worker
-		return forwarded ? identified : identified.doOnNext((known) -> this.caller = known);
+		if (this.forwarding == null) {
+			this.caller = known;
+			return true;
+		}
+		// Only a token can identify the caller to a worker. The gateway verifies a bearer
+		// token itself, but only the filter chain can verify a proof
+		if (this.head.dpop()) {
+			this.token = known.token();
+		}
+		return this.head.dpop() && this.token != null;
 	}
 
 	private Mono<OfferedMethod> findMethod() {

@@ -30,6 +30,7 @@ import io.rpcnet.internal.wire.TraceParent;
  * @param contentEncoding the {@code Content-Encoding} header, or null
  * @param timeout the {@code Rpcnet-Timeout} header, or null
  * @param token the bearer token, or null
+ * @param dpop whether the {@code Authorization} header has the scheme {@code DPoP}
  * @param trace the span of the request, or null if it is not traced
  * @param entries the metadata entries that its headers give, by MIME type
  * @param ambiguousHeader a mapped header that has different values, or null
@@ -37,8 +38,8 @@ import io.rpcnet.internal.wire.TraceParent;
  */
 public record RequestHead(String method, String contextPath, List<String> segments, @Nullable String query,
 		SocketAddress peer, long contentLength, @Nullable String contentType, @Nullable String contentEncoding,
-		@Nullable String timeout, @Nullable BearerToken token, @Nullable TraceParent trace, Map<String, String> entries,
-		@Nullable String ambiguousHeader, boolean chunked) {
+		@Nullable String timeout, @Nullable BearerToken token, boolean dpop, @Nullable TraceParent trace,
+		Map<String, String> entries, @Nullable String ambiguousHeader, boolean chunked) {
 
 	static final String TIMEOUT_HEADER = "Rpcnet-Timeout";
 

@@ -32,6 +32,8 @@ public final class RequestHeadReader {
 
 	private static final String BEARER = "Bearer ";
 
+	private static final String DPOP = "DPoP ";
+
 	private static final Pattern TRACE_PARENT = Pattern
 		.compile("00-(\\p{XDigit}{32})-(\\p{XDigit}{16})-(\\p{XDigit}{2})");
 
@@ -62,11 +64,12 @@ public final class RequestHeadReader {
 	public RequestHead read(String method, RequestPath path, @Nullable String query, SocketAddress peer,
 			long contentLength, Function<String, List<String>> values, @Nullable Observation observation) {
 		Function<String, @Nullable String> headers = (name) -> CollectionUtils.firstElement(values.apply(name));
+		String authorization = headers.apply(HttpHeaders.AUTHORIZATION);
 		return new RequestHead(method, path.contextPath().value(), segments(path), query, peer, contentLength,
 				headers.apply(HttpHeaders.CONTENT_TYPE), headers.apply(HttpHeaders.CONTENT_ENCODING),
-				headers.apply(RequestHead.TIMEOUT_HEADER), token(headers.apply(HttpHeaders.AUTHORIZATION)),
-				trace(observation, headers), entries(headers), ambiguousHeader(values),
-				headers.apply(HttpHeaders.TRANSFER_ENCODING) != null);
+				headers.apply(RequestHead.TIMEOUT_HEADER), token(authorization),
+				StringUtils.startsWithIgnoreCase(authorization, DPOP), trace(observation, headers), entries(headers),
+				ambiguousHeader(values), headers.apply(HttpHeaders.TRANSFER_ENCODING) != null);
 	}
 
 	private @Nullable String ambiguousHeader(Function<String, List<String>> values) {

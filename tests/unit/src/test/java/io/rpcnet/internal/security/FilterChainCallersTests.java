@@ -41,8 +41,8 @@ class FilterChainCallersTests {
 		Jwt token = Jwt.withTokenValue("token").header("alg", "RS256").claim("permissions", List.of("pay")).build();
 		this.contextRunner.withPropertyValues(JwtProperties.PREFIX + "." + property).run((context) -> {
 			FilterChainCallers callers = new FilterChainCallers(null, context.getBean(CallGate.class));
-			callers.of(new TestingAuthenticationToken("ada", token, authority), null);
-			callers.of(new TestingAuthenticationToken("bob", token, authority), null);
+			callers.of(new TestingAuthenticationToken("ada", token, authority));
+			callers.of(new TestingAuthenticationToken("bob", token, authority));
 		});
 		assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("'permissions' claim"))
 			.hasSize(warnings);
