@@ -107,6 +107,13 @@ public record CallLabels(String service, String method, @Nullable String peer, @
 		}
 	}
 
+	/** Return whether this thread's MDC has the keys of a call, and no others. */
+	boolean areOnlyKeys(String requestId) {
+		Map<String, String> mdc = MDC.getCopyOfContextMap();
+		int keys = 3 + ((this.peer != null) ? 1 : 0) + ((this.worker != null) ? 1 : 0);
+		return mdc != null && mdc.size() == keys && requestId.equals(mdc.get(REQUEST_ID));
+	}
+
 	static void remove() {
 		MDC.remove(REQUEST_ID);
 		MDC.remove(serviceKey);

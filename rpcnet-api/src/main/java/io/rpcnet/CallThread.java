@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The call context of one thread. Used by that thread alone, except for
- * {@link #observed()}.
+ * {@link #context()}.
  * <p>
  * Only event loops keep this object between calls. On a thread of a servlet container, it
  * would keep an undeployed application in memory.
@@ -53,12 +53,6 @@ final class CallThread implements RpcContext.Scope {
 
 	@Nullable RpcContext context() {
 		return this.current;
-	}
-
-	/** Return the call that the thread works for, even if its context is hidden. */
-	@Nullable RpcContext observed() {
-		RpcContext context = this.current;
-		return (context != null) ? context : this.entered;
 	}
 
 	/**
@@ -126,19 +120,25 @@ final class CallThread implements RpcContext.Scope {
 		if (isIn(call)) {
 			return call.makeCurrent();
 		}
-		RpcContext.Scope mdc = keepsMdc ? CallLabels.saveMdc() : CallLabels.hideMdc();
+		// A task of the call emits many items, and restores the MDC itself when it ends
+		boolean hasMdc = idle && InternalRpcContext.isTaskOf(call) && call.hasOnlyKeys();
+		RpcContext.Scope mdc = hasMdc ? null : keepsMdc ? CallLabels.saveMdc() : CallLabels.hideMdc();
 		RpcContext before = this.current;
 		RpcContext outer = this.entered;
 		this.current = call;
 		this.entered = call;
-		call.putKeys();
+		if (!hasMdc) {
+			call.putKeys();
+		}
 		return () -> {
 			// Not bringIn, which would change MDC keys that are replaced next
 			CallThread thread = current();
 			thread.current = before;
 			thread.entered = outer;
 			thread.leaveIfUnused();
-			mdc.close();
+			if (mdc != null) {
+				mdc.close();
+			}
 		};
 	}
 

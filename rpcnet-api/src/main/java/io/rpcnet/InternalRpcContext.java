@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
 
 /**
  * Gives the runtime access to the package-private parts of {@link RpcContext}: it creates
@@ -48,6 +49,70 @@ public final class InternalRpcContext {
 	public static @Nullable CallLabels labels(RpcContext context) {
 		RpcContext handled = RpcContext.handled(context);
 		return (handled != null) ? handled.labels() : null;
+	}
+
+	/**
+	 * Return the incoming call that a context belongs to.
+	 * @param context any context, or null
+	 * @return the context of the call, or null
+	 */
+	public static @Nullable RpcContext handled(@Nullable RpcContext context) {
+		return RpcContext.handled(context);
+	}
+
+	/**
+	 * Return the context on whose behalf a context makes calls.
+	 * @param context any context, or null
+	 * @return the context of an incoming call, a captured context, or null
+	 */
+	public static @Nullable RpcContext caller(@Nullable RpcContext context) {
+		return RpcContext.caller(context);
+	}
+
+	/**
+	 * Return the caller that {@link RpcContext#putInto} has written. Context propagation
+	 * never takes this value from a thread.
+	 * @param reactor the Reactor context
+	 * @return the context of an incoming call, a captured context, or null
+	 */
+	public static @Nullable RpcContext writtenCaller(ContextView reactor) {
+		return RpcContext.written(reactor);
+	}
+
+	/**
+	 * Return whether a context comes from {@link RpcContext#capture()}.
+	 * @param context the context
+	 * @return whether it is captured, or derived from a captured context
+	 */
+	public static boolean isCaptured(RpcContext context) {
+		return context.isCaptured();
+	}
+
+	/**
+	 * Return the thread-locals that calls on behalf of a context pass on.
+	 * @param caller the context of an incoming call, or a captured context
+	 * @return the values, by the keys of their accessors
+	 */
+	public static ContextView values(RpcContext caller) {
+		return caller.values();
+	}
+
+	/**
+	 * Set the thread-locals that calls on behalf of an incoming call pass on.
+	 * @param call the context of the call
+	 * @param values the values, by the keys of their accessors
+	 */
+	public static void setValues(RpcContext call, ContextView values) {
+		call.values(values);
+	}
+
+	/**
+	 * Return the metadata that a context has inherited from an incoming call.
+	 * @param context any context
+	 * @return the entries that the call has arrived with; empty for other contexts
+	 */
+	public static Map<String, String> incomingMetadata(RpcContext context) {
+		return (context.peer() != null) ? context.incoming().metadata() : Map.of();
 	}
 
 	/**
@@ -160,7 +225,7 @@ public final class InternalRpcContext {
 	 */
 	public static Supplier<@Nullable RpcContext> observeThread() {
 		CallThread thread = CallThread.permanent();
-		return thread::observed;
+		return thread::context;
 	}
 
 	/**
@@ -191,6 +256,11 @@ public final class InternalRpcContext {
 	 */
 	public static boolean hasMdc() {
 		return RpcContext.handled() != null || propagated.get() != null;
+	}
+
+	/** Return whether this thread is in a scope of {@link #putMdc} for a call. */
+	static boolean isTaskOf(RpcContext call) {
+		return propagated.get() == call;
 	}
 
 	/**

@@ -37,6 +37,9 @@ import reactor.util.context.ContextView;
  * is called. The client logs a warning, once for each method, if a call loses its context
  * in this way.
  * <p>
+ * The context argument also determines whose token a call relays, if it comes from
+ * {@link #capture()}, or if {@code rpcnet.client.token.relay-from} is {@code explicit}.
+ * <p>
  * A contract module whose tests create a context needs the starter in the test scope.
  *
  * @since 0.1.0
@@ -63,7 +66,7 @@ public final class RpcContext {
 
 	private final long deadlineNanos;
 
-	/** The call that was being handled when this context became current. */
+	/** The incoming or captured context that was current when this one became current. */
 	private final @Nullable RpcContext handled;
 
 	/** The incoming call that this context was derived from with {@link #mutate()}. */
@@ -79,6 +82,12 @@ public final class RpcContext {
 
 	/** Null once the call has ended, because applications may keep the context. */
 	private @Nullable IncomingCall call;
+
+	/** The thread-locals that calls on behalf of this context pass on, or null. */
+	private volatile @Nullable ContextView values;
+
+	/** Whether this context comes from {@link #capture()}. Set before it is published. */
+	private boolean captured;
 
 	RpcContext(@Nullable String requestId, Map<String, String> tags, Map<String, String> metadata,
 			@Nullable String affinity, @Nullable SocketAddress peer, @Nullable CallLabels labels,
@@ -120,6 +129,32 @@ public final class RpcContext {
 	}
 
 	/**
+	 * Capture the caller that this thread works for: the user of an HTTP request, or the
+	 * caller of the RPC call being handled. A call that gets the result as its argument,
+	 * or through {@link #putInto}, relays the token of that caller and the values of
+	 * {@link RpcCallLocal} beans, whichever thread makes it. Call this method at the
+	 * start of a controller or handler, not in a callback.
+	 * <p>
+	 * The result also has the options of the {@link #current() current context}, but not
+	 * the metadata of the call being handled. On WebFlux, the thread has a user only with
+	 * {@code spring.reactor.context-propagation=auto}.
+	 * @return the context, which is anonymous if the thread has no caller
+	 */
+	public static RpcContext capture() {
+		RpcContext current = current();
+		RpcContext caller = caller(current);
+		RpcContext handled = handled(caller);
+		Builder builder = (current != null && current != handled) ? current.mutate() : builder();
+		if (handled != null) {
+			builder.requestId = (builder.requestId != null) ? builder.requestId : handled.requestId;
+			builder.handled = handled;
+		}
+		builder.values = (caller != null && caller.captured) ? caller.values : CapturedValues.ofThread();
+		builder.captured = true;
+		return builder.build();
+	}
+
+	/**
 	 * Return a builder for an empty context.
 	 * @return the builder
 	 */
@@ -144,6 +179,9 @@ public final class RpcContext {
 		builder.deadlineNanos = this.deadlineNanos;
 		builder.origin = (this.origin == null && this.peer != null) ? this : this.origin;
 		builder.inheritsDeadline = this.origin == null || this.inheritsDeadline;
+		builder.handled = this.captured ? this.handled : null;
+		builder.values = this.values;
+		builder.captured = this.captured;
 		return builder;
 	}
 
@@ -166,7 +204,12 @@ public final class RpcContext {
 	 */
 	public static @Nullable RpcContext handled(ContextView context) {
 		RpcContext handled = handled(from(context));
-		return (handled != null) ? handled : context.getOrDefault(HANDLED, null);
+		return (handled != null) ? handled : handled(written(context));
+	}
+
+	/** Return the caller that {@link #putInto} has written, which no thread supplies. */
+	static @Nullable RpcContext written(ContextView context) {
+		return context.getOrDefault(HANDLED, null);
 	}
 
 	/**
@@ -179,7 +222,25 @@ public final class RpcContext {
 	}
 
 	static @Nullable RpcContext handled(@Nullable RpcContext context) {
-		return (context == null || context.peer != null) ? context : context.handled;
+		return (context == null || context.peer != null) ? context : handled(context.handled);
+	}
+
+	/** Return the incoming or captured context on whose behalf a context makes calls. */
+	static @Nullable RpcContext caller(@Nullable RpcContext context) {
+		return (context == null || context.peer != null || context.captured) ? context : context.handled;
+	}
+
+	boolean isCaptured() {
+		return this.captured;
+	}
+
+	ContextView values() {
+		ContextView known = this.values;
+		return (known != null) ? known : Context.empty();
+	}
+
+	void values(ContextView values) {
+		this.values = values;
 	}
 
 	/**
@@ -190,7 +251,7 @@ public final class RpcContext {
 	 */
 	public Context putInto(Context context) {
 		Context added = context.put(RpcContext.class, this);
-		return (this.peer != null) ? added.put(HANDLED, this) : added;
+		return (caller(this) == this) ? added.put(HANDLED, this) : added;
 	}
 
 	/**
@@ -218,7 +279,7 @@ public final class RpcContext {
 
 	/** Return what becomes current when this context replaces another. */
 	RpcContext within(@Nullable RpcContext before) {
-		RpcContext handled = (this.peer == null) ? handled(before) : null;
+		RpcContext handled = (caller(this) != this) ? caller(before) : null;
 		return (handled != null) ? during(handled) : this;
 	}
 
@@ -278,6 +339,11 @@ public final class RpcContext {
 		if (this.labels != null && this.requestId != null) {
 			this.labels.put(this.requestId);
 		}
+	}
+
+	/** Return whether this thread's MDC has the keys of this call, and no others. */
+	boolean hasOnlyKeys() {
+		return this.labels != null && this.requestId != null && this.labels.areOnlyKeys(this.requestId);
 	}
 
 	/**
@@ -425,6 +491,12 @@ public final class RpcContext {
 
 		private boolean inheritsDeadline;
 
+		private @Nullable RpcContext handled;
+
+		private @Nullable ContextView values;
+
+		private boolean captured;
+
 		private Builder() {
 		}
 
@@ -507,9 +579,12 @@ public final class RpcContext {
 		 * @return the context
 		 */
 		public RpcContext build() {
-			return new RpcContext(this.requestId, Map.copyOf(this.tags), Map.copyOf(this.metadata), this.affinity,
-					this.peer, this.labels, this.identity, this.limited, this.deadlineNanos, null, this.origin,
-					this.inheritsDeadline);
+			RpcContext built = new RpcContext(this.requestId, Map.copyOf(this.tags), Map.copyOf(this.metadata),
+					this.affinity, this.peer, this.labels, this.identity, this.limited, this.deadlineNanos,
+					this.handled, this.origin, this.inheritsDeadline);
+			built.values = this.values;
+			built.captured = this.captured;
+			return built;
 		}
 
 	}

@@ -77,6 +77,22 @@ class CallThreadTests {
 	}
 
 	@Test
+	void scopeWithinATaskOfTheSameCallHidesOtherKeysAndLeavesNone() {
+		RpcContext.Scope handler = InternalRpcContext.enter(this.call, false);
+		Runnable task = InternalRpcContext.propagateMdc(() -> {
+			for (int item = 0; item < 2; item++) {
+				RpcContext.Scope scope = InternalRpcContext.enter(this.call, false);
+				assertThat(MDC.getCopyOfContextMap()).containsEntry("request_id", "one").hasSize(5);
+				scope.close();
+				MDC.put("other", "caller");
+			}
+		});
+		handler.close();
+		task.run();
+		assertThat(MDC.getCopyOfContextMap()).isNullOrEmpty();
+	}
+
+	@Test
 	void keysOfATaskOfAHandlerDoNotStayOnItsThread() {
 		RpcContext.Scope scope = InternalRpcContext.enter(this.call, true);
 		Runnable task = InternalRpcContext.propagateMdc(() -> MDC.put("order", "17"));

@@ -372,14 +372,38 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * @param relay Whether outgoing calls carry the token of the RPC call or HTTP request
 	 * that is being handled. Without such a token, they are anonymous. Set only one token
 	 * source.
+	 * @param relayFrom Where calls find the relayed token and the values of
+	 * 'RpcCallLocal' beans: 'thread', or 'explicit' for only an 'RpcContext' argument and
+	 * the Reactor context. Defaults to 'thread', and for a contract to the value of all
+	 * contracts.
 	 */
 	public record Token(@Nullable String value, @Nullable Path file, @Nullable String registration,
-			@Nullable String provider, boolean relay) {
+			@Nullable String provider, boolean relay, @Nullable RelayFrom relayFrom) {
+
+		/**
+		 * Create an instance.
+		 */
+		@ConstructorBinding
+		public Token {
+		}
+
+		/**
+		 * Create an instance that does not set where a relayed token is found.
+		 * @param value the literal token, or null
+		 * @param file the file that contains the token, or null
+		 * @param registration the name of a client registration, or null
+		 * @param provider the name of a provider bean, or null
+		 * @param relay whether to relay the token of the call being handled
+		 */
+		public Token(@Nullable String value, @Nullable Path file, @Nullable String registration,
+				@Nullable String provider, boolean relay) {
+			this(value, file, registration, provider, relay, null);
+		}
 
 		@Override
 		public String toString() {
-			return "Token[file=%s, registration=%s, provider=%s, relay=%s]".formatted(this.file, this.registration,
-					this.provider, this.relay);
+			return "Token[file=%s, registration=%s, provider=%s, relay=%s, relayFrom=%s]".formatted(this.file,
+					this.registration, this.provider, this.relay, this.relayFrom);
 		}
 
 	}

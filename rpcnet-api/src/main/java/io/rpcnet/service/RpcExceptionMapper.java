@@ -20,8 +20,8 @@ import io.rpcnet.RpcException;
 public interface RpcExceptionMapper {
 
 	/**
-	 * Map an exception. Called on the thread on which the handler failed, and must not
-	 * block.
+	 * Map an exception. Called on the thread on which the handler failed, with the
+	 * context of the call, and must not block.
 	 * @param failure the exception that the handler threw or emitted
 	 * @return the failure for the caller, which receives its status, message, type,
 	 * details, retryability and retry delay; null to try the next mapper

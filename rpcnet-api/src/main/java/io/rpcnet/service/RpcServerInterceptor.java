@@ -13,7 +13,8 @@ import io.rpcnet.RpcContext;
  * declared.
  * <p>
  * Interceptors run on the connection's event loop, after the route is resolved and before
- * the payload is decoded. They must not block.
+ * the payload is decoded. They must not block. They see the {@code RpcContext}, the
+ * security context and the MDC keys of the call on their thread.
  *
  * <pre class="code">
  * Flux&lt;Object&gt; intercept(Call call, Chain chain) {

@@ -7,7 +7,10 @@
  * without TLS fails to start.
  * <p>
  * With {@code rpcnet.client.token.relay}, calls to fixed addresses are anonymous, unless
- * their contract has its own {@code token} properties.
+ * their contract has its own {@code token} properties. The token of an HTTP request is
+ * the {@code OAuth2Token} that its {@code Authentication} has as credentials or as
+ * principal. If it has none, the call is anonymous, and a warning names the JWT
+ * converter. {@link io.rpcnet.client.RelayFrom} determines where a call finds its user.
  */
 @NullMarked
 package io.rpcnet.token;

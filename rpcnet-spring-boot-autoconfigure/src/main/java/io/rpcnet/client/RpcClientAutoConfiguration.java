@@ -6,19 +6,26 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
@@ -34,6 +41,7 @@ import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.NodeDiscovery;
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
+import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.call.Side;
@@ -45,6 +53,7 @@ import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.codec.ApplicationJackson;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.LazyUnlessSet;
+import io.rpcnet.internal.condition.OnSettingsCondition;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.credentials.TokenWithholding;
@@ -61,6 +70,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.proxy.NodeBroadcast;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.ServerProperties;
@@ -73,6 +83,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
  * @since 0.1.0
  */
 @AutoConfiguration(after = TransportAutoConfiguration.class, afterName = "io.rpcnet.cluster.ClusterAutoConfiguration")
+@Import(CallLocals.class)
 @LazyUnlessSet(ContractSettingsReader.CLIENT)
 @EnableConfigurationProperties({ RpcClientProperties.class, NodeProperties.class, SerializationProperties.class })
 public final class RpcClientAutoConfiguration {
@@ -96,9 +107,9 @@ public final class RpcClientAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	ClientTokens rpcClientTokens(RpcClientProperties properties, ClientSettings settings,
-			ObjectProvider<ServerProperties> server, ObjectProvider<TokenWithholding> withholding,
+			ObjectProvider<ServerProperties> server, ObjectProvider<TokenWithholding> withholding, CallLocals locals,
 			ListableBeanFactory beans) {
-		return new TokenSettingsReader(beans).read(properties.token(), settings.contracts(),
+		return new TokenSettingsReader(beans, locals).read(properties.token(), settings.contracts(),
 				() -> new ClientPropertiesReader(properties).isEncrypted(server.getObject()),
 				withholding.getIfAvailable(() -> TokenWithholding.NONE));
 	}
@@ -182,10 +193,12 @@ public final class RpcClientAutoConfiguration {
 				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(application)), settings,
 				interceptors.orderedStream().toList(), CallObservers.monitor(application),
 				CallObservers.tracer(application), tokens, regions.getIfAvailable());
-		application.addApplicationListener(new Readiness(factory));
+		Readiness readiness = new Readiness(factory, new RelayCheck(application.getBeanProvider(RouteTable.class),
+				application instanceof ReactiveWebApplicationContext));
+		application.addApplicationListener(readiness);
 		// The first client may be requested when the event has been published
 		if (application.isRunning()) {
-			factory.ready();
+			readiness.run();
 		}
 		return factory;
 	}
@@ -242,16 +255,54 @@ public final class RpcClientAutoConfiguration {
 	}
 
 	/**
+	 * For Spring WebFlux.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+	@Conditional(OnSettingsCondition.class)
+	static class WebFlux {
+
+		// A fallback, so that the application's own filter can be injected by type
+		@Bean
+		@Fallback
+		RequestCallerFilter rpcRequestCallerFilter(ClientTokens tokens) {
+			return new RequestCallerFilter(tokens.needRequestCaller());
+		}
+
+	}
+
+	/**
+	 * Separate, because its bean must not be lazy.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnProperty(name = RelayCheck.PROPAGATION, havingValue = "auto")
+	static class ContextPropagation {
+
+		@Bean
+		SmartInitializingSingleton rpcContextPropagationCheck() {
+			return RelayCheck::warnIfPropagationIsOff;
+		}
+
+	}
+
+	/**
 	 * Prepares the clients when the application is ready. Registered with the first
 	 * client, so that an application without clients has no such listener.
 	 *
 	 * @param factory creates the clients
+	 * @param relay checks the methods that relay tokens
 	 */
-	private record Readiness(ProxyRpcClientFactory factory) implements ApplicationListener<ApplicationReadyEvent> {
+	private record Readiness(ProxyRpcClientFactory factory,
+			RelayCheck relay) implements ApplicationListener<ApplicationReadyEvent> {
 
 		@Override
 		public void onApplicationEvent(ApplicationReadyEvent ready) {
+			run();
+		}
+
+		private void run() {
 			this.factory.ready();
+			this.factory.check(this.relay);
 		}
 
 	}

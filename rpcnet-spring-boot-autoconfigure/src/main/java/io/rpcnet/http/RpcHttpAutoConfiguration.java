@@ -26,6 +26,7 @@ import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
@@ -51,7 +52,6 @@ import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.FilterChainCallers;
 import io.rpcnet.internal.server.HttpAcceptor;
 import io.rpcnet.internal.server.ServerRuntime;
-import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.server.route.RouteTable;
@@ -134,10 +134,10 @@ public final class RpcHttpAutoConfiguration {
 
 		@Bean
 		HttpGateway rpcHttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-				ServerRuntime runtime, RequestLimits limits, InFlightCalls calls, OpenStreams streams,
+				ServerRuntime runtime, RequestLimits limits, CallLocals locals, OpenStreams streams,
 				OpenApiDocuments documents) {
 			return new HttpGateway(settings, contracts, authenticator, new HttpAcceptor(runtime, limits), documents,
-					streams, calls::isDraining);
+					streams, limits::isDraining, locals);
 		}
 
 		@Bean

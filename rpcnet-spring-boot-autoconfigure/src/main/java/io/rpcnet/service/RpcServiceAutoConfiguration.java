@@ -13,6 +13,7 @@ import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
@@ -24,6 +25,7 @@ import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.SerializationProperties;
+import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.Side;
@@ -40,6 +42,7 @@ import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.RejectedCallListener;
+import io.rpcnet.internal.server.CallLocalReceiver;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.FailureMapper;
 import io.rpcnet.internal.server.LabelSource;
@@ -64,6 +67,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @ConditionalOnRpcServer
 @EnableConfigurationProperties({ HandlerProperties.class, ServerProperties.class, NodeProperties.class,
 		SerializationProperties.class })
+@Import(CallLocals.class)
 @ImportRuntimeHints({ BuiltInRuntimeHints.class, NodeRuntimeHints.class })
 public final class RpcServiceAutoConfiguration {
 
@@ -123,7 +127,8 @@ public final class RpcServiceAutoConfiguration {
 			ConfigurableApplicationContext application) {
 		ConfigurableListableBeanFactory beans = application.getBeanFactory();
 		policies.applyTo(routes);
-		return new ServerRuntime(routes, interceptors.orderedStream().toList(),
+		return new ServerRuntime(routes,
+				CallLocalReceiver.before(interceptors.orderedStream(), beans.getBean(CallLocals.class)),
 				new FailureMapper(mappers.orderedStream().toList(), application), CallObservers.tracer(beans),
 				policies.gate(), CallerContexts.in(beans), rejections.orderedStream().toList(),
 				beans.getBeanProvider(RouteForwarder.class).getIfAvailable(), label(node, beans), callers,

@@ -140,6 +140,14 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	}
 
 	/**
+	 * Cancel the source, which may run application code. Never throws.
+	 * @param source its subscription, or null if it has none yet
+	 */
+	protected void cancelSource(@Nullable Subscription source) {
+		UserCodeErrors.cancel(source, this);
+	}
+
+	/**
 	 * Called when the subscriber has cancelled. Does nothing by default.
 	 */
 	protected void cancelled() {
@@ -251,7 +259,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 
 	final void expire() {
 		if (tryExpire() && end(false)) {
-			UserCodeErrors.cancel(this.upstream, this);
+			cancelSource(this.upstream);
 			UserCodeErrors.fail(actual(), tooLate(), this);
 		}
 	}
@@ -266,14 +274,14 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	}
 
 	private void tell(Throwable thrown) {
-		UserCodeErrors.cancel(this.upstream, this);
+		cancelSource(this.upstream);
 		UserCodeErrors.tell(this.actual, thrown, this);
 	}
 
 	@Override
 	public final void cancel() {
 		if (end(false)) {
-			UserCodeErrors.cancel(this.upstream, this);
+			cancelSource(this.upstream);
 			cancelled();
 		}
 	}
@@ -288,7 +296,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 		this.upstream = subscription;
 		// end() sets the state before reading upstream, so that one of the two cancels
 		if (this.state == OVER) {
-			UserCodeErrors.cancel(subscription, this);
+			cancelSource(subscription);
 			return;
 		}
 		try {

@@ -7,8 +7,12 @@ import java.util.function.Supplier;
 
 import io.netty.util.internal.PlatformDependent;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Hooks;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
+
+import io.rpcnet.RpcContext;
 
 /**
  * Ends calls at their deadline, on Reactor's parallel threads.
@@ -54,6 +58,16 @@ final class DeadlineWatch {
 		this.begun.add(call);
 		long round = this.nextRound.get();
 		if ((round == NONE || now - round > LOST) && this.nextRound.compareAndSet(round, now + PERIOD)) {
+			beginRounds();
+		}
+	}
+
+	// Automatic propagation would pass the context of this call on to the timers of all
+	// others
+	@SuppressWarnings("try")
+	private void beginRounds() {
+		try (RpcContext.Scope hidden = Hooks.isAutomaticContextPropagationEnabled() ? ThreadLocals.only(Context.empty())
+				: null) {
 			schedule(this::round, PERIOD);
 		}
 	}

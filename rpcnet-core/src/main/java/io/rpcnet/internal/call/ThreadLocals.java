@@ -2,55 +2,98 @@ package io.rpcnet.internal.call;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 import io.micrometer.context.ContextRegistry;
+import io.micrometer.context.ContextSnapshotFactory;
 import io.micrometer.context.ThreadLocalAccessor;
 import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
+import reactor.core.publisher.Hooks;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.log.MdcAccessor;
 
 /**
  * Moves the thread-locals that are registered with Micrometer's context propagation
  * between threads and the Reactor context of an incoming call. Unlike a
- * {@code ContextSnapshot}, it allocates nothing if neither has a value.
+ * {@code ContextSnapshot}, {@link #replace} allocates nothing if neither has a value.
  */
 public final class ThreadLocals {
 
 	/** The key of Spring Security's thread-local, and the type of its reactive key. */
 	private static final String SECURITY = "org.springframework.security.core.context.SecurityContext";
 
+	private static final String OBSERVATION = "micrometer.observation";
+
 	private static final List<ThreadLocalAccessor<?>> accessors = ContextRegistry.getInstance()
 		.getThreadLocalAccessors();
 
 	private static final RpcContext.Scope CLEARS = () -> clearAllBut(null);
 
+	private static final ContextSnapshotFactory clearing = ContextSnapshotFactory.builder().clearMissing(true).build();
+
 	private ThreadLocals() {
+	}
+
+	/**
+	 * Give this thread the values of a Reactor context, and no others.
+	 * @return the scope, to be closed on the same thread
+	 */
+	public static RpcContext.Scope only(ContextView values) {
+		return clearing.setThreadLocalsFrom(values)::close;
 	}
 
 	/** Return the values of this thread, including its whole MDC. */
 	public static Context capture() {
-		Context values = Context.empty();
-		for (ThreadLocalAccessor<?> accessor : accessors) {
-			Object value = accessor.getValue();
-			values = (value != null) ? values.put(accessor.key(), value) : values;
-		}
+		Context values = capture((value) -> true);
 		Map<String, String> mdc = MdcAccessor.capture();
 		return mdc.isEmpty() ? values : values.put(Slf4jThreadLocalAccessor.KEY, mdc);
 	}
 
+	static Context capture(Predicate<Object> wanted) {
+		return collect((accessor) -> {
+			Object value = accessor.getValue();
+			return (value != null && wanted.test(value)) ? value : null;
+		});
+	}
+
 	/** Return those entries of a Reactor context that stand for thread-locals. */
 	public static Context of(ContextView context) {
+		return collect((accessor) -> context.getOrDefault(accessor.key(), null));
+	}
+
+	private static Context collect(Function<ThreadLocalAccessor<?>, @Nullable Object> source) {
 		Context values = Context.empty();
 		for (ThreadLocalAccessor<?> accessor : accessors) {
-			Object value = context.getOrDefault(accessor.key(), null);
+			Object value = source.apply(accessor);
 			values = (value != null) ? values.put(accessor.key(), value) : values;
 		}
 		return values;
+	}
+
+	/**
+	 * Return whether {@link #replace} is needed on a thread that RpcNet owns, between two
+	 * calls. Only the application leaves values there, and reading a thread-local costs
+	 * memory on a new virtual thread.
+	 * @param values the values that the call has arrived with
+	 */
+	public static boolean differFromIdleThread(ContextView values) {
+		for (int i = 0; i < accessors.size(); i++) {
+			Object key = accessors.get(i).key();
+			boolean unused = (key == RpcCallLocal.class) ? CallLocalAccessor.isUnused()
+					: !isReplaced(key) || isReactiveUser(key) || OBSERVATION.equals(key);
+			if (!unused || values.hasKey(key)) {
+				return true;
+			}
+		}
+		// This propagates the values of the thread that has scheduled a task
+		return Hooks.isAutomaticContextPropagationEnabled();
 	}
 
 	/**
@@ -84,7 +127,10 @@ public final class ThreadLocals {
 			throw ex;
 		}
 		Previous changed = previous;
-		return (changed == null) ? CLEARS : () -> {
+		if (changed == null) {
+			return CLEARS;
+		}
+		return () -> {
 			try (changed) {
 				clearAllBut(changed);
 			}

@@ -12,6 +12,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.credentials.CallToken;
+import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -66,13 +67,21 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		RpcContext handled = reactive ? RpcContext.handled(reactor) : (ambient != null) ? RpcContext.handled() : null;
 		RpcContext given = given(method, arguments);
 		RpcContext own = (ambient == handled) ? null : ambient;
-		RpcContext chosen = (given != null) ? given : own;
+		CallerSource callers = method.callers();
+		if (callers.isNamedBy(given)) {
+			// The thread may handle another call
+			handled = InternalRpcContext.handled(given);
+		}
+		String route = method.contractMethod().route();
+		RpcContext caller = callers.named(given, reactor);
+		TokenSource tokens = method.tokens();
+		CallToken token = (tokens != null) ? callers.token(route, tokens, caller, reactor) : null;
+		RpcContext chosen = callers.withValues(route, caller, (given != null) ? given : own, reactor);
 		Map<String, String> tags = (chosen != null && !chosen.tags().isEmpty()) ? chosen.tags()
 				: method.settings().tags();
-		TokenSource tokens = method.tokens();
 		return new ClientCall(method, arguments, requestId(chosen, handled), tags,
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
-				CallDeadline.of(method, chosen, handled), null, handled, (tokens != null) ? tokens.of(reactor) : null);
+				CallDeadline.of(method, chosen, handled), null, handled, token);
 	}
 
 	/** Create a call that forwards another application's request. */
@@ -84,7 +93,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		return call;
 	}
 
-	private static @Nullable RpcContext given(ClientMethod method, @Nullable Object[] arguments) {
+	/** Return the context argument of a call, or null. */
+	static @Nullable RpcContext given(ClientMethod method, @Nullable Object[] arguments) {
 		int position = method.contractMethod().contextPosition();
 		return (position >= 0) ? (RpcContext) arguments[position] : null;
 	}

@@ -12,12 +12,14 @@ import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.cbor.Defaults;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.credentials.TokenRelay;
 
 /**
  * Invokes a {@link ClientMethod}, and returns the result in the style of its Java method:
@@ -39,10 +41,21 @@ public final class ClientInvoker {
 		try (ContextSnapshot.Scope hidden = StageContext.hideFromOtherCallers()) {
 			ResultStyle style = method.contractMethod().result().style();
 			if (style == ResultStyle.PLAIN || style == ResultStyle.FUTURE) {
-				method.sharedResults().check(method.contractMethod().route());
+				checkThread(method, ClientCall.given(method, arguments));
 			}
 			return call(method, arguments);
 		}
+	}
+
+	/** Warn if a call takes its caller from a thread that may work for another. */
+	private static void checkThread(ClientMethod method, @Nullable RpcContext given) {
+		if (method.callers().isExplicit() || method.callers().isNamedBy(given)) {
+			return;
+		}
+		if (given != null && method.tokens() instanceof TokenRelay) {
+			method.sharedResults().checkArgument(method.contractMethod().route(), given);
+		}
+		method.sharedResults().check(method.contractMethod().route());
 	}
 
 	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments) throws Throwable {
@@ -52,14 +65,15 @@ public final class ClientInvoker {
 					: await(method, single(method, arguments));
 		}
 		String route = method.contractMethod().route();
+		boolean named = method.callers().isNamedBy(ClientCall.given(method, arguments));
 		if (method.contractMethod().result().many()) {
-			return adapter
-				.fromPublisher(HiddenContext.check(route, withDeclaredErrors(method, many(method, arguments))));
+			Flux<Object> results = withDeclaredErrors(method, many(method, arguments));
+			return adapter.fromPublisher(named ? results : HiddenContext.check(route, results));
 		}
 		Mono<Object> result = withDeclaredErrors(method, single(method, arguments));
 		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? ContextualFuture.of(withCallersContext(result), method.tracer())
-				: adapter.fromPublisher(HiddenContext.check(route, result));
+				: adapter.fromPublisher(named ? result : HiddenContext.check(route, result));
 	}
 
 	// Automatic context propagation replaces the thread-locals by the subscriber's

@@ -12,6 +12,7 @@ import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.CachedToken;
+import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -29,6 +30,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param monitor records each call that is sent
  * @param tracer creates the spans of calls, or null without tracing
  * @param tokens supplies the token of each request, or null when requests carry none
+ * @param callers finds the caller on whose behalf a call is made
  * @param ownToken the application's own token, if calls are made with it: sent with the
  * request or with the connection; otherwise null
  * @param vouchers supplies what attached workers get instead of a token, or null if they
@@ -39,7 +41,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
  */
 public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, RouteMetadata metadata,
 		NodeSelector selector, CallSettings settings, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
-		@Nullable CallTracer tracer, @Nullable TokenSource tokens, @Nullable CachedToken ownToken,
+		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerSource callers, @Nullable CachedToken ownToken,
 		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, SharedResults sharedResults) {
 
 	public ClientMethod {
@@ -48,14 +50,14 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 
 	public ClientMethod with(CallSettings settings) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, this.selector, settings,
-				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.sharedResults);
+				this.interceptors, this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers,
+				this.budget, this.latency, this.sharedResults);
 	}
 
 	public ClientMethod with(NodeSelector selector) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, selector, this.settings,
-				this.interceptors, this.monitor, this.tracer, this.tokens, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.sharedResults);
+				this.interceptors, this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers,
+				this.budget, this.latency, this.sharedResults);
 	}
 
 }

@@ -2,8 +2,11 @@ package io.rpcnet.internal.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -13,7 +16,9 @@ import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.security.HiddenCaller;
 
 /**
  * The future of a typed client. Each stage runs in the context that was current when the
@@ -53,9 +58,51 @@ final class ContextualFuture<T> extends CompletableFuture<T> {
 		return StageContext.capture(this.tracer);
 	}
 
+	/**
+	 * Return what a thread waits for instead of this future. The JDK lets a waiting
+	 * thread run the dependents of its future, which may belong to other callers.
+	 */
+	@SuppressWarnings("try")
+	private CompletableFuture<Void> completion() {
+		CompletableFuture<Void> completion = new CompletableFuture<>();
+		// If this future completes meanwhile, attaching a stage also runs its dependents
+		try (RpcContext.Scope hidden = HiddenCaller.open()) {
+			super.whenComplete((value, failure) -> completion.complete(null));
+		}
+		return completion;
+	}
+
 	@Override
+	public T join() {
+		if (!isDone()) {
+			completion().join();
+		}
+		return super.join();
+	}
+
+	@Override
+	public T get() throws InterruptedException, ExecutionException {
+		if (!isDone()) {
+			completion().get();
+		}
+		return super.get();
+	}
+
+	@Override
+	public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+		if (!isDone()) {
+			completion().get(timeout, unit);
+		}
+		return super.get(timeout, unit);
+	}
+
+	@Override
+	@SuppressWarnings("try")
 	public boolean cancel(boolean interrupt) {
-		boolean cancelled = super.cancel(interrupt);
+		boolean cancelled;
+		try (RpcContext.Scope hidden = HiddenCaller.open()) {
+			cancelled = super.cancel(interrupt);
+		}
 		if (cancelled && this.call != null) {
 			this.call.cancel(interrupt);
 		}

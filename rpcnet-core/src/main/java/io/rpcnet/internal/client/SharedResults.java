@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.rpcnet.CallIdentity;
 import io.rpcnet.RpcContext;
 
 /**
@@ -31,6 +32,8 @@ public final class SharedResults {
 
 	private final AtomicInteger checksLeft = new AtomicInteger(CHECKED_CALLS);
 
+	private volatile boolean reportedArgument;
+
 	/**
 	 * Return whether a shared result lies between the current client call and the code
 	 * that has set the context of the thread.
@@ -45,6 +48,21 @@ public final class SharedResults {
 	}
 
 	/**
+	 * Warn once if a call relays the token of the thread's call, although its argument is
+	 * the context of another call.
+	 */
+	void checkArgument(String route, RpcContext given) {
+		RpcContext handled = RpcContext.handled();
+		if (given.peer() != null && handled != null && CallIdentity.of(given) != CallIdentity.of(handled)
+				&& !this.reportedArgument) {
+			this.reportedArgument = true;
+			logger.warn("'{}' is called with the RpcContext of one call, but relays the token of another call, which "
+					+ "its thread is handling. To relay the token of the argument, set "
+					+ "'rpcnet.client.token.relay-from=explicit'", route);
+		}
+	}
+
+	/**
 	 * Warn once if a call takes its context from a thread that delivers a shared result.
 	 * The context stays, because a subscriber that belongs to no call may rely on it.
 	 */
@@ -54,7 +72,7 @@ public final class SharedResults {
 			logger.warn("'{}' is called while a sink, a cached publisher or a future delivers a result, so it gets "
 					+ "the token, request id and deadline of the call that produced this result. If other callers "
 					+ "share the result, return a Mono from the contract's method, which takes them from its "
-					+ "subscriber", route);
+					+ "subscriber, or set 'rpcnet.client.token.relay-from=explicit'", route);
 		}
 	}
 

@@ -25,9 +25,10 @@ import io.rpcnet.internal.call.CallTracer;
  *
  * @param threadLocals all values that Micrometer's context propagation supports
  * @param trace a trace without an observation, or null
+ * @param handled the call that the thread was handling, or null
  */
 @NullUnmarked
-record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
+record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace, @Nullable RpcContext handled) {
 
 	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().clearMissing(true).build();
 
@@ -35,7 +36,7 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
 	private static final List<String> ADAPTERS = List.of("reactor.core.", "kotlinx.coroutines.", "io.reactivex.",
 			"io.smallrye.mutiny.");
 
-	private static final StageContext NONE = new StageContext(snapshots.captureFrom(Context.empty()), null);
+	private static final StageContext NONE = new StageContext(snapshots.captureFrom(Context.empty()), null, null);
 
 	/** The context of the stage that the thread is running. */
 	private static final ThreadLocal<StageContext> running = new ThreadLocal<>();
@@ -51,7 +52,8 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
 	}
 
 	static StageContext capture(@Nullable CallTracer tracer) {
-		return new StageContext(snapshots.captureAll(), (tracer != null) ? tracer.unobserved() : null);
+		return new StageContext(snapshots.captureAll(), (tracer != null) ? tracer.unobserved() : null,
+				RpcContext.handled());
 	}
 
 	<A, B, R> BiFunction<A, B, R> biFunction(BiFunction<A, B, R> stage) {
@@ -95,7 +97,9 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace) {
 	private <R> R get(Supplier<R> stage) {
 		StageContext outer = running.get();
 		running.set(this);
-		try (RpcContext.Scope mdc = CallLabels.saveMdc();
+		RpcContext other = RpcContext.handled();
+		try (RpcContext.Scope mdc = (other != null && other != this.handled) ? CallLabels.hideMdc()
+				: CallLabels.saveMdc();
 				ContextSnapshot.Scope scope = this.threadLocals.setThreadLocals();
 				RpcContext.Scope traced = (this.trace != null) ? this.trace.makeCurrent() : null) {
 			return stage.get();

@@ -19,8 +19,11 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.client.RelayFrom;
 import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.credentials.CachedToken;
+import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.ClientCredentialsTokens;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.credentials.TokenFile;
@@ -28,6 +31,7 @@ import io.rpcnet.internal.credentials.TokenRelay;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.credentials.TokenText;
 import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.token.RpcTokenProvider;
 
@@ -35,13 +39,16 @@ import io.rpcnet.token.RpcTokenProvider;
  * Reads where calls get their tokens: from {@code rpcnet.client.token},
  * {@code rpcnet.client.contracts.<name>.token}, or a bean.
  */
-public record TokenSettingsReader(ListableBeanFactory beans) {
+public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) {
 
 	private static final Logger logger = LoggerFactory.getLogger(TokenSettingsReader.class);
 
 	private static final String COMMON = ContractSettingsReader.CLIENT + ".token";
 
-	private static final String WEB_SECURITY = "org.springframework.security.web.FilterChainProxy";
+	// The filter chain of each web stack cannot be loaded on the other
+	private static final String WEB_SECURITY = "org.springframework.security.web.PortMapper";
+
+	private static final String JWT = "org.springframework.security.oauth2.jwt.Jwt";
 
 	private static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
 
@@ -56,10 +63,15 @@ public record TokenSettingsReader(ListableBeanFactory beans) {
 	public ClientTokens read(RpcClientProperties.@Nullable Token common, Map<String, ContractSettings> contracts,
 			BooleanSupplier encrypted, TokenWithholding withholding) {
 		Map<String, TokenSource> ofContracts = new HashMap<>();
+		Map<String, CallerSource> callers = new HashMap<>();
 		Set<String> named = new HashSet<>();
 		contracts.forEach((name, contract) -> {
 			RpcClientProperties.Token own = contract.token();
-			TokenSource source = source(own, ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token");
+			String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token";
+			TokenSource source = source(own, key);
+			if (own != null && own.relayFrom() != null) {
+				callers.put(name, callers(own, key));
+			}
 			if (own != null && source != null) {
 				ofContracts.put(name, source);
 				named.add(String.valueOf(own.provider()));
@@ -79,8 +91,14 @@ public record TokenSettingsReader(ListableBeanFactory beans) {
 		if (ofAll != null) {
 			warnOfFixedAddresses(contracts);
 		}
-		return (ofAll instanceof CachedToken own) ? new ClientTokens(own, null, ofContracts, withholding)
-				: new ClientTokens(null, ofAll, ofContracts, withholding);
+		CachedToken own = (ofAll instanceof CachedToken cached) ? cached : null;
+		return new ClientTokens(own, (own != null) ? null : ofAll, ofContracts, withholding, callers(common, COMMON),
+				callers);
+	}
+
+	private CallerSource callers(RpcClientProperties.@Nullable Token token, String key) {
+		boolean explicit = token != null && token.relayFrom() == RelayFrom.EXPLICIT;
+		return new CallerSource(explicit ? key + ".relay-from" : null, this.locals);
 	}
 
 	private static void warnOfFixedAddresses(Map<String, ContractSettings> contracts) {
@@ -109,7 +127,8 @@ public record TokenSettingsReader(ListableBeanFactory beans) {
 			entries.put(key + ".relay", token.relay() ? true : null);
 		});
 		if (token.relay()) {
-			return new TokenRelay(key + ".relay", ClassUtils.isPresent(WEB_SECURITY, getClass().getClassLoader()));
+			return new TokenRelay(key + ".relay", isPresent(WEB_SECURITY),
+					() -> isPresent(JWT) ? TokenConverters.describe(this.beans) : "a converter of tokens");
 		}
 		if (token.value() != null) {
 			String value = token.value();
@@ -125,13 +144,16 @@ public record TokenSettingsReader(ListableBeanFactory beans) {
 		return (token.provider() != null) ? provider(token.provider(), key + ".provider") : null;
 	}
 
+	private static boolean isPresent(String type) {
+		return ClassUtils.isPresent(type, TokenSettingsReader.class.getClassLoader());
+	}
+
 	private static TokenSource kept(String origin, RpcTokenProvider provider, @Nullable Duration interval) {
 		return new CachedToken(origin, () -> provider.token().map(TokenText::read), interval);
 	}
 
 	private Supplier<Mono<TokenText>> registration(String name, String key) {
-		if (!ClassUtils.isPresent("org.springframework.security.oauth2.client.OAuth2AuthorizedClientManager",
-				getClass().getClassLoader())) {
+		if (!isPresent("org.springframework.security.oauth2.client.OAuth2AuthorizedClientManager")) {
 			throw new FailureAnalyzedException(
 					"'%s' is set, but the library that it requires is not on the classpath.".formatted(key),
 					"Add the dependency org.springframework.boot:spring-boot-starter-security-oauth2-client.");

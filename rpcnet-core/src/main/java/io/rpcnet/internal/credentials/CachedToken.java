@@ -16,6 +16,7 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
@@ -76,7 +77,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	}
 
 	@Override
-	public CallToken of(ContextView reactor) {
+	public CallToken of(@Nullable RpcContext caller, ContextView reactor) {
 		return this;
 	}
 

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.net.Suspendable;
 
 /**
@@ -17,16 +18,35 @@ import io.rpcnet.internal.net.Suspendable;
  * relayed
  * @param ofContracts the tokens of single contracts, by name
  * @param withholding decides which tokens attached workers do not get
+ * @param callers where the calls of all contracts find their caller
+ * @param callersOfContracts the exceptions of single contracts, by name
  */
 public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenSource relayed,
-		Map<String, TokenSource> ofContracts, TokenWithholding withholding) implements Suspendable, AutoCloseable {
+		Map<String, TokenSource> ofContracts, TokenWithholding withholding, CallerSource callers,
+		Map<String, CallerSource> callersOfContracts) implements Suspendable, AutoCloseable {
 
-	public static final ClientTokens NONE = new ClientTokens(null, null, Map.of(), TokenWithholding.NONE);
+	public static final ClientTokens NONE = new ClientTokens(null, null, Map.of(), TokenWithholding.NONE,
+			CallerSource.THREAD, Map.of());
 
-	private static final TokenSource NOBODY = (reactor) -> CallToken.NOBODY;
+	private static final TokenSource NOBODY = (caller, reactor) -> CallToken.NOBODY;
 
 	public ClientTokens {
 		ofContracts = Map.copyOf(ofContracts);
+		callersOfContracts = Map.copyOf(callersOfContracts);
+	}
+
+	/** Return whether calls need the {@link RequestCaller} of a request on WebFlux. */
+	public boolean needRequestCaller() {
+		return this.callers.isExplicit() || this.callers.sendsValues()
+				|| this.callersOfContracts.values().stream().anyMatch(CallerSource::isExplicit);
+	}
+
+	/**
+	 * Return where the calls of a contract find the caller on whose behalf they are made.
+	 */
+	public CallerSource callers(String contract) {
+		CallerSource source = this.callersOfContracts.getOrDefault(contract, this.callers);
+		return Contract.isBuiltIn(contract) ? new CallerSource(source.explicitKey(), null) : source;
 	}
 
 	/**

@@ -1,17 +1,18 @@
 package io.rpcnet.internal.credentials;
 
+import java.security.Principal;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.oauth2.core.OAuth2Token;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.internal.security.Authentications;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
@@ -29,22 +30,30 @@ record SecurityContextToken(CompletableFuture<@Nullable BearerToken> token) impl
 		return reactor.hasKey(SecurityContext.class);
 	}
 
-	static CallToken of(ContextView reactor) {
+	/**
+	 * Return the token in a Reactor context.
+	 * @param orThread whether to read the thread if the context has no user
+	 * @param lacking is told of a user without a token
+	 */
+	static CallToken of(ContextView reactor, boolean orThread, Consumer<@Nullable Principal> lacking) {
 		if (!isIn(reactor)) {
 			SecurityContext propagated = reactor.getOrDefault(PROPAGATED, null);
-			return CallToken.of(read((propagated != null) ? propagated : SecurityContextHolder.getContext()));
+			return (propagated == null && !orThread) ? NOBODY : CallToken
+				.of(read((propagated != null) ? propagated : SecurityContextHolder.getContext(), lacking));
 		}
 		return new SecurityContextToken(ReactiveSecurityContextHolder.getContext()
-			.map(SecurityContextToken::read)
+			.map((context) -> read(context, lacking))
 			.defaultIfEmpty(BearerToken.NOBODY)
 			.contextWrite(Context.of(reactor))
 			.toFuture());
 	}
 
-	private static BearerToken read(SecurityContext context) {
-		Authentication user = context.getAuthentication();
-		return (user != null && user.getCredentials() instanceof OAuth2Token sent)
-				? BearerToken.of(sent.getTokenValue()) : BearerToken.NOBODY;
+	private static BearerToken read(SecurityContext context, Consumer<@Nullable Principal> lacking) {
+		BearerToken token = Authentications.token(context.getAuthentication());
+		if (token == null) {
+			lacking.accept(context.getAuthentication());
+		}
+		return (token != null) ? token : BearerToken.NOBODY;
 	}
 
 	@Override

@@ -1,6 +1,11 @@
 package io.rpcnet.internal.credentials;
 
+import java.security.Principal;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -9,7 +14,9 @@ import org.springframework.util.ClassUtils;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallIdentity;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.security.Authentications;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
 
@@ -30,38 +37,62 @@ public final class TokenRelay implements TokenSource {
 	/** Whether to warn if a call outside of an RPC handler has no token. */
 	private final AtomicBoolean warns;
 
+	private final Supplier<String> converter;
+
+	/** The classes of authentications that a warning has named. */
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+	private final Consumer<@Nullable Principal> lacking = this::warnOfUserWithoutToken;
+
 	/**
 	 * Create a relay.
 	 * @param key the property that asks for it
 	 * @param authenticates whether the application can authenticate HTTP requests by
 	 * their tokens
+	 * @param converter describes the application's JWT converter
 	 */
-	public TokenRelay(String key, boolean authenticates) {
+	public TokenRelay(String key, boolean authenticates, Supplier<String> converter) {
 		this.key = key;
 		this.warns = new AtomicBoolean(!authenticates);
+		this.converter = converter;
+	}
+
+	/** Return whether a subscriber's context has the user of a reactive HTTP request. */
+	static boolean hasRequestUser(ContextView reactor) {
+		return securityPresent && SecurityContextToken.isIn(reactor);
 	}
 
 	@Override
-	public CallToken of(ContextView reactor) {
-		RpcContext handled = handled(reactor);
+	public CallToken of(@Nullable RpcContext caller, ContextView reactor) {
+		RpcContext handled = InternalRpcContext.handled(caller);
 		if (handled != null) {
-			BearerToken sent = (CallIdentity.of(handled) instanceof Caller caller) ? caller.token() : null;
-			return (sent != null) ? CallToken.of(sent) : CallToken.NOBODY;
+			return (CallIdentity.of(handled) instanceof Caller known) ? of(known) : CallToken.NOBODY;
 		}
-		if (this.warns.get() && this.warns.getAndSet(false)) {
+		CallToken token = !securityPresent ? CallToken.NOBODY : SecurityContextToken
+			.of((caller != null) ? InternalRpcContext.values(caller) : reactor, caller == null, this.lacking);
+		if (token == CallToken.NOBODY && this.warns.get() && this.warns.getAndSet(false)) {
 			logger.warn("'{}' is set, but a call outside of an RPC handler has no token, so it is anonymous. "
 					+ "To relay the tokens of HTTP requests, add the dependency "
 					+ "org.springframework.boot:spring-boot-starter-security-oauth2-resource-server", this.key);
 		}
-		return securityPresent ? SecurityContextToken.of(reactor) : CallToken.NOBODY;
+		return token;
 	}
 
-	private static @Nullable RpcContext handled(ContextView reactor) {
-		RpcContext subscriber = RpcContext.handled(reactor);
-		// The thread may belong to an unrelated call that has only completed a result for
-		// which this one waited
-		return (subscriber != null || (securityPresent && SecurityContextToken.isIn(reactor))) ? subscriber
-				: RpcContext.handled();
+	private CallToken of(Caller caller) {
+		BearerToken token = caller.token();
+		if (caller.isUserWithoutToken()) {
+			warnOfUserWithoutToken(caller.principal());
+		}
+		return (token != null) ? CallToken.of(token) : CallToken.NOBODY;
+	}
+
+	private void warnOfUserWithoutToken(@Nullable Principal user) {
+		if (user != null && Authentications.isOfApplication(user) && this.reported.add(user.getClass().getName())) {
+			logger.warn("'{}' is set, but a call is anonymous, because the {} of its user holds no token. If {} has "
+					+ "created it, return a JwtAuthenticationToken instead, or use the Jwt as the principal. Spring "
+					+ "Security erases the credentials of a UsernamePasswordAuthenticationToken", this.key,
+					user.getClass().getName(), this.converter.get());
+		}
 	}
 
 }

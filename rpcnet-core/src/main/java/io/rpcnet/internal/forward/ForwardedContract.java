@@ -24,6 +24,7 @@ import io.rpcnet.internal.client.SharedResults;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -119,8 +120,9 @@ final class ForwardedContract {
 				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, request.route(),
 						request.version(), interaction == Interaction.FIRE_AND_FORGET),
 				request.repeatable() ? this.repeatable : this.settings, List.of(),
-				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, null, this.vouchers,
-				this.budget, new MethodLatency(interaction != Interaction.FIRE_AND_FORGET), new SharedResults());
+				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, CallerSource.THREAD, null,
+				this.vouchers, this.budget, new MethodLatency(interaction != Interaction.FIRE_AND_FORGET),
+				new SharedResults());
 	}
 
 }

@@ -3,11 +3,13 @@ package io.rpcnet.internal.proxy;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
@@ -84,6 +86,9 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	private final Map<Tagged, Client> tagged = new ConcurrentHashMap<>();
 
 	private volatile boolean ready;
+
+	private volatile Consumer<Collection<ClientMethod>> check = (methods) -> {
+	};
 
 	/**
 	 * Create the factory of an application whose calls may leave its region.
@@ -173,6 +178,12 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		PayloadCodecs.prepareAside(this.formats);
 	}
 
+	/** Check the methods of each client, including those that are created later. */
+	public void check(Consumer<Collection<ClientMethod>> check) {
+		this.check = check;
+		this.clients.values().forEach((client) -> check.accept(client.methods().values()));
+	}
+
 	private Client prepare(Class<?> type) {
 		Contract contract = Contract.of(type);
 		this.names.add(type);
@@ -197,6 +208,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			}
 		}
 		this.connections.add(balancer);
+		this.check.accept(methods.values());
 		if (this.ready) {
 			PayloadCodecs.prepareAside(this.formats);
 		}
@@ -216,8 +228,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				new RouteMetadata(method.route(), version, mimeType, settings.retry().allowsRetries(),
 						codec.argumentForm()),
 				selector, settings, this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
-				this.tokens.ofRequests(contract, fixed), this.tokens.ofApplication(contract, fixed),
-				this.tokens.withholding().of(contract), budget,
+				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract),
+				this.tokens.ofApplication(contract, fixed), this.tokens.withholding().of(contract), budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new SharedResults());
 	}
 

@@ -9,6 +9,7 @@ import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.ThreadLocals;
+import io.rpcnet.internal.call.UserCodeErrors;
 
 /**
  * Gives a thread the context of one incoming call while it runs application code for that
@@ -33,9 +34,6 @@ final class CallScope implements RpcContext.Scope {
 
 	private final RpcContext.Scope context;
 
-	/** Logs a failure to restore the thread, or null to throw it. */
-	private final @Nullable ServerCall quiet;
-
 	private RpcContext.@Nullable Scope inherited;
 
 	private RpcContext.@Nullable Scope security;
@@ -44,23 +42,19 @@ final class CallScope implements RpcContext.Scope {
 
 	private RpcContext.@Nullable Scope written;
 
-	private CallScope(RpcContext.Scope context, @Nullable ServerCall quiet) {
+	private CallScope(RpcContext.Scope context) {
 		this.context = context;
-		this.quiet = quiet;
 	}
 
 	/**
 	 * Open a scope, to be closed on the same thread. Throws what the application's
-	 * accessors or its tracer throw.
+	 * accessors or its tracer throw. Closing the scope only logs that.
 	 * @param values the Reactor context of the code that runs next
-	 * @param quiet whether the scope logs a failure when it is closed, instead of
-	 * throwing
 	 */
-	static RpcContext.Scope open(ServerCall call, ContextView values, Owner owner, boolean quiet) {
+	static RpcContext.Scope open(ServerCall call, ContextView values, Owner owner) {
 		RpcContext context = call.context();
 		boolean nested = InternalRpcContext.isEntered(context);
-		CallScope scope = new CallScope(InternalRpcContext.enter(context, owner == Owner.APPLICATION),
-				quiet ? call : null);
+		CallScope scope = new CallScope(InternalRpcContext.enter(context, owner == Owner.APPLICATION));
 		try {
 			scope.setOwnValues(call, owner, nested);
 			// Automatic propagation expects the thread to have all values of the context
@@ -76,14 +70,14 @@ final class CallScope implements RpcContext.Scope {
 	}
 
 	private void setOwnValues(ServerCall call, Owner owner, boolean nested) {
-		if (!nested) {
+		boolean idle = !nested && (owner == Owner.RPCNET || InternalRpcContext.isOutermost(this.context));
+		if (!nested && (!idle || ThreadLocals.differFromIdleThread(call.inherited()))) {
 			this.inherited = ThreadLocals.replace(call.inherited(), owner == Owner.APPLICATION);
 			if (call.inherited().hasKey(Slf4jThreadLocalAccessor.KEY)) {
 				InternalRpcContext.renewMdc(call.context());
 			}
 		}
-		this.security = call
-			.setSecurity(!nested && (owner == Owner.RPCNET || InternalRpcContext.isOutermost(this.context)));
+		this.security = call.setSecurity(idle);
 		CallSpan span = call.span();
 		if (span != null && !nested) {
 			this.traced = span.makeCurrent();
@@ -103,28 +97,24 @@ final class CallScope implements RpcContext.Scope {
 		}
 	}
 
+	// Application code may throw at each step, but the next call needs a clean thread
 	@Override
 	public void close() {
-		try {
-			restore();
-		}
-		catch (Throwable ex) {
-			if (this.quiet == null) {
-				throw ex;
-			}
-			this.quiet.logWithoutScope(ex);
-		}
+		close(this.written);
+		close(this.traced);
+		close(this.security);
+		close(this.inherited);
+		close(this.context);
 	}
 
-	// Application code may throw at each step, but the next call needs a clean thread
-	@SuppressWarnings("try")
-	private void restore() {
-		try (this.context;
-				RpcContext.Scope first = this.inherited;
-				RpcContext.Scope second = this.security;
-				RpcContext.Scope third = this.traced;
-				RpcContext.Scope fourth = this.written) {
-			// Closes them in reverse order
+	private static void close(RpcContext.@Nullable Scope step) {
+		try {
+			if (step != null) {
+				step.close();
+			}
+		}
+		catch (Throwable ex) {
+			UserCodeErrors.log("Restoring a thread after a call", ex);
 		}
 	}
 
@@ -134,13 +124,10 @@ final class CallScope implements RpcContext.Scope {
 		/** Any thread. Its values may belong to another caller. */
 		ANY,
 
-		/** A handler thread of RpcNet, which has no security context to restore. */
+		/** A handler thread of RpcNet, which is idle between calls. */
 		RPCNET,
 
-		/**
-		 * A thread of the application's handler scheduler, which sets values for the
-		 * call.
-		 */
+		/** A thread of the application's scheduler, which sets values for the call. */
 		APPLICATION
 
 	}

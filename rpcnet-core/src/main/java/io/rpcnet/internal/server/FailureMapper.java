@@ -53,7 +53,6 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 			// Before the call has begun, only this node can have rejected it
 			return !call.hasBegun() ? known : isOfNestedCall(known) ? new NestedCallException(known) : own(known);
 		}
-
 		RpcException mapped = mapKnown(unwrapped, called, call);
 		if (mapped == null && reason != described) {
 			mapped = mapKnown(reason, called, call);

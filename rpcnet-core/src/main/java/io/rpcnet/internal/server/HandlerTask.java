@@ -14,9 +14,10 @@ import io.rpcnet.internal.server.pool.PoolTask;
 import io.rpcnet.internal.server.route.ServiceMethod;
 
 /**
- * One invocation of a blocking handler on the handler scheduler. If the call is cancelled
- * while the task is queued, the handler never starts. If the handler is already running,
- * it counts for the limits and the drain until it returns.
+ * One invocation of a blocking handler, or of the {@link CallLocalReceiver} before it, on
+ * the handler scheduler. If the call is cancelled while the task is queued, the handler
+ * never starts. If the handler is already running, it counts for the limits and the drain
+ * until it returns.
  */
 final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Sheddable {
 
@@ -115,7 +116,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 			}
 		}
 		else if (compareAndSet(QUEUED, RUNNING)) {
-			this.call.recordHandlerStarted();
+			this.call.recordTaskStarted();
 			this.call.track(this);
 			invoke();
 		}
@@ -128,7 +129,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		Object result = null;
 		Throwable failure = null;
 		try {
-			scope = this.call.enterTask(this.sink.contextView(), owner());
+			scope = this.call.enter(this.sink.contextView(), owner());
 			result = this.handler.call();
 		}
 		catch (Throwable ex) {

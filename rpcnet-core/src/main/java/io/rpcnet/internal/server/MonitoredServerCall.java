@@ -121,8 +121,11 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 		PROGRESS.compareAndSet(this, Progress.ACCEPTED, Progress.HANDLER_REJECTED);
 	}
 
-	final void recordHandlerStarted() {
-		this.progress = Progress.HANDLER_STARTED;
+	/** Record that a task has started, which is the handler once that is invoked. */
+	final void recordTaskStarted() {
+		if (this.invoked) {
+			this.progress = Progress.HANDLER_STARTED;
+		}
 	}
 
 	final void recordArgumentsRead() {
@@ -199,14 +202,6 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 	@SuppressWarnings("try")
 	final void logThrown(Throwable thrown) {
 		try (RpcContext.Scope scope = enterQuietly()) {
-			UserCodeErrors.log(this, thrown);
-		}
-	}
-
-	/** Log an exception of the call's scope itself, with the MDC keys only. */
-	@SuppressWarnings("try")
-	final void logWithoutScope(Throwable thrown) {
-		try (RpcContext.Scope keys = labels().log(requestId())) {
 			UserCodeErrors.log(this, thrown);
 		}
 	}

@@ -7,9 +7,11 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Exceptions;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.security.HiddenCaller;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.ServiceMethod;
@@ -104,12 +106,20 @@ abstract class RunningCall extends MonitoredServerCall {
 		}
 	}
 
+	// The stages of the future may belong to any caller, and so may this thread
+	@SuppressWarnings("try")
+	private static void cancel(CompletionStage<?> future) {
+		try (RpcContext.Scope hidden = HiddenCaller.open()) {
+			future.toCompletableFuture().cancel(true);
+		}
+	}
+
 	private void abandon(CompletionStage<?> future) {
 		if (WORK.compareAndSet(this, future, null)) {
 			Runnable release = this.limits.holdForFuture(serviceMethod().contractMethod(), serviceMethod().limit());
 			try {
 				if (serviceMethod().cancelsFuture() && SharedFutures.leave(future)) {
-					future.toCompletableFuture().cancel(true);
+					cancel(future);
 				}
 			}
 			catch (Throwable ex) {

@@ -51,7 +51,8 @@ final class ScopedFlux<T> extends Flux<T> {
 	@Override
 	@SuppressWarnings("try")
 	public void subscribe(CoreSubscriber<? super T> actual) {
-		try (RpcContext.Scope scope = this.step ? this.call.enter(actual.currentContext()) : this.call.enter()) {
+		try (RpcContext.Scope scope = this.step ? this.call.enter(actual.currentContext(), CallScope.Owner.ANY)
+				: this.call.enter()) {
 			items().subscribe(new Signals<>(this.call, actual));
 		}
 	}

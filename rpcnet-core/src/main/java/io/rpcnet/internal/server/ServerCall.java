@@ -300,27 +300,21 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	 * to the code that follows, such as serializers.
 	 * @param reactor its Reactor context
 	 */
-	RpcContext.Scope enter(ContextView reactor) {
+	RpcContext.Scope enter(ContextView reactor, CallScope.Owner owner) {
 		this.values = reactor;
-		return CallScope.open(this, reactor, CallScope.Owner.ANY, false);
-	}
-
-	/** As {@link #enter(ContextView)}, for a task. Closing the scope never throws. */
-	RpcContext.Scope enterTask(ContextView reactor, CallScope.Owner owner) {
-		this.values = reactor;
-		return CallScope.open(this, reactor, owner, true);
+		return CallScope.open(this, reactor, owner);
 	}
 
 	/** Open the {@link CallScope} of this call, unless the thread is in it. */
 	RpcContext.Scope enter() {
-		return isEntered() ? CallScope.NONE : CallScope.open(this, this.values, CallScope.Owner.ANY, false);
+		return isEntered() ? CallScope.NONE : CallScope.open(this, this.values, CallScope.Owner.ANY);
 	}
 
 	@Override
 	public RpcContext.Scope enterQuietly() {
 		try {
 			if (this.context != null) {
-				return isEntered() ? CallScope.NONE : CallScope.open(this, this.values, CallScope.Owner.ANY, true);
+				return enter();
 			}
 		}
 		catch (Throwable ex) {
@@ -383,7 +377,8 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return this.admission.origin().thread();
 	}
 
-	private void reserveLentThread(boolean reserved) {
+	/** Set whether the thread of an HTTP request must wait for a task of this call. */
+	void reserveLentThread(boolean reserved) {
 		LentThread thread = lentThread();
 		if (thread != null) {
 			thread.setReserved(reserved);

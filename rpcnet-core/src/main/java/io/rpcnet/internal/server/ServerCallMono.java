@@ -1,12 +1,18 @@
 package io.rpcnet.internal.server;
 
+import java.util.concurrent.CancellationException;
+
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscription;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
+import io.rpcnet.RpcContext;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallMono;
 
 /**
@@ -98,6 +104,14 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	protected final void ended(boolean responded) {
 		if (!responded) {
 			this.call.abandon();
+		}
+	}
+
+	@Override
+	@SuppressWarnings("try")
+	protected final void cancelSource(@Nullable Subscription source) {
+		try (RpcContext.Scope scope = this.call.enterQuietly()) {
+			super.cancelSource(source);
 		}
 	}
 
@@ -211,7 +225,10 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected Throwable failure(Throwable failure) {
-			return call().mapFailure(failure);
+			// The call cancels the handler's future before it cancels the interceptors
+			boolean cancelled = failure instanceof CancellationException && call().isAbandoned();
+			return cancelled ? new RpcException(RpcStatus.CANCELLED, "The call was cancelled.", failure)
+					: call().mapFailure(failure);
 		}
 
 	}

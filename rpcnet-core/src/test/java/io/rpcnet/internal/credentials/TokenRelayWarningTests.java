@@ -16,16 +16,16 @@ class TokenRelayWarningTests {
 
 	@Test
 	void whenTheApplicationCannotReadTokensOfRequestsThenNamesTheDependencyOnce(CapturedOutput output) {
-		TokenRelay relay = new TokenRelay("rpcnet.client.token.relay", false);
-		relay.of(Context.empty());
-		relay.of(Context.empty());
+		TokenRelay relay = new TokenRelay("rpcnet.client.token.relay", false, () -> "");
+		relay.of(null, Context.empty());
+		relay.of(null, Context.empty());
 		assertThat(output).containsOnlyOnce("'rpcnet.client.token.relay' is set, but")
 			.contains("spring-boot-starter-security-oauth2-resource-server");
 	}
 
 	@Test
 	void whenItCanThenAnonymousCallsAreNothingUnusual(CapturedOutput output) {
-		new TokenRelay("rpcnet.client.token.relay", true).of(Context.empty());
+		new TokenRelay("rpcnet.client.token.relay", true, () -> "").of(null, Context.empty());
 		assertThat(output).doesNotContain("is set, but");
 	}
 

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.http;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -15,11 +16,15 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.client.CallSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.credentials.RequestCaller;
 import io.rpcnet.internal.http.catalog.CallPath;
 import io.rpcnet.internal.http.catalog.ForwardedContracts;
 import io.rpcnet.internal.http.catalog.HttpRejection;
@@ -166,16 +171,29 @@ final class HttpCall {
 	}
 
 	private Mono<Request> parse(OfferedMethod method, byte[] body) {
-		Mono<Request> request = Mono.fromSupplier(() -> request(method, body));
+		Mono<Request> request = Mono
+			.deferContextual((ofFilters) -> Mono.just(request(method, body, options(ofFilters))));
 		return (body.length > LARGE && this.exchange.lentThread() == null) ? request.subscribeOn(Schedulers.parallel())
 				: request;
 	}
 
-	private Request request(OfferedMethod method, byte[] body) {
+	/** Return what the values of filters add to a forwarded call, or null for nothing. */
+	private @Nullable RpcContext options(ContextView ofFilters) {
+		return (this.forwarding != null) ? this.parts.locals().send(RequestCaller.values(ofFilters), null) : null;
+	}
+
+	private Request request(OfferedMethod method, byte[] body, @Nullable RpcContext options) {
+		Map<String, String> entries = this.head.entries();
+		if (options != null) {
+			// As in a local call, a mapped header overrides the value of a filter
+			entries = new HashMap<>(options.metadata());
+			entries.putAll(this.head.entries());
+		}
 		ByteBuf data = method.arguments().payload(body);
 		ByteBuf metadata = (this.parts.settings().properties().lenient() ? method.route() : method.strictRoute())
 			.encode(this.responder.requestId(), hasDeadline(method) ? remaining().toMillis() : RouteMetadata.ANY_TIME,
-					this.head.trace(), Map.of(), this.head.entries(), (this.caller == null) ? this.token : null,
+					this.head.trace(), (options != null) ? options.tags() : Map.of(), entries,
+					(this.caller == null) ? this.token : null,
 					hasDefaultTimeout(method) ? Destination.THIS_REGION_DEFAULT_TIMEOUT : Destination.THIS_REGION);
 		return new Request(method, OwnedPayload.of(data, metadata));
 	}
@@ -236,10 +254,11 @@ final class HttpCall {
 	 * @param problems describes failures
 	 * @param stalls ends slow transfers
 	 * @param draining tells whether this node drains
+	 * @param locals passes the values of filters to other nodes
 	 */
 	record Parts(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-			HttpAcceptor acceptor, OpenStreams streams, Problems problems, StallWatch stalls,
-			BooleanSupplier draining) {
+			HttpAcceptor acceptor, OpenStreams streams, Problems problems, StallWatch stalls, BooleanSupplier draining,
+			CallLocals locals) {
 
 	}
 

@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.http.catalog.CallPath;
 import io.rpcnet.internal.http.catalog.HttpRejection;
@@ -31,9 +32,10 @@ public final class HttpGateway {
 	 * @param draining tells whether this node drains
 	 */
 	public HttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-			HttpAcceptor acceptor, OpenApiDocuments documents, OpenStreams streams, BooleanSupplier draining) {
+			HttpAcceptor acceptor, OpenApiDocuments documents, OpenStreams streams, BooleanSupplier draining,
+			CallLocals locals) {
 		this.parts = new HttpCall.Parts(settings, contracts, authenticator, acceptor, streams, new Problems(),
-				new StallWatch(), draining);
+				new StallWatch(), draining, locals);
 		this.documents = documents;
 	}
 

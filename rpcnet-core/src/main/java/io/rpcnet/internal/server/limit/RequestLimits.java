@@ -36,6 +36,11 @@ public final class RequestLimits {
 		this.open = open;
 	}
 
+	/** Return whether the node drains, so that it rejects new requests. */
+	public boolean isDraining() {
+		return this.open.isDraining();
+	}
+
 	/** Create the limits of a new connection. */
 	public Connection connect() {
 		return new Connection(new Slots(this.maxPerConnection), this.concurrent, this.open);

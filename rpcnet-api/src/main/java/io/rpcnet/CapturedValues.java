@@ -1,0 +1,27 @@
+package io.rpcnet;
+
+import io.micrometer.context.ContextSnapshotFactory;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
+
+/**
+ * Captures the thread-locals that identify a caller: Spring Security's context, and the
+ * values of {@link RpcCallLocal} beans.
+ */
+final class CapturedValues {
+
+	private static final String SECURITY = "org.springframework.security.core.context.SecurityContext";
+
+	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder()
+		.captureKeyPredicate((key) -> key == RpcCallLocal.class
+				|| SECURITY.equals((key instanceof Class<?> type) ? type.getName() : key))
+		.build();
+
+	private CapturedValues() {
+	}
+
+	static ContextView ofThread() {
+		return snapshots.captureAll().updateContext(Context.empty());
+	}
+
+}

@@ -1,0 +1,5 @@
+rpcnet:
+  client:
+    token:
+      relay: true
+      relay-from: explicit
