@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
@@ -18,6 +19,7 @@ import io.rpcnet.director.DirectorProperties;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.RelaxedName;
@@ -40,6 +42,9 @@ final class PeerIdentityPolicyReader {
 
 	private final List<String> keys = new ArrayList<>();
 
+	/** The contracts that are known to be called before their clients exist. */
+	private final List<String> called = new ArrayList<>();
+
 	private boolean forwarding;
 
 	/**
@@ -58,6 +63,14 @@ final class PeerIdentityPolicyReader {
 			}
 			add(name, key, contract.peerIdentities());
 		});
+		return this;
+	}
+
+	/** Read the contracts of injected clients. Must follow the properties. */
+	PeerIdentityPolicyReader imported(ObjectProvider<ImportedContract> imported) {
+		if (!this.keys.isEmpty()) {
+			imported.forEach((contract) -> this.called.add(contract.read().name()));
+		}
 		return this;
 	}
 
@@ -118,6 +131,7 @@ final class PeerIdentityPolicyReader {
 	private void add(String contract, String key, List<String> names) {
 		if (!names.isEmpty()) {
 			this.keys.add(key);
+			this.called.add(contract);
 			this.identities.computeIfAbsent(RelaxedName.of(contract).letters(), (letters) -> new ArrayList<>())
 				.add(new PeerIdentities(key, names));
 		}
@@ -137,8 +151,10 @@ final class PeerIdentityPolicyReader {
 							this.keys.get(0)),
 					"Set 'rpcnet.client.ssl.enabled' to true, or remove the property.");
 		}
-		return new PeerIdentityPolicy(enforced ? this.identities : Map.of(),
+		PeerIdentityPolicy policy = new PeerIdentityPolicy(enforced ? this.identities : Map.of(),
 				this.forwarding ? DIRECTOR : ContractSettingsReader.CONTRACTS);
+		this.called.forEach(policy::addCalled);
+		return policy;
 	}
 
 }

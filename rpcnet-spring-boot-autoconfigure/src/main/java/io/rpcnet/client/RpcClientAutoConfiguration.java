@@ -118,10 +118,12 @@ public final class RpcClientAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	PeerIdentityPolicy rpcContractServers(RpcClientProperties properties, NodeProperties node, ClientSettings settings,
-			Environment environment, ObjectProvider<ServerProperties> server, ObjectProvider<EventLoops> loops) {
+			Environment environment, ObjectProvider<ServerProperties> server, ObjectProvider<EventLoops> loops,
+			ObjectProvider<ImportedContract> imported) {
 		ClientPropertiesReader reader = new ClientPropertiesReader(properties);
 		return new PeerIdentityPolicyReader().client(settings, !reader.directors(node).isEmpty())
 			.director(environment)
+			.imported(imported)
 			.warnIfEmpty(environment)
 			.read(() -> reader.isEncrypted(server.getObject()), () -> loops.getObject().areInMemory());
 	}

@@ -66,6 +66,9 @@ public final class LoadBalancingSelector implements NodeSelector {
 	/** Null if any node may serve the contract. */
 	private final PeerIdentityPolicy.@Nullable Rule rule;
 
+	/** Whether calls go to any member, whichever contracts it announces. */
+	private final boolean callsAnyMember;
+
 	private final AtomicBoolean affinityReported = new AtomicBoolean();
 
 	private volatile Candidates candidates;
@@ -91,6 +94,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 		this.waitForWorker = USUAL_WAIT.equals(waitForWorker) ? null : waitForWorker;
 		this.addresses = List.copyOf(addresses);
 		this.rule = connections.rules().peers().rule(contract.name());
+		this.callsAnyMember = Contract.isBuiltIn(contract.name()) && this.rule == null && addresses.isEmpty();
 	}
 
 	/** Return whether calls go to directors, which forward them. */
@@ -215,6 +219,16 @@ public final class LoadBalancingSelector implements NodeSelector {
 	public boolean permits(NodeConnection node, RSocket socket) {
 		// The directors of another region apply their own rules
 		return this.rule == null || node.region() != null || permits(RpcConnectionFactory.serverNames(socket));
+	}
+
+	/**
+	 * Return whether a node may be called, but must not get the application's token or a
+	 * relayed one, because it may serve none of the application's own contracts.
+	 * @param names the names in its certificate, or null if it is not connected yet
+	 */
+	public boolean withholdsToken(@Nullable List<String> names) {
+		return this.callsAnyMember
+				&& this.connections.rules().peers().excludesFromAll((names != null) ? names : List.of());
 	}
 
 	/** Return whether a certificate with these names may serve the contract. */

@@ -76,10 +76,14 @@ final class MemberConnections {
 
 	/**
 	 * Return whether a node may get the application's token. A node that is excluded from
-	 * one of its contracts gets it only for the sake of another contract.
+	 * one of its contracts gets it only for the sake of another contract, and one that
+	 * may serve no called contract never gets it.
 	 * @param names the names in the node's certificate
 	 */
 	boolean mayHaveToken(Node connecting, List<String> names, PeerIdentityPolicy peers) {
+		if (peers.excludesFromAll(names)) {
+			return false;
+		}
 		NodeConnection known = this.connections.get(connecting.id());
 		Node node = (known != null) ? known.node() : connecting;
 		return node.contracts().stream().noneMatch((contract) -> peers.excludes(contract.name(), names))

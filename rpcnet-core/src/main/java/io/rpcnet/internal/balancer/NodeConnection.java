@@ -160,7 +160,7 @@ public final class NodeConnection {
 	}
 
 	/** Return the names in the node's certificate, or null before it is connected. */
-	@Nullable List<String> serverNames() {
+	public @Nullable List<String> serverNames() {
 		return this.serverNames;
 	}
 

@@ -132,6 +132,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	}
 
 	public synchronized void add(LoadBalancingSelector selector) {
+		this.rules.peers().addCalled(selector.contract());
 		refresh();
 		this.selectors.add(selector);
 		if (isClosed()) {

@@ -36,6 +36,9 @@ public final class PeerIdentityPolicy {
 
 	private final String property;
 
+	/** The application's own contracts that it calls, by the letters of their names. */
+	private final Set<String> called = ConcurrentHashMap.newKeySet();
+
 	private final WarningThrottle rejections = new WarningThrottle(logger);
 
 	private final WarningThrottle mistakes = new WarningThrottle(logger);
@@ -89,6 +92,24 @@ public final class PeerIdentityPolicy {
 	boolean excludes(String contract, List<String> names) {
 		List<PeerIdentities> required = this.identities.get(RelaxedName.of(contract).letters());
 		return required != null && new Rule(required).mismatch(names) != null;
+	}
+
+	/** Record that the application calls a contract, or will call it. */
+	public void addCalled(String contract) {
+		if (!Contract.isBuiltIn(contract) && !contract.equals(LoadBalancingSelector.NO_CONTRACT)) {
+			this.called.add(RelaxedName.of(contract).letters());
+		}
+	}
+
+	/**
+	 * Return whether the application calls contracts of its own, and a certificate may
+	 * serve none of them. Such a node gets no token, not even with a built-in contract.
+	 */
+	boolean excludesFromAll(List<String> names) {
+		return !this.identities.isEmpty() && !this.called.isEmpty()
+				&& this.called.stream()
+					.map(this.identities::get)
+					.allMatch((required) -> required != null && new Rule(required).mismatch(names) != null);
 	}
 
 	/** Report a node that exports a contract, but may not serve it. */

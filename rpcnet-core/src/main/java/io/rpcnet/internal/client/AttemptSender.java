@@ -126,10 +126,15 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	}
 
 	/**
-	 * Add the application's token if the connection lacks it. Return false if it is not
-	 * available yet.
+	 * Add the application's token if the connection lacks it, or remove a token that the
+	 * node must not get. Return false if it is not available yet.
 	 */
 	private boolean tryAddToken(NodeConnection connection) {
+		if (this.call.clientMethod().withholdsToken(connection.serverNames())) {
+			// Without any token, a relayed call would get this application's identity
+			this.attempt.authenticate((this.call.tokens() != null) ? BearerToken.NOBODY : null);
+			return true;
+		}
 		CallToken own = missingToken();
 		if (own == null || !connection.lacksToken()) {
 			return true;
@@ -223,7 +228,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 			this.attempt.hold(connection);
 		}
 		if (socket == null || !this.call.clientMethod().selector().permits(connection, socket)
-				|| (missingToken() != null && RpcConnectionFactory.lacksToken(socket))) {
+				|| !hasTokenFor(socket)) {
 			this.attempt.release();
 			if (request != null) {
 				request.release();
@@ -238,6 +243,14 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		startAttemptTimeout();
 		return (request != null) ? exchange(connection, socket, request)
 				: socket.requestChannel(ChannelRequest.payloads(this.call, this.attempt));
+	}
+
+	// The node may have reconnected with another certificate since it was chosen
+	private boolean hasTokenFor(RSocket socket) {
+		if (this.call.clientMethod().withholdsToken(RpcConnectionFactory.serverNames(socket))) {
+			return this.attempt.token() == null || this.attempt.token() == BearerToken.NOBODY;
+		}
+		return missingToken() == null || !RpcConnectionFactory.lacksToken(socket);
 	}
 
 	private CorePublisher<Payload> exchange(NodeConnection connection, RSocket socket, Payload request) {

@@ -13,6 +13,7 @@ import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.credentials.CallerSource;
+import io.rpcnet.internal.credentials.TokenRelay;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -46,6 +47,16 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 
 	public ClientMethod {
 		interceptors = List.copyOf(interceptors);
+	}
+
+	/**
+	 * Return whether calls to a node go without the application's token or a relayed one.
+	 * A token that is configured for this contract alone is always sent.
+	 * @param names the names in the node's certificate, or null if they are unknown
+	 */
+	boolean withholdsToken(@Nullable List<String> names) {
+		boolean common = (this.tokens != null) ? this.tokens instanceof TokenRelay : this.ownToken != null;
+		return common && this.selector.workers().withholdsToken(names);
 	}
 
 	public ClientMethod with(CallSettings settings) {

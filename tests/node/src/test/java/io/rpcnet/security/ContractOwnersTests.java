@@ -12,6 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
+import io.rsocket.Payload;
+import io.rsocket.util.RSocketProxy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -27,6 +30,11 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.context.ReactiveSecurityContextHolder;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.core.context.SecurityContextImpl;
+import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.CallIdentity;
@@ -123,6 +131,41 @@ class ContractOwnersTests {
 			caller.getBean(RpcClientFactory.class).create(Health.class);
 			Awaitility.await().atMost(SOON).until(() -> !both.getBean(WorkerOfBoth.class).setups.isEmpty());
 			assertThat(both.getBean(WorkerOfBoth.class).setups).noneMatch((setup) -> setup.contains("secret"));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "value=secret", "relay=true" })
+	void memberWithoutAContractGetsNoTokenWithBuiltInCalls(String source) {
+		try (ConfigurableApplicationContext idle = nodes.start(Recorder.class, nodes.certificate("idle.example.com"),
+				"--rpcnet.node.role=worker", "--rpcnet.server.enabled=true", NodesExtension.seed(shop));
+				ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--spring.main.lazy-initialization=true",
+						"--rpcnet.client.wait-for-worker=1m", "--rpcnet.client.token." + source)) {
+			SecurityContext user = new SecurityContextImpl(new TestingAuthenticationToken("ada",
+					new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, "secret", null, null)));
+			Recorder recorder = idle.getBean(Recorder.class);
+			Awaitility.await().atMost(SOON).until(() -> {
+				caller.getBean(RpcBroadcast.class)
+					.call(Health.class, Health::health)
+					.contextWrite(ReactiveSecurityContextHolder.withSecurityContext(Mono.just(user)))
+					.blockLast(SOON);
+				return recorder.hasSeen("rpcnet.Health.health");
+			});
+			assertThat(recorder.calls).noneMatch((call) -> call.contains("secret"));
+		}
+	}
+
+	@Test
+	@Tag("whole")
+	void whenOneContractIsUnrestrictedThenAnyMemberGetsTheToken() {
+		try (ConfigurableApplicationContext idle = nodes.start(Recorder.class, nodes.certificate("idle.example.com"),
+				"--rpcnet.node.role=worker", "--rpcnet.server.enabled=true", NodesExtension.seed(shop));
+				ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--rpcnet.client.token.value=secret")) {
+			caller.getBean(RpcClientFactory.class).create(Tokens.class);
+			Awaitility.await().atMost(SOON).until(() -> {
+				caller.getBean(RpcBroadcast.class).call(Health.class, Health::health).blockLast(SOON);
+				return idle.getBean(Recorder.class).hasSeen("secret");
+			});
 		}
 	}
 
@@ -296,6 +339,40 @@ class ContractOwnersTests {
 		@Override
 		public String token() {
 			return ((io.rpcnet.internal.security.Caller) CallIdentity.of(RpcContext.current())).token().reveal();
+		}
+
+	}
+
+	/**
+	 * Announces no contract, and records the metadata of each call and its SETUP frame.
+	 */
+	@EnableAutoConfiguration
+	static class Recorder implements BeanPostProcessor {
+
+		private final List<String> calls = new CopyOnWriteArrayList<>();
+
+		@Override
+		public Object postProcessAfterInitialization(Object bean, String name) {
+			if (!(bean instanceof ConnectionAcceptor acceptor)) {
+				return bean;
+			}
+			return (ConnectionAcceptor) (setup, peer) -> {
+				String ofSetup = setup.sliceMetadata().toString(StandardCharsets.ISO_8859_1);
+				return acceptor.accept(setup, peer).map((responder) -> new RSocketProxy(responder) {
+
+					@Override
+					public Mono<Payload> requestResponse(Payload request) {
+						Recorder.this.calls
+							.add(ofSetup + request.sliceMetadata().toString(StandardCharsets.ISO_8859_1));
+						return super.requestResponse(request);
+					}
+
+				});
+			};
+		}
+
+		private boolean hasSeen(String text) {
+			return this.calls.stream().anyMatch((call) -> call.contains(text));
 		}
 
 	}
