@@ -9,6 +9,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.RpcNonBlocking;
 import io.rpcnet.RpcService;
@@ -38,6 +39,10 @@ public final class RpcNetServer implements EchoServer {
 
 	public static RpcNetServer nonBlocking() {
 		return new RpcNetServer(Observing.METERS, NonBlockingApplication.class);
+	}
+
+	public static RpcNetServer asynchronous() {
+		return new RpcNetServer(Observing.METERS, AsynchronousApplication.class);
 	}
 
 	@Override
@@ -72,6 +77,29 @@ public final class RpcNetServer implements EchoServer {
 		@RpcNonBlocking
 		EchoBlocking echo() {
 			return new BlockingEcho();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@Import(AsynchronousEcho.class)
+	static class AsynchronousApplication {
+
+	}
+
+	/** Responds on another thread, which must enter the scope of the call. */
+	@RpcService
+	static class AsynchronousEcho extends ReactiveEcho {
+
+		@Override
+		public Mono<EchoRecord> record(EchoRecord value) {
+			return super.record(value).publishOn(Schedulers.single());
+		}
+
+		@Override
+		public Flux<byte[]> stream(int items) {
+			return super.stream(items).publishOn(Schedulers.single());
 		}
 
 	}

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import reactor.core.publisher.Hooks;
+
 import io.rpcnet.benchmarks.echo.ArmeriaClient;
 import io.rpcnet.benchmarks.echo.ArmeriaServer;
 import io.rpcnet.benchmarks.echo.BareClient;
@@ -67,6 +69,12 @@ enum Contender {
 	RPCNET_ALL("rpcnet-all", () -> new RpcNetServer(Observing.ALL), () -> new RpcNetClient(Observing.ALL),
 			EnumSet.of(Payload.RECORD)),
 
+	RPCNET_ASYNC("rpcnet-async", () -> RpcNetServer.asynchronous(), () -> new RpcNetClient(Observing.METERS),
+			EnumSet.of(Payload.RECORD, Payload.STREAM)),
+
+	RPCNET_AUTO("rpcnet-auto", () -> propagating(new RpcNetServer(Observing.METERS)),
+			() -> propagating(new RpcNetClient(Observing.METERS)), EnumSet.of(Payload.RECORD, Payload.STREAM)),
+
 	/**
 	 * Calls through a director. Its figures are those of the director alone.
 	 */
@@ -110,6 +118,12 @@ enum Contender {
 		this.server = server;
 		this.client = client;
 		this.payloads = payloads;
+	}
+
+	// As 'spring.reactor.context-propagation=auto' does
+	private static <T> T propagating(T side) {
+		Hooks.enableAutomaticContextPropagation();
+		return side;
 	}
 
 	EchoServer server() {
