@@ -45,8 +45,8 @@ import org.springframework.stereotype.Component;
  * {@code subscribeOn}. Other calls on the connection are interleaved with the
  * stream.</li>
  * <li>A request larger than 1 MB would take too long to decode on an event loop, so it is
- * decoded on one of Reactor's {@code parallel} threads. A reactive or non-blocking
- * handler then runs on that thread, and must not block there either.</li>
+ * decoded on one of the {@code rpcnet-call} threads. A reactive or non-blocking handler
+ * then runs on that thread, and must not block there either.</li>
  * <li>A coroutine carries the Reactor context, and the corresponding thread-locals are
  * set on each thread that runs it.</li>
  * <li>With {@code rpcnet.server.handlers.open-entity-manager}, the primary

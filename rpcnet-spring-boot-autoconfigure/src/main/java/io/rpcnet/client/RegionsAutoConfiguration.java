@@ -13,6 +13,7 @@ import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.forward.Regions;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.ServerProperties;
 
@@ -33,7 +34,7 @@ public final class RegionsAutoConfiguration {
 		Reachability tracker = reachability.getIfAvailable(Reachability::new);
 		Mono<?> found = connections.directory()
 			.joined()
-			.then(Mono.delay(LoadBalancingSelector.waitTime(settings.waitForWorker())));
+			.then(Mono.delay(LoadBalancingSelector.waitTime(settings.waitForWorker()), RpcScheduler.TIMERS.get()));
 		Regions regions = new Regions(overflow, factory.forRegions(server, tlsContexts), tracker::changed, found);
 		tracker.overflowTo(regions);
 		return regions;

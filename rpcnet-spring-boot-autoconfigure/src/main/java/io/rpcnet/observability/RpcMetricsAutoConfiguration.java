@@ -11,7 +11,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.NodeMonitor;
@@ -21,6 +20,7 @@ import io.rpcnet.internal.observability.MeterCounts;
 import io.rpcnet.internal.observability.MeteredCalls;
 import io.rpcnet.internal.observability.MeteredNodes;
 import io.rpcnet.internal.observability.RejectionMetrics;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -48,7 +48,7 @@ public final class RpcMetricsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(NodeMonitor.Source.class)
 	MeteredNodes rpcMeteredNodes(MeterRegistry registry) {
-		return new MeteredNodes(registry, Schedulers.parallel());
+		return new MeteredNodes(registry, RpcScheduler.TIMERS.get());
 	}
 
 	@Bean

@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 
+import io.rpcnet.internal.thread.RpcScheduler;
+
 /**
  * Waits until the threads that RpcNet has used have exited when a WAR is undeployed.
  * Otherwise, the container reports those that are still exiting as leaks.
@@ -22,6 +24,7 @@ final class ThreadExitListener implements ServletContextListener {
 
 	@Override
 	public void contextDestroyed(ServletContextEvent event) {
+		RpcScheduler.followShutdown();
 		ClassLoader application = event.getServletContext().getClassLoader();
 		long deadline = System.nanoTime() + TIMEOUT.toNanos();
 		try {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
@@ -239,6 +240,34 @@ class ArchitectureTests {
 			.resideInAPackage("io.scalecube..")
 			.because("the engine of membership can be replaced in two packages")
 			.check(classes);
+	}
+
+	@Test
+	void ownWorkUsesNoPoolOfTheApplication() {
+		ArchRuleDefinition.noClasses()
+			.that(areIn(API).or(areIn(CORE)).or(areIn(AUTOCONFIGURE)))
+			.and()
+			// The first runs no task there, and the second only the application's stages
+			.haveNameNotMatching(".*\\.(RpcScheduler|ContextualFuture)")
+			.should()
+			.accessTargetWhere(DescribedPredicate.describe("a shared pool is used",
+					(access) -> access.getTarget() instanceof AccessTarget.CodeUnitAccessTarget method
+							&& usesSharedPool(method)))
+			.because("the application can fill it: pass an RpcScheduler")
+			.check(classes);
+	}
+
+	private static boolean usesSharedPool(AccessTarget.CodeUnitAccessTarget method) {
+		String name = method.getName();
+		List<String> parameters = method.getRawParameterTypes().stream().map(JavaClass::getSimpleName).toList();
+		return switch (method.getOwner().getSimpleName()) {
+			case "Schedulers", "ForkJoinPool" -> name.matches("parallel|boundedElastic|single|commonPool");
+			case "Mono", "Flux", "ConnectableFlux" ->
+				parameters.contains("Duration") && !parameters.contains("Scheduler") && !name.startsWith("block");
+			case "CompletableFuture", "CompletionStage" ->
+				name.matches(".*Async|.*Timeout|delayedExecutor") && !parameters.contains("Executor");
+			default -> name.equals("parallelStream");
+		};
 	}
 
 	@Test

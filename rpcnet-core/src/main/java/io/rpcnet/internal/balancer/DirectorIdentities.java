@@ -20,6 +20,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.Attachment.Confirmation;
 import io.rpcnet.internal.connection.NoticeReader;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.RouteMetadata;
 
@@ -57,7 +58,7 @@ final class DirectorIdentities {
 	Flux<Confirmation> of(RSocket connection) {
 		Flux<Confirmation> announced = NoticeReader.of(connection).directors();
 		// A director that has just started may be too slow for the first request
-		Mono<Confirmation> estimated = Mono.delay(PATIENCE)
+		Mono<Confirmation> estimated = Mono.delay(PATIENCE, RpcScheduler.TIMERS.get())
 			.flatMap((waited) -> ask(connection))
 			.repeatWhenEmpty((failures) -> failures.take(MAX_RETRIES));
 		return announced.mergeWith(estimated.takeUntilOther(announced))
@@ -68,7 +69,7 @@ final class DirectorIdentities {
 		long sent = System.nanoTime();
 		return InternalRequest.of(HEALTH, TIME)
 			.send(connection)
-			.timeout(TIME)
+			.timeout(TIME, RpcScheduler.TIMERS.get())
 			.map((health) -> Start.of(sent, System.nanoTime(), uptimeSeconds(health)))
 			.map((start) -> new Confirmation(idOf(start), 1, Set.of()))
 			.doOnError((ex) -> logger.debug("Cannot identify a director: {}", Printable.text(ex)))

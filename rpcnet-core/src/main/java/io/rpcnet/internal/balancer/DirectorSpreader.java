@@ -8,9 +8,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import reactor.core.scheduler.Schedulers;
-
 import io.rpcnet.internal.connection.Attachment.Confirmation;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Spreads the connections of a client over the directors behind a load balancer. After a
@@ -48,7 +47,7 @@ final class DirectorSpreader {
 	// With jitter, because all clients learn of a new director at the same time
 	private void checkIn(Duration pause) {
 		long millis = ThreadLocalRandom.current().nextLong(pause.toMillis() / 2, pause.toMillis() + 1);
-		Schedulers.parallel().schedule(this::check, millis, TimeUnit.MILLISECONDS);
+		RpcScheduler.TIMERS.get().schedule(this::check, millis, TimeUnit.MILLISECONDS);
 	}
 
 	private synchronized void check() {

@@ -3,6 +3,7 @@ package io.rpcnet.internal.balancer;
 import java.util.List;
 import java.util.Map;
 
+import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cluster.Node;
@@ -25,6 +26,13 @@ public record FixedAddress(String address, String dataMimeType, @Nullable String
 		// gRPC's form has three slashes. "dns:7000" has no name: it is a host and a port
 		String text = address.trim();
 		return text.startsWith("dns:") ? HostAndPort.parse(text.replaceFirst("dns:(///)?", "")) : null;
+	}
+
+	/** Return whether the address has a host name instead of an IP address. */
+	boolean needsLookup() {
+		HostAndPort server = HostAndPort.parse(this.address);
+		return dnsName(this.address) != null
+				|| (server != null && NetUtil.createByteArrayFromIpAddressString(server.host()) == null);
 	}
 
 	/** Return the server as a node that is always up. Only its address is known. */

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
 
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -93,9 +93,11 @@ final class KnownMethods {
 	Mono<Void> ask() {
 		if (this.requested.compareAndSet(false, true)) {
 			NodeCatalog.request(this.node)
-				.retryWhen(Retry.backoff(10, Duration.ofSeconds(1)).filter(KnownMethods::isBusy))
+				.retryWhen(Retry.backoff(10, Duration.ofSeconds(1))
+					.scheduler(RpcScheduler.TIMERS.get())
+					.filter(KnownMethods::isBusy))
 				.subscribe(this::learn, this::giveUp);
-			Schedulers.parallel().schedule(this::settle, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+			RpcScheduler.TIMERS.get().schedule(this::settle, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		return Mono.fromFuture(this.settled, true);
 	}

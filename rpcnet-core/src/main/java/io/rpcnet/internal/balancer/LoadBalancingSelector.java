@@ -30,6 +30,7 @@ import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Chooses the node for each call of one contract, among {@link Candidates} that are
@@ -253,7 +254,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 */
 	public Mono<Void> awaitCertificates() {
 		return (this.rule == null) ? Mono.empty()
-				: Mono.defer(() -> Mono.when(this.candidates.firstResponses(Map.of(), Set.of()))).take(waitTime());
+				: Mono.defer(() -> Mono.when(this.candidates.firstResponses(Map.of(), Set.of())))
+					.take(waitTime(), RpcScheduler.TIMERS.get());
 	}
 
 	private List<Node> drainingNodes() {
@@ -328,10 +330,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * Choose a node, and wait for one if there is none.
 	 * <p>
 	 * The time limit starts when this node has joined the cluster, or has found that it
-	 * is alone. Unless the limit is below the default, the call also waits for members
-	 * and servers of dns: addresses that are connected to for the first time, which takes
-	 * long on a busy machine, and for DNS caches to return the successor of a server that
-	 * has just ended.
+	 * is alone. Unless the limit is below the default, the call also waits for the first
+	 * lookup of a name, for members and named servers that are connected to for the first
+	 * time, which takes long on a busy machine, and for DNS caches to return the
+	 * successor of a server that has just ended.
 	 * @param tags the tags that it must have
 	 * @param rejecting the ids of the nodes that have rejected the call
 	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
@@ -360,9 +362,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 		this.connections.refresh();
 		Mono<NodeConnection> picked = this.waiting.add(selector);
 		long began = System.nanoTime();
-		return picked.timeout(joined().then(Mono.delay(waitTime())).then(untilNoneIsExpected(coming)), Mono
-			.error(() -> none(tags,
-					(this.waitForWorker != null) ? this.waitForWorker : Duration.ofNanos(System.nanoTime() - began))));
+		return picked.timeout(
+				joined().then(Mono.delay(waitTime(), RpcScheduler.TIMERS.get())).then(untilNoneIsExpected(coming)),
+				Mono.error(() -> none(tags, (this.waitForWorker != null) ? this.waitForWorker
+						: Duration.ofNanos(System.nanoTime() - began))));
 	}
 
 	private @Nullable String neverComes() {
@@ -398,9 +401,12 @@ public final class LoadBalancingSelector implements NodeSelector {
 		if (waitTime().compareTo(USUAL_WAIT) < 0) {
 			return Mono.empty();
 		}
-		return isFixed() ? Flux.defer(() -> Flux.fromStream(this.connections.names(this)))
-			.flatMap((name) -> Mono.delay(name.staleFor()).then(untilResponded(coming)))
-			.then() : untilResponded(coming);
+		if (!isFixed()) {
+			return this.directory.firstLookup().then(untilResponded(coming));
+		}
+		return Flux.defer(() -> Flux.fromStream(this.connections.names(this)))
+			.flatMap((name) -> name.firstLookup().and(Mono.delay(name.staleFor(), RpcScheduler.TIMERS.get())))
+			.then(this.addresses.stream().anyMatch(FixedAddress::needsLookup) ? untilResponded(coming) : Mono.empty());
 	}
 
 	private static Mono<Void> untilResponded(Supplier<List<Mono<Void>>> coming) {

@@ -13,6 +13,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Finds the node for each call of one method. During a rolling update, nodes of the same
@@ -122,7 +123,8 @@ public final class MethodAwareSelector implements NodeSelector {
 	private Mono<Void> settled(NodeConnection candidate) {
 		// A node that is connected to for the first time may be the only one
 		Mono<Void> first = candidate.firstResponse();
-		Mono<Void> connected = (first != null) ? first.take(KnownMethods.PATIENCE) : Mono.empty();
+		Mono<Void> connected = (first != null) ? first.take(KnownMethods.PATIENCE, RpcScheduler.TIMERS.get())
+				: Mono.empty();
 		return this.oneWay ? connected.then(Mono.defer(() -> ask(candidate))) : connected;
 	}
 
@@ -168,7 +170,7 @@ public final class MethodAwareSelector implements NodeSelector {
 		}
 		if (found.directors() != null) {
 			return this.workers.await(() -> pick(tags, rejecting, affinity))
-				.take(NodeConnection.SETTLING)
+				.take(NodeConnection.SETTLING, RpcScheduler.TIMERS.get())
 				.defaultIfEmpty(found);
 		}
 		List<KnownMethods> asked = connectedMethods();

@@ -8,12 +8,12 @@ import java.util.Set;
 
 import io.rsocket.RSocket;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.internal.cluster.CatalogRequests;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.InternalRequest;
 
 /**
@@ -45,7 +45,7 @@ final class NodeCatalog {
 		return new CatalogRequests(
 				(route, none) -> InternalRequest.of(CatalogRequests.metadata(route), TIME).send(node))
 			.methods()
-			.publishOn(Schedulers.parallel())
+			.publishOn(RpcScheduler.CALLS.get())
 			.map(NodeCatalog::read);
 	}
 

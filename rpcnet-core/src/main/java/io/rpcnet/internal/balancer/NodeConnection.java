@@ -27,6 +27,7 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.Backoff;
 import io.rpcnet.internal.net.ConnectFailures;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsFailures;
 import io.rpcnet.internal.wire.InternalRequest;
 
@@ -187,7 +188,8 @@ public final class NodeConnection {
 		String address = this.node.rpcAddress();
 		// Deferred, because the connector throws if the node's address is invalid
 		return (address != null && !this.retired)
-				? Mono.defer(() -> this.connector.apply(address)).timeout(LONGEST_ATTEMPT) : Mono.empty();
+				? Mono.defer(() -> this.connector.apply(address)).timeout(LONGEST_ATTEMPT, RpcScheduler.TIMERS.get())
+				: Mono.empty();
 	}
 
 	/**
@@ -257,7 +259,7 @@ public final class NodeConnection {
 		return open()
 			.flatMap((opened) -> identify(opened).next()
 				.takeUntilOther(NoticeReader.of(opened).draining())
-				.timeout(LONGEST_ATTEMPT, Mono.empty())
+				.timeout(LONGEST_ATTEMPT, Mono.empty(), RpcScheduler.TIMERS.get())
 				.filter(wanted)
 				.doOnNext((director) -> handOver(opened))
 				.switchIfEmpty(Mono.fromRunnable(opened::dispose)))

@@ -52,6 +52,11 @@ public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable St
 				? Mono.fromFuture(joining.decided().toCompletableFuture(), true) : Mono.empty();
 	}
 
+	/** Return a publisher that completes when the nodes have been looked up once. */
+	Mono<Void> firstLookup() {
+		return (this.membership instanceof PeriodicLookup lookup) ? lookup.firstLookup() : Mono.empty();
+	}
+
 	/**
 	 * Return why no node will ever export a contract that none exports now, or null if a
 	 * node may.

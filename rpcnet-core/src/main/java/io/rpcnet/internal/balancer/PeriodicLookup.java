@@ -1,17 +1,27 @@
 package io.rpcnet.internal.balancer;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import reactor.core.Disposable;
 import reactor.core.Disposables;
-import reactor.core.scheduler.Schedulers;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Looks up nodes at intervals and on demand, one lookup at a time. Thread-safe.
  */
 public abstract class PeriodicLookup implements AutoCloseable {
+
+	/** A service registry may block without a time limit. */
+	private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+
+	private final CompletableFuture<Void> firstLookup = new CompletableFuture<>();
+
+	private final long created = System.nanoTime();
 
 	private final AtomicBoolean requested = new AtomicBoolean();
 
@@ -27,7 +37,7 @@ public abstract class PeriodicLookup implements AutoCloseable {
 	 */
 	protected final void begin(Duration interval, Duration pause) {
 		this.pause = pause;
-		this.looking.update(Schedulers.boundedElastic()
+		this.looking.update(RpcScheduler.TIMERS.get()
 			.schedulePeriodically(this::refreshSoon, 0, interval.toMillis(), TimeUnit.MILLISECONDS));
 	}
 
@@ -36,17 +46,33 @@ public abstract class PeriodicLookup implements AutoCloseable {
 	 */
 	public final void refreshSoon() {
 		if (!this.looking.isDisposed() && this.requested.compareAndSet(false, true)) {
-			Schedulers.boundedElastic()
-				.schedule(this::look, Math.max(0, this.nextLook - System.nanoTime()), TimeUnit.NANOSECONDS);
+			RpcScheduler.TIMERS.get()
+				.schedule(() -> RpcScheduler.BACKGROUND.get().schedule(this::look),
+						Math.max(0, this.nextLook - System.nanoTime()), TimeUnit.NANOSECONDS);
 		}
 	}
 
 	private synchronized void look() {
 		this.nextLook = System.nanoTime() + this.pause.toNanos();
 		this.requested.set(false);
-		if (!this.looking.isDisposed()) {
-			refresh();
+		try {
+			if (!this.looking.isDisposed()) {
+				refresh();
+			}
 		}
+		finally {
+			this.firstLookup.complete(null);
+		}
+	}
+
+	/**
+	 * Return what a call can wait for while no lookup has ended yet.
+	 * @return completes when the first lookup has succeeded, has failed or is overdue
+	 */
+	final Mono<Void> firstLookup() {
+		Duration left = LONGEST_WAIT.minusNanos(System.nanoTime() - this.created);
+		return left.isNegative() ? Mono.empty()
+				: Mono.fromFuture(this.firstLookup, true).take(left, RpcScheduler.TIMERS.get());
 	}
 
 	/**
@@ -57,6 +83,7 @@ public abstract class PeriodicLookup implements AutoCloseable {
 	@Override
 	public final void close() {
 		this.looking.dispose();
+		this.firstLookup.complete(null);
 	}
 
 }

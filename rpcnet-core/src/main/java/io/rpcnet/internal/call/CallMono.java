@@ -9,8 +9,9 @@ import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
+
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * A call with at most one result and a deadline. Converts the item or the error of its
@@ -313,7 +314,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 			discard(item);
 		}
 		else if (needsOffloading(item)) {
-			Schedulers.parallel().schedule(() -> deliver(item));
+			RpcScheduler.CALLS.get().schedule(() -> deliver(item));
 		}
 		else {
 			deliver(item);

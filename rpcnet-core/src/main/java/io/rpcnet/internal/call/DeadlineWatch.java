@@ -9,10 +9,10 @@ import io.netty.util.internal.PlatformDependent;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Hooks;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Ends calls at their deadline, on Reactor's parallel threads.
@@ -25,7 +25,7 @@ import io.rpcnet.RpcContext;
  */
 final class DeadlineWatch {
 
-	static final DeadlineWatch INSTANCE = new DeadlineWatch(Schedulers::parallel);
+	static final DeadlineWatch INSTANCE = new DeadlineWatch(RpcScheduler.TIMERS::get);
 
 	static final int PERIOD_MILLIS = 20;
 

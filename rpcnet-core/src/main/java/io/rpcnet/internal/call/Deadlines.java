@@ -7,6 +7,8 @@ import java.util.function.Supplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.thread.RpcScheduler;
+
 /**
  * Limits the total duration of streams. Reactor's {@code timeout} limits the time between
  * items. For single results see {@link CallMono}.
@@ -25,7 +27,7 @@ public final class Deadlines {
 	 * @return the limited stream, which cancels the given one when the time has passed
 	 */
 	public static <T> Flux<T> limit(Flux<T> stream, Duration remaining, Supplier<? extends Throwable> failure) {
-		return limit(stream, Mono.delay(remaining), failure);
+		return limit(stream, Mono.delay(remaining, RpcScheduler.TIMERS.get()), failure);
 	}
 
 	/**

@@ -7,10 +7,10 @@ import org.slf4j.LoggerFactory;
 import reactor.core.CoreSubscriber;
 import reactor.core.Exceptions;
 import reactor.core.Scannable;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Calls the application's code so that an exception fails only its own call. Reactor
@@ -112,7 +112,7 @@ public final class UserCodeErrors {
 	 */
 	public static void unwind(Throwable thrown, Runnable step) {
 		if (thrown instanceof StackOverflowError) {
-			Schedulers.parallel().schedule(step);
+			RpcScheduler.CALLS.get().schedule(step);
 		}
 		else {
 			step.run();

@@ -13,7 +13,6 @@ import org.reactivestreams.Subscription;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.balancer.Attempt;
 import io.rpcnet.internal.balancer.NodeConnection;
@@ -25,6 +24,7 @@ import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.security.VoucherSource;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -275,7 +275,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 			// Most calls end long before the timeout, and must not stay in memory until
 			// then
 			WeakReference<AttemptSender> sender = new WeakReference<>(this);
-			Schedulers.parallel().schedule(() -> expire(sender.get()), timeout.toNanos(), TimeUnit.NANOSECONDS);
+			RpcScheduler.TIMERS.get().schedule(() -> expire(sender.get()), timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
 	}
 

@@ -6,13 +6,13 @@ import java.util.concurrent.TimeoutException;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallFlux;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The results of a call that has many: the {@link StreamResponses responses} to one of
@@ -45,7 +45,7 @@ public final class ClientCallFlux extends CallFlux<Payload, Object> {
 		Duration first = call.deadline().left(false);
 		Flux<Payload> responses = new StreamResponses(call);
 		Flux<Payload> begun = (call.deadline().firstItem() != null && first != null)
-				? new FirstItemFlux(responses, first, Schedulers.parallel()) : responses;
+				? new FirstItemFlux(responses, first, RpcScheduler.TIMERS.get()) : responses;
 		if (remaining == null) {
 			return begun;
 		}

@@ -10,6 +10,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.call.Deadlines;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * A call on its way through the interceptors. Its time runs from the beginning, so that a
@@ -81,7 +82,7 @@ final class InterceptedCall {
 		// A call that was sent ends by itself, and its interceptors may have a fallback
 		Duration longest = (this.holder == null) ? left.plus(GRACE) : left;
 		return (longest.isNegative() || longest.isZero()) ? Mono.just(0L)
-				: Mono.delay(longest).then(Mono.defer(this::end));
+				: Mono.delay(longest, RpcScheduler.TIMERS.get()).then(Mono.defer(this::end));
 	}
 
 	private Throwable failure() {

@@ -9,7 +9,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -19,6 +18,7 @@ import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -132,7 +132,7 @@ final class RetryCoordinator {
 			send(next, null);
 		}
 		else {
-			Schedulers.parallel().schedule(() -> send(next, null), delay, TimeUnit.NANOSECONDS);
+			RpcScheduler.TIMERS.get().schedule(() -> send(next, null), delay, TimeUnit.NANOSECONDS);
 		}
 		return true;
 	}

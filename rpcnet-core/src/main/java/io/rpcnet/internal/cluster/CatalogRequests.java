@@ -8,6 +8,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -41,7 +42,7 @@ public record CatalogRequests(BiFunction<String, byte[], Mono<byte[]>> sender) {
 	 */
 	public Mono<byte[]> contract(byte[] name, Duration timeout) {
 		return request(CONTRACT, name).timeout(timeout, Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
-				"No response within %d s.".formatted(timeout.toSeconds()))));
+				"No response within %d s.".formatted(timeout.toSeconds()))), RpcScheduler.TIMERS.get());
 	}
 
 	private Mono<byte[]> request(String route, byte[] argument) {

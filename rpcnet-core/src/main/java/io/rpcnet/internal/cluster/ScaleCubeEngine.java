@@ -13,13 +13,13 @@ import io.scalecube.cluster.membership.MembershipProtocolImpl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.MembershipRecords;
 import io.rpcnet.internal.gossip.ScaleCubeProtocol;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * One run of the membership protocol, until this node has left.
@@ -115,9 +115,9 @@ record ScaleCubeEngine(GossipListener listener, ScaleCubeProtocol protocol, Seed
 		// Closing blocks until the channels are closed, so it must not run on a thread of
 		// the engine
 		this.protocol.leave()
-			.timeout(LEAVE_TIMEOUT)
+			.timeout(LEAVE_TIMEOUT, RpcScheduler.TIMERS.get())
 			.onErrorComplete()
-			.publishOn(Schedulers.boundedElastic())
+			.publishOn(RpcScheduler.BACKGROUND.get())
 			.doFinally((signal) -> {
 				close();
 				closed.run();

@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import reactor.core.Disposable;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties.Startup;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Delays the start until there is another member, if {@code rpcnet.cluster.startup} asks
@@ -42,7 +42,7 @@ record StartupWait(MembershipSettings settings, ClusterView view) {
 			.toCompletableFuture();
 		// Not completeOnTimeout(): the JDK's timer thread never ends, and would keep the
 		// class loader of the application
-		Disposable timeout = Schedulers.parallel()
+		Disposable timeout = RpcScheduler.TIMERS.get()
 			.schedule(() -> joined.complete(false), this.settings.startupTimeout().toMillis(), TimeUnit.MILLISECONDS);
 		joined.whenComplete((result, failure) -> timeout.dispose());
 		if (!waitFor(joined)) {

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 
@@ -41,6 +40,7 @@ import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Warns about the fields that an application hides from its HTTP clients, but that are
@@ -108,7 +108,7 @@ final class HiddenFields {
 			this.waiting.add(new Payload(route, type, null, false));
 			ObjectMapper rpc = this.checked;
 			if (rpc != null) {
-				CompletableFuture.runAsync(() -> check(rpc));
+				RpcScheduler.REQUESTS.get().schedule(() -> check(rpc));
 			}
 		}
 	}

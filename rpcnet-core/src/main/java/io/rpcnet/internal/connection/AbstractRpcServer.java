@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -62,7 +63,7 @@ public abstract class AbstractRpcServer<E extends AbstractRpcServer.Endpoint> im
 			return;
 		}
 		this.endpoint = null;
-		close(closing).timeout(CLOSE_TIMEOUT).onErrorComplete().doFinally((signal) -> {
+		close(closing).timeout(CLOSE_TIMEOUT, RpcScheduler.TIMERS.get()).onErrorComplete().doFinally((signal) -> {
 			callback.run();
 			kept.release();
 		}).subscribe();

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.connection;
 
-import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
 import io.netty.channel.Channel;
@@ -17,6 +16,7 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Passes an accepted connection to RSocket: a TLS connection after its handshake, any
@@ -32,16 +32,16 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 
 	private final boolean encrypted;
 
-	private final Duration idleTimeout;
+	private final ListenerLimits limits;
 
 	private final WarningThrottle rejections;
 
 	ConnectionOpening(ServerTransport.ConnectionAcceptor acceptor, FrameConnection connection, boolean encrypted,
-			Duration idleTimeout, WarningThrottle rejections) {
+			ListenerLimits limits, WarningThrottle rejections) {
 		this.acceptor = acceptor;
 		this.connection = connection;
 		this.encrypted = encrypted;
-		this.idleTimeout = idleTimeout;
+		this.limits = limits;
 		this.rejections = rejections;
 	}
 
@@ -71,9 +71,12 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 	}
 
 	private void open(ChannelHandlerContext context) {
-		IdleTimeout.start(context.channel(), this.connection, this.idleTimeout);
+		IdleTimeout.start(context.channel(), this.connection, this.limits.idleTimeout());
 		RpcPeer peer = peer(context.channel());
 		this.acceptor.apply(this.connection)
+			// rsocket-java's own timeout runs on a scheduler that the application can
+			// fill
+			.timeout(this.limits.setupTimeout(), RpcScheduler.TIMERS.get())
 			.contextWrite((reactor) -> reactor.put(RpcPeer.class, peer).put(FrameConnection.class, this.connection))
 			.subscribe(null, this::rejected);
 		context.pipeline().remove(this);

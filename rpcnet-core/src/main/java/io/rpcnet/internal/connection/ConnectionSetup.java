@@ -30,7 +30,8 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 		return RSocketServer.create(this)
 			.fragment(this.limits.frames().fragmentSize())
 			.maxInboundPayloadSize(this.limits.frames().maxReassembled())
-			.maxTimeToFirstFrame(this.limits.setupTimeout())
+			// Must not race with the timeout of ConnectionOpening
+			.maxTimeToFirstFrame(this.limits.setupTimeout().multipliedBy(2))
 			.payloadDecoder(FramePayloads.DECODER)
 			.bind(transport);
 	}

@@ -44,7 +44,7 @@ final class ControlFrames {
 		Mono<Void> echoed = Mono.create((sink) -> {
 			ByteBuf mark = Unpooled.copyLong(ThreadLocalRandom.current().nextLong());
 			sink.onDispose(connection.dispatcher().observe((frame) -> {
-				if (isEcho(frame, mark)) {
+				if (isEcho(frame) && KeepAliveFrameCodec.data(frame).equals(mark)) {
 					sink.success();
 				}
 			})::run);
@@ -53,9 +53,15 @@ final class ControlFrames {
 		return Mono.firstWithSignal(echoed, connection.onClose());
 	}
 
-	private static boolean isEcho(ByteBuf frame, ByteBuf mark) {
-		return FrameHeaderCodec.nativeFrameType(frame) == FrameType.KEEPALIVE && !KeepAliveFrameCodec.respondFlag(frame)
-				&& KeepAliveFrameCodec.data(frame).equals(mark);
+	/** Send a KEEPALIVE without data, which the peer echoes. */
+	static void ping(FrameConnection connection) {
+		connection.sendFrame(0, KeepAliveFrameCodec.encode(connection.alloc(), true, 0, Unpooled.EMPTY_BUFFER));
+	}
+
+	/** Return whether a frame is the response to a KEEPALIVE. */
+	static boolean isEcho(ByteBuf frame) {
+		return FrameHeaderCodec.nativeFrameType(frame) == FrameType.KEEPALIVE
+				&& !KeepAliveFrameCodec.respondFlag(frame);
 	}
 
 }

@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.Backoff;
 import io.rpcnet.internal.net.ConnectFailures;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Keeps an attached worker connected to each director. A load balancer chooses the
@@ -140,9 +140,9 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, Dire
 		else if (!this.connecting && !this.disposed) {
 			this.connecting = true;
 			Mono.fromCallable(this.addresses::next)
-				.subscribeOn(Schedulers.boundedElastic())
+				.subscribeOn(RpcScheduler.BACKGROUND.get())
 				.flatMap((address) -> this.settings.transport(address).open())
-				.timeout(this.settings.limits().handshakeTimeout())
+				.timeout(this.settings.limits().handshakeTimeout(), RpcScheduler.TIMERS.get())
 				.subscribe(this::introduce, this::failed);
 		}
 	}

@@ -9,6 +9,7 @@ import io.rsocket.Closeable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.frame.FrameConnection;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * A bound server socket and the connections accepted by it.
@@ -46,7 +47,7 @@ record NettyListener(Channel channel, InetSocketAddress address,
 	 * @return completes when all connections are closed
 	 */
 	Mono<Void> closeConnections(Duration patience) {
-		return allClosed().timeout(patience, Mono.empty())
+		return allClosed().timeout(patience, Mono.empty(), RpcScheduler.TIMERS.get())
 			.then(Mono.fromRunnable(() -> this.connections.forEach(NettyListener::closeWhenSent)))
 			.then(allClosed())
 			.then(Mono.create((sink) -> this.connections.close().addListener((future) -> sink.success())));

@@ -107,7 +107,7 @@ final class NettyServerTransport implements ServerTransport<NettyListener> {
 				.addLast(new AttachmentOpening(this.settings.attachments(), tls != null, limits.setupTimeout()));
 		}
 		channel.pipeline()
-			.addLast(new ConnectionOpening(acceptor, connection, tls != null, limits.idleTimeout(), this.rejections),
+			.addLast(new ConnectionOpening(acceptor, connection, tls != null, limits, this.rejections),
 					new ConnectionEnd(connection, true), connection);
 	}
 

@@ -12,7 +12,6 @@ import io.netty.buffer.Unpooled;
 import io.rsocket.RSocket;
 import io.rsocket.core.RSocketConnector;
 import io.rsocket.frame.FrameLengthCodec;
-import io.rsocket.frame.KeepAliveFrameCodec;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -22,6 +21,7 @@ import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.frame.RequestResponseRequester;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -171,13 +171,17 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		ConnectionEnd end = channel.handler(ConnectionEnd.class);
 		// Once replaced, the client closes this connection after its last call
 		channel.execute(() -> end.afterSetup(notices::expire, null));
-		channel.sendFrame(0, KeepAliveFrameCodec.encode(channel.alloc(), true, 0, Unpooled.EMPTY_BUFFER));
+		KeepaliveBackup keepalive = new KeepaliveBackup(channel, this.keepaliveInterval, this.keepaliveMaxLifetime);
+		ControlFrames.ping(channel);
 		// Checked periodically, so that calls need not check
 		long period = this.keepaliveInterval.toNanos();
-		channel.timer().repeat(() -> expireInTime(channel, notices), period, period);
+		channel.timer().repeat(() -> {
+			keepalive.check();
+			expireInTime(channel, notices);
+		}, period, period);
 		return channel.dispatcher()
 			.confirmed()
-			.timeout(CONFIRM_TIMEOUT)
+			.timeout(CONFIRM_TIMEOUT, RpcScheduler.TIMERS.get())
 			.thenReturn(new RequesterRSocket(rsocket, channel, requester, notices));
 	}
 

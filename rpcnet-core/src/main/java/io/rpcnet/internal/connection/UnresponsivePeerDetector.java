@@ -2,9 +2,7 @@ package io.rpcnet.internal.connection;
 
 import java.time.Duration;
 
-import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.Future;
-import io.rsocket.frame.KeepAliveFrameCodec;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.frame.FrameConnection;
@@ -60,8 +58,7 @@ final class UnresponsivePeerDetector implements Runnable {
 			this.quiet = 0;
 		}
 		else if (++this.quiet == QUIET_BEFORE_KEEPALIVE) {
-			this.connection.sendFrame(0,
-					KeepAliveFrameCodec.encode(this.connection.alloc(), true, 0, Unpooled.EMPTY_BUFFER));
+			ControlFrames.ping(this.connection);
 		}
 		if (!this.listener.check(this.quiet > QUIET_BEFORE_KEEPALIVE, isUnresponsive()) && this.repeated != null) {
 			this.repeated.cancel(false);

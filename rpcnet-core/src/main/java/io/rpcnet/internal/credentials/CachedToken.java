@@ -12,8 +12,6 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
-import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
@@ -21,6 +19,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
@@ -47,8 +46,6 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	private final Supplier<Mono<TokenText>> provider;
 
 	private final @Nullable Duration interval;
-
-	private final Scheduler threads = Schedulers.boundedElastic();
 
 	private final WarningThrottle warnings = new WarningThrottle(logger);
 
@@ -119,15 +116,16 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	private synchronized Mono<Version> request() {
 		if (this.pending == null) {
 			this.pending = Mono.defer(this.provider)
-				.subscribeOn(this.threads)
+				.subscribeOn(RpcScheduler.CREDENTIALS.get())
 				.switchIfEmpty(Mono.error(() -> new IllegalStateException("it returned no token")))
-				.timeout(LONGEST_WAIT)
+				.timeout(LONGEST_WAIT, RpcScheduler.TIMERS.get())
 				.map(this::keep)
 				.onErrorMap(this::failure)
 				.doOnSuccess((kept) -> forget())
 				// Keeps the failure for a moment, so that not every call asks a provider
 				// that fails
-				.doOnError((failure) -> this.threads.schedule(this::forget, SOONEST.toMillis(), TimeUnit.MILLISECONDS))
+				.doOnError((failure) -> RpcScheduler.TIMERS.get()
+					.schedule(this::forget, SOONEST.toMillis(), TimeUnit.MILLISECONDS))
 				.cache();
 		}
 		return this.pending;
@@ -180,7 +178,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 		if (this.suspended) {
 			return;
 		}
-		this.renewal.update(Mono.delay(time, this.threads)
+		this.renewal.update(Mono.delay(time, RpcScheduler.TIMERS.get())
 			.then(Mono.defer(this::request))
 			.subscribe(null, (failure) -> renewAfter(AFTER_FAILURE)));
 	}

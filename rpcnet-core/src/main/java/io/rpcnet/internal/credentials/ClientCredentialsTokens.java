@@ -20,7 +20,8 @@ import org.springframework.security.oauth2.client.registration.ReactiveClientReg
 import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AccessTokenResponse;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Gets tokens with the client credentials of an OAuth 2 registration. Uses the
@@ -83,7 +84,7 @@ public record ClientCredentialsTokens(BeanFactory beans, String registration) im
 		return Mono
 			.fromCallable(() -> ((client != null) ? client : new RestClientClientCredentialsTokenResponseClient())
 				.getTokenResponse(request))
-			.subscribeOn(Schedulers.boundedElastic());
+			.subscribeOn(RpcScheduler.CREDENTIALS.get());
 	}
 
 	private <T> @Nullable T client(Class<?> type) {

@@ -20,6 +20,7 @@ import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.WaitingCalls;
 import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.net.Suspendable;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -190,7 +191,8 @@ public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
 			return director.send(request)
 				.timeout(request.time(),
 						Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
-								"The region '%s' did not respond in time.".formatted(this.name))))
+								"The region '%s' did not respond in time.".formatted(this.name))),
+						RpcScheduler.TIMERS.get())
 				.onErrorMap((ex) -> !(ex instanceof RpcException),
 						(ex) -> WireErrors.decode(ex, request.requestId(), true));
 		}

@@ -23,7 +23,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.resolver.dns.DnsServerAddressStreamProviders;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,9 @@ import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.AddressResolver;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.net.NameServers;
 import io.rpcnet.internal.net.UncachedNameResolver;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsFailures;
 import io.rpcnet.internal.wire.NettyThreadLocals;
@@ -84,7 +85,7 @@ public final class GossipTransport implements GossipNetwork {
 	private final ChannelGroup channels = new DefaultChannelGroup(eventLoop(), true);
 
 	private final AddressResolver resolver = new AddressResolver(
-			new UncachedNameResolver(eventLoop(), DnsServerAddressStreamProviders::platformDefault));
+			new UncachedNameResolver(eventLoop(), NameServers.SYSTEM));
 
 	private final WarningThrottle inboundWarnings = new WarningThrottle(logger);
 
@@ -304,7 +305,7 @@ public final class GossipTransport implements GossipNetwork {
 	public Mono<Void> stop() {
 		// Closing blocks until the channels are closed, so it must not run on a thread of
 		// the engine
-		return Mono.<Void>fromRunnable(this::close).subscribeOn(Schedulers.boundedElastic());
+		return Mono.<Void>fromRunnable(this::close).subscribeOn(RpcScheduler.BACKGROUND.get());
 	}
 
 	@Override

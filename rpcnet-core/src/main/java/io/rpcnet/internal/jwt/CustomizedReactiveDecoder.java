@@ -10,9 +10,9 @@ import org.springframework.security.oauth2.jwt.JwtValidationException;
 import org.springframework.security.oauth2.jwt.NimbusReactiveJwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusReactiveJwtDecoder.JwkSetUriReactiveJwtDecoderBuilder;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Creates decoders with the application's customizers of reactive decoders. Spring
@@ -40,7 +40,7 @@ final class CustomizedReactiveDecoder {
 		// The keys arrive on an event loop, which the application's checks must not block
 		return (token, certificate) -> decoder.decode(token)
 			.flatMap((decoded) -> Mono.fromCallable(() -> check(decoded, checks))
-				.subscribeOn(Schedulers.boundedElastic()));
+				.subscribeOn(RpcScheduler.REQUESTS.get()));
 	}
 
 	private static Jwt check(Jwt token, OAuth2TokenValidator<Jwt> checks) {

@@ -36,6 +36,7 @@ import org.springframework.web.client.RestTemplate;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Creates decoders that verify tokens with the keys of one issuer.
@@ -90,7 +91,8 @@ final class IssuerDecoder {
 			return built;
 		})
 			.onErrorMap((failure) -> new JwtDecoderInitializationException("Cannot find the issuer's keys", failure))
-			.cache((built) -> FOREVER, (failure) -> IssuerKeysCache.PAUSE, () -> Duration.ZERO);
+			.cache((built) -> FOREVER, (failure) -> IssuerKeysCache.PAUSE, () -> Duration.ZERO,
+					RpcScheduler.TIMERS.get());
 		return (token, certificate) -> decoder.map((built) -> built.decode(token));
 	}
 

@@ -5,7 +5,8 @@ import java.util.concurrent.Callable;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
-import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Keeps the keys of an issuer for Spring Security's decoder. Refreshes them while tokens
@@ -44,7 +45,7 @@ final class IssuerKeysCache extends ConcurrentMapCache {
 				known |= fetch(key, loader);
 			}
 			else {
-				Schedulers.boundedElastic().schedule(() -> fetch(key, loader));
+				RpcScheduler.BACKGROUND.get().schedule(() -> fetch(key, loader));
 			}
 		}
 		if (!known) {

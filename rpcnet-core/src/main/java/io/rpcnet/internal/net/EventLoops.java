@@ -35,7 +35,6 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.resolver.dns.DnsServerAddressStreamProviders;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocalThread;
@@ -44,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.NonBlocking;
 import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * A group of event loops and the channel types for it: epoll where its native library
@@ -178,7 +179,7 @@ public class EventLoops implements Suspendable, AutoCloseable {
 			return Mono.just(new InetSocketAddress(literal, port));
 		}
 		return Mono.fromCallable(() -> new InetSocketAddress(InetAddress.getByName(host), port))
-			.subscribeOn(Schedulers.boundedElastic());
+			.subscribeOn(RpcScheduler.BACKGROUND.get());
 	}
 
 	/**
@@ -187,8 +188,7 @@ public class EventLoops implements Suspendable, AutoCloseable {
 	 */
 	public List<InetAddress> resolveAll(String host) throws UnknownHostException {
 		return areInMemory() ? List.of(InetAddress.getLoopbackAddress())
-				: new UncachedNameResolver(this.group.next(), DnsServerAddressStreamProviders::platformDefault)
-					.find(host);
+				: new UncachedNameResolver(this.group.next(), NameServers.SYSTEM).find(host);
 	}
 
 	/**
@@ -328,7 +328,8 @@ public class EventLoops implements Suspendable, AutoCloseable {
 
 	private Mono<Void> lastConnections() {
 		List<Mono<Void>> last = Stream.generate(this.closing::poll).takeWhile(Objects::nonNull).toList();
-		return last.isEmpty() ? Mono.empty() : Mono.when(last).timeout(LAST_TIMEOUT).onErrorComplete();
+		return last.isEmpty() ? Mono.empty()
+				: Mono.when(last).timeout(LAST_TIMEOUT, RpcScheduler.TIMERS.get()).onErrorComplete();
 	}
 
 	private static void awaitTermination(EventLoopGroup group) {

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.CallLabels;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Warns of code of the application that blocks an event loop: of handlers once per
@@ -73,7 +73,7 @@ final class LoopWatch {
 
 	private @Nullable Disposable beginToLook() {
 		try {
-			return Schedulers.parallel()
+			return RpcScheduler.TIMERS.get()
 				.schedulePeriodically(() -> this.loops.forEach(this::look), PERIOD.toMillis(), PERIOD.toMillis(),
 						TimeUnit.MILLISECONDS);
 		}

@@ -1,12 +1,12 @@
 package io.rpcnet.internal.net;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.Epoll;
@@ -17,10 +17,9 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.resolver.HostsFileEntriesProvider;
 import io.netty.resolver.dns.DnsNameResolver;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
-import io.netty.resolver.dns.DnsServerAddressStream;
-import io.netty.resolver.dns.DnsServerAddressStreamProvider;
 import io.netty.resolver.dns.NoopDnsCache;
 import io.netty.resolver.dns.NoopDnsCnameCache;
+import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
 import io.netty.util.concurrent.Future;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -29,9 +28,9 @@ import org.springframework.core.NestedExceptionUtils;
  * unknown name for ten. Nodes often come and go within that time.
  *
  * @param eventLoop receives the responses of the name servers
- * @param servers returns the name servers to ask
+ * @param servers the name servers to ask
  */
-public record UncachedNameResolver(EventLoop eventLoop, Supplier<DnsServerAddressStreamProvider> servers) {
+public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -50,13 +49,31 @@ public record UncachedNameResolver(EventLoop eventLoop, Supplier<DnsServerAddres
 	}
 
 	private List<InetAddress> ask(String host) throws UnknownHostException {
-		// May read resolv.conf, which Netty would do on the event loop
-		DnsServerAddressStream nameServers = this.servers.get().nameServerAddressStream(host);
+		UnknownHostException failure = null;
+		// One server at a time: Netty skips the remaining search domains after a timeout
+		// of any server
+		for (InetSocketAddress server : this.servers.of(host)) {
+			try {
+				return ask(host, server);
+			}
+			catch (UnknownHostException ex) {
+				failure = (failure != null) ? new UnknownHostException(failure.getMessage() + "; " + ex.getMessage())
+						: ex;
+			}
+		}
+		if (failure != null) {
+			throw failure;
+		}
+		// The operating system may have other sources than name servers
+		return List.of(InetAddress.getAllByName(host));
+	}
+
+	private List<InetAddress> ask(String host, InetSocketAddress server) throws UnknownHostException {
 		try (DnsNameResolver resolver = new DnsNameResolverBuilder(this.eventLoop)
 			.datagramChannelType(Epoll.isAvailable() ? EpollDatagramChannel.class : NioDatagramChannel.class)
 			// A truncated response is requested again over TCP
 			.socketChannelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
-			.nameServerProvider((name) -> nameServers.duplicate())
+			.nameServerProvider(new SingletonDnsServerAddressStreamProvider(server))
 			.resolveCache(NoopDnsCache.INSTANCE)
 			.cnameCache(NoopDnsCnameCache.INSTANCE)
 			.queryTimeoutMillis(TIMEOUT.toMillis())

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
@@ -32,6 +31,7 @@ import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.readiness.Majority.Minority;
 import io.rpcnet.internal.settings.RelaxedName;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Decides whether this node is ready: it accepts calls, enough workers are available, and
@@ -164,7 +164,7 @@ public final class ClusterReadiness implements SmartLifecycle {
 
 	// Logs the result in time even if no health check runs
 	private Disposable judgeIn(Duration time) {
-		return Schedulers.parallel().schedule(() -> {
+		return RpcScheduler.TIMERS.get().schedule(() -> {
 			if (this.running) {
 				judge();
 			}

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
@@ -29,6 +28,7 @@ import io.rpcnet.internal.cluster.Census;
 import io.rpcnet.internal.cluster.CensusExchange;
 import io.rpcnet.internal.cluster.ClusterEvents;
 import io.rpcnet.internal.readiness.ExpectedNodes.Loss;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Finds out whether this node sees a majority of the expected nodes. If it does not for
@@ -196,7 +196,7 @@ public final class Majority implements AutoCloseable {
 		Long since = this.outnumberedSince;
 		if (since == null) {
 			this.outnumberedSince = now;
-			Schedulers.boundedElastic().schedule(this::judge, PATIENCE.toMillis() + 1, TimeUnit.MILLISECONDS);
+			RpcScheduler.BACKGROUND.get().schedule(this::judge, PATIENCE.toMillis() + 1, TimeUnit.MILLISECONDS);
 			return null;
 		}
 		if (now - since < PATIENCE.toNanos()) {

@@ -15,6 +15,7 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.Voucher;
@@ -116,7 +117,7 @@ public final class TokenGate implements CallGate {
 		KnownCaller known = this.tokens.known(token, null);
 		// A handler must not continue on one of the few threads that verify tokens
 		Mono<KnownCaller> verified = (known != null) ? Mono.just(known)
-				: this.tokens.verify(token, null).publishOn(Schedulers.parallel());
+				: this.tokens.verify(token, null).publishOn(RpcScheduler.CALLS.get());
 		return verified.flatMap((found) -> (found.needsProof() && this.dpop != DpopWithoutProof.ACCEPT)
 				? Mono.error(DpopTokens.withoutProof()) : Mono.just(SingleCallCaller.of(found.caller())));
 	}

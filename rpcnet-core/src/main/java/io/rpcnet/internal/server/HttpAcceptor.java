@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -21,6 +20,7 @@ import io.rpcnet.internal.server.limit.ConnectionCalls;
 import io.rpcnet.internal.server.limit.LimitedRSocket;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.LentThread;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.CallMetadata;
 
 /**
@@ -111,7 +111,7 @@ public final class HttpAcceptor {
 	// handler must not run on the thread that has verified a token
 	private RpcResponder responder(SocketAddress address, CallOrigin origin) {
 		return new RpcResponder(this.runtime,
-				new RpcPeer(address, null, (task) -> Schedulers.parallel().schedule(task)), PayloadCodecs.JSON, null,
+				new RpcPeer(address, null, (task) -> RpcScheduler.CALLS.get().schedule(task)), PayloadCodecs.JSON, null,
 				origin, this.counter, this.limits);
 	}
 

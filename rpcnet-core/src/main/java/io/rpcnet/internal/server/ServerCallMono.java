@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallMono;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * A call with at most one result.
@@ -59,7 +59,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	@Override
 	protected void begin(long now) {
 		if (isLarge(this.payload)) {
-			Schedulers.parallel().schedule(this::handle);
+			RpcScheduler.CALLS.get().schedule(this::handle);
 		}
 		else {
 			HandlerInvoker.invokeOnce(this.call, this.payload, this);

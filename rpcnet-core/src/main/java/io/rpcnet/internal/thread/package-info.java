@@ -1,5 +1,5 @@
 /**
- * Creates the background threads of the library. Open {@link DaemonThreads} first.
+ * Creates the background threads of the library. Open {@link RpcScheduler} first.
  */
 @NullMarked
 package io.rpcnet.internal.thread;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
-import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.tls.CertificateExpiry;
 import io.rpcnet.tls.CertificateProperties;
 import io.rpcnet.tls.RpcCertificates;
@@ -61,7 +61,7 @@ public final class ExpiryWatch implements CertificateFollower, AutoCloseable {
 	public synchronized void follow(TlsContexts contexts) {
 		if (this.looking == null) {
 			long interval = this.properties.checkInterval().toNanos();
-			this.looking = Schedulers.boundedElastic().schedulePeriodically(() -> {
+			this.looking = RpcScheduler.BACKGROUND.get().schedulePeriodically(() -> {
 				look(contexts.certificates());
 				contexts.checkPeers();
 			}, Math.min(interval, FIRST_LOOK.toNanos()), interval, TimeUnit.NANOSECONDS);

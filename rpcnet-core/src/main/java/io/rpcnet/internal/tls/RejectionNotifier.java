@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Notifies listeners of rejected peers whose certificate was valid once. Each certificate
@@ -69,7 +70,7 @@ final class RejectionNotifier {
 		if (address != null && !this.noListeners && addHost(certificate, address)) {
 			// The listeners may be beans that are not created yet, and have to wait for
 			// the application's startup
-			Schedulers.boundedElastic().schedule(() -> report(certificate, address, reason));
+			RpcScheduler.REQUESTS.get().schedule(() -> report(certificate, address, reason));
 		}
 	}
 

@@ -19,8 +19,8 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
 import reactor.core.Disposable;
-import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.tls.RpcCertificates;
 
 /**
@@ -112,7 +112,7 @@ final class RevokedCertificates {
 	 * @return stops the checks; null if there are no files
 	 */
 	@Nullable Disposable follow(Runnable changed) {
-		return this.files.isEmpty() ? null : Schedulers.boundedElastic().schedulePeriodically(() -> {
+		return this.files.isEmpty() ? null : RpcScheduler.BACKGROUND.get().schedulePeriodically(() -> {
 			if (refresh()) {
 				changed.run();
 			}

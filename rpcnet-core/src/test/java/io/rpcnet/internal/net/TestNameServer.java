@@ -3,10 +3,12 @@ package io.rpcnet.internal.net;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
@@ -34,7 +36,7 @@ import io.netty.handler.codec.dns.DnsResponseCode;
 import io.netty.handler.codec.dns.DnsSection;
 import io.netty.handler.codec.dns.TcpDnsQueryDecoder;
 import io.netty.handler.codec.dns.TcpDnsResponseEncoder;
-import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
+import io.netty.resolver.dns.SequentialDnsServerAddressStreamProvider;
 import io.netty.util.NetUtil;
 
 /**
@@ -51,6 +53,8 @@ public final class TestNameServer implements AutoCloseable {
 	private final AtomicInteger lookups = new AtomicInteger();
 
 	private final InetSocketAddress address = listen();
+
+	private volatile List<InetSocketAddress> servers = List.of(this.address);
 
 	private volatile boolean unresponsive;
 
@@ -96,21 +100,27 @@ public final class TestNameServer implements AutoCloseable {
 		this.unresponsive = true;
 	}
 
+	/** Let clients query other servers before this one. */
+	public void queryAfter(TestNameServer... others) {
+		this.servers = Stream.concat(Stream.of(others), Stream.of(this)).map((server) -> server.address).toList();
+	}
+
 	/** Return how many lookups the {@link #clientLoops() clients} have completed. */
 	public int lookups() {
 		return this.lookups.get();
 	}
 
-	/** Return a resolver that queries only this server. */
+	/** Return a resolver that queries this server. */
 	public UncachedNameResolver resolver() {
 		return resolver(this.loops.group().next());
 	}
 
 	private UncachedNameResolver resolver(EventLoop loop) {
-		return new UncachedNameResolver(loop, () -> new SingletonDnsServerAddressStreamProvider(this.address));
+		return new UncachedNameResolver(loop,
+				new NameServers(() -> new SequentialDnsServerAddressStreamProvider(this.servers), Path.of("none")));
 	}
 
-	/** Create the event loops of a client that queries only this server. */
+	/** Create the event loops of a client that queries this server. */
 	public EventLoops clientLoops() {
 		return new EventLoops("rpcnet-io", 2) {
 

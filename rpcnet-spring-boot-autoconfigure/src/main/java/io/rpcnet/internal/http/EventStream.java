@@ -21,6 +21,7 @@ import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Encodes the items of a stream as server-sent events, and requests them only as fast as
@@ -92,7 +93,7 @@ final class EventStream extends BaseSubscriber<byte[]> {
 		Duration first = patient ? PATIENT_HEARTBEAT : Collections.min(List.of(heartbeat, FIRST_HEARTBEAT));
 		Flux<Event> events = Flux.create((created) -> {
 			this.sink = created;
-			Disposable heartbeats = Flux.interval(first, heartbeat)
+			Disposable heartbeats = Flux.interval(first, heartbeat, RpcScheduler.TIMERS.get())
 				.filter((tick) -> this.taken.isEmpty())
 				.subscribe((tick) -> created.next(HEARTBEAT));
 			created.onDispose(Disposables.composite(heartbeats, this));

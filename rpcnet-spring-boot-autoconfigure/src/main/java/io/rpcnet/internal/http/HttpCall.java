@@ -14,7 +14,6 @@ import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -34,6 +33,7 @@ import io.rpcnet.internal.http.catalog.OfferedMethod;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.server.HttpAcceptor;
 import io.rpcnet.internal.server.pool.LentThread;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -173,8 +173,8 @@ final class HttpCall {
 	private Mono<Request> parse(OfferedMethod method, byte[] body) {
 		Mono<Request> request = Mono
 			.deferContextual((ofFilters) -> Mono.just(request(method, body, options(ofFilters))));
-		return (body.length > LARGE && this.exchange.lentThread() == null) ? request.subscribeOn(Schedulers.parallel())
-				: request;
+		return (body.length > LARGE && this.exchange.lentThread() == null)
+				? request.subscribeOn(RpcScheduler.CALLS.get()) : request;
 	}
 
 	/** Return what the values of filters add to a forwarded call, or null for nothing. */

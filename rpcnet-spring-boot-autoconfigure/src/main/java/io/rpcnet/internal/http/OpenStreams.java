@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.lifecycle.RpcDrain;
 
 /**
@@ -51,7 +51,7 @@ public final class OpenStreams implements SmartLifecycle {
 		this.running = false;
 		List<HttpExchange> left = List.copyOf(this.exchanges);
 		if (!left.isEmpty()) {
-			Schedulers.parallel()
+			RpcScheduler.TIMERS.get()
 				.schedule(() -> left.stream().filter(this.exchanges::contains).forEach(HttpExchange::abort),
 						GRACE.toMillis(), TimeUnit.MILLISECONDS);
 		}

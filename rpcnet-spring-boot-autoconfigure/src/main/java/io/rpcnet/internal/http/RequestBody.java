@@ -15,6 +15,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.frame.PayloadMemory;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.http.catalog.HttpSettings;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
@@ -113,7 +114,8 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 			release();
 			// The timer starts first, because subscribing reads for as long as data
 			// arrives
-			return Mono.when(this.end.asMono().timeout(LINGER, Mono.fromRunnable(this::dispose)),
+			return Mono.when(
+					this.end.asMono().timeout(LINGER, Mono.fromRunnable(this::dispose), RpcScheduler.TIMERS.get()),
 					Mono.fromRunnable(this::subscribeOnce));
 		});
 	}

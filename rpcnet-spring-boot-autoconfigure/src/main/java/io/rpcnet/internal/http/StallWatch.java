@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import reactor.core.scheduler.Schedulers;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Checks the progress of unfinished request and response bodies. Nearly all bodies are
@@ -31,7 +31,7 @@ final class StallWatch {
 
 	private void schedule() {
 		if (!this.scheduled.get() && this.scheduled.compareAndSet(false, true)) {
-			Schedulers.parallel().schedule(this::check, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+			RpcScheduler.TIMERS.get().schedule(this::check, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
 		}
 	}
 

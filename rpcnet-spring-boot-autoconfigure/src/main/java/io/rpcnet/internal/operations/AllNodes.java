@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.RpcException;
@@ -15,6 +14,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.operations.NodeOperations.NodeResponse;
 import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Collects a view of each node of the cluster.
@@ -42,7 +42,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	Mono<List<NodeResponse>> views(String view, @Nullable Caller caller) {
 		return Mono
 			.fromCallable(() -> new NodeResponse(this.report.get().self(), this.report.get().find(view), null, null))
-			.subscribeOn(Schedulers.boundedElastic())
+			.subscribeOn(RpcScheduler.REQUESTS.get())
 			.flatMapMany((own) -> Flux.concat(Mono.just(own), ask(this.report.get().cluster().others(), view, caller)))
 			.collectSortedList(Comparator.comparing((NodeResponse response) -> response.node().label())
 				.thenComparing((response) -> String.valueOf(response.node().id())));
@@ -60,7 +60,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 		}
 		return this.others.get()
 			.ask(node, NodeService.VIEW, view, caller)
-			.publishOn(Schedulers.boundedElastic())
+			.publishOn(RpcScheduler.REQUESTS.get())
 			.map((content) -> new NodeResponse(member, this.json.get().readTree(content), null, null))
 			.onErrorResume(RpcException.class,
 					(failure) -> Mono.just(new NodeResponse(member, null, failure.status(), failure.getMessage())))

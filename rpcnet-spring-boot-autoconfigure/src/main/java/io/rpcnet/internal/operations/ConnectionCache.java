@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.thread.RpcScheduler;
+
 /**
  * Keeps connections open for a short time after their last use. Operators query a cluster
  * repeatedly, and a handshake takes longer than a request. Thread-safe.
@@ -66,7 +68,7 @@ final class ConnectionCache {
 				.doOnError((ex) -> ConnectionCache.this.kept.remove(address, this))
 				.doOnCancel(() -> ConnectionCache.this.kept.remove(address, this))
 				.replay(1)
-				.refCount(1, IDLE)
+				.refCount(1, IDLE, RpcScheduler.TIMERS.get())
 				.next();
 		}
 

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.CallIdentity;
@@ -23,6 +22,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Serves the requests of operators, for this node or for the whole cluster. Uses separate
@@ -72,7 +72,7 @@ public final class NodeService implements NodeOperations {
 	}
 
 	private static <T> Mono<T> work(Callable<T> work) {
-		return Mono.fromCallable(work).subscribeOn(Schedulers.boundedElastic());
+		return Mono.fromCallable(work).subscribeOn(RpcScheduler.REQUESTS.get());
 	}
 
 	@Override
@@ -119,7 +119,7 @@ public final class NodeService implements NodeOperations {
 					(failure) -> new RpcException(RpcStatus.UNIMPLEMENTED,
 							"Node '%s' runs an earlier version of RpcNet. Use its actuator endpoint."
 								.formatted(other.label())))
-			.publishOn(Schedulers.boundedElastic())
+			.publishOn(RpcScheduler.REQUESTS.get())
 			.map((content) -> json.get().readTree(content));
 	}
 

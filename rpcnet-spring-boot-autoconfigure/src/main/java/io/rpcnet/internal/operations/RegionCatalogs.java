@@ -6,13 +6,13 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
@@ -61,7 +61,7 @@ public record RegionCatalogs(OtherRegions regions, ObjectMapper json) {
 		InternalRequest request = new InternalRequest(CatalogRequests.metadata(CatalogRequests.CONTRACT),
 				this.json.writeValueAsBytes(contract), CallMetadata.newRequestId(), TIMEOUT, entries, token);
 		return this.regions.query(request)
-			.publishOn(Schedulers.boundedElastic())
+			.publishOn(RpcScheduler.REQUESTS.get())
 			.filter((response) -> !this.json.readTree(response).path("contracts").isEmpty())
 			.next();
 	}

@@ -23,6 +23,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
@@ -97,7 +98,7 @@ public final class RemoteNodeClient {
 		Mono<byte[]> response = send(node.id(), node.label(), address, request::send).singleOrEmpty();
 		// The connection may be one that the node has just closed
 		return response.onErrorResume(WireErrors::isInterrupted, (lost) -> response)
-			.timeout(PATIENCE)
+			.timeout(PATIENCE, RpcScheduler.TIMERS.get())
 			.onErrorMap(TimeoutException.class,
 					(ex) -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 							"Node '%s' did not respond within one second.".formatted(node.label())))

@@ -7,7 +7,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The {@link RpcWebEndpoint} of reactive web servers.
@@ -31,7 +32,7 @@ public record RpcReactiveWebEndpoint(RpcEndpoint endpoint, Mono<Requester> reque
 	@WriteOperation
 	Mono<WebEndpointResponse<?>> describe(@Selector String part, @Nullable Integer weight, @Nullable String tags) {
 		// Some actions read or write files, which would block an event loop
-		return this.requester.publishOn(Schedulers.boundedElastic())
+		return this.requester.publishOn(RpcScheduler.REQUESTS.get())
 			.map((who) -> RpcWebEndpoint.change(this.endpoint, part, weight, tags, who));
 	}
 

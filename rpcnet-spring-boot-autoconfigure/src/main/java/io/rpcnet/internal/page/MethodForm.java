@@ -21,6 +21,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.RouteMetadata;
 
@@ -90,7 +91,7 @@ record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPoli
 					payload, call.stream(), (names) -> requireAllowed(node, call.contract(), names));
 		return items.materialize()
 			.take(CallResult.MAX_ITEMS + 1)
-			.takeUntilOther(Mono.delay(TIME_LIMIT))
+			.takeUntilOther(Mono.delay(TIME_LIMIT, RpcScheduler.TIMERS.get()))
 			.collectList()
 			.blockOptional()
 			.orElse(List.of());

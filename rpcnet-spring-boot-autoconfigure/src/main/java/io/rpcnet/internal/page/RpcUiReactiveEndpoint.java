@@ -9,10 +9,10 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.internal.operations.Requester;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The {@link RpcUiEndpoint} of reactive web servers.
@@ -41,7 +41,7 @@ public record RpcUiReactiveEndpoint(WebUiResponses responses, Mono<Requester> re
 
 	// Waits for other nodes, which would block an event loop
 	private Mono<WebEndpointResponse<?>> respond(Function<Requester, WebEndpointResponse<?>> response) {
-		return this.requester.publishOn(Schedulers.boundedElastic()).map(response);
+		return this.requester.publishOn(RpcScheduler.REQUESTS.get()).map(response);
 	}
 
 }

@@ -21,6 +21,7 @@ import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.Requester;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Creates the responses of the web UI. Blocks. The nodes are queried at most every two
@@ -59,7 +60,7 @@ public final class WebUiResponses {
 	public WebUiResponses(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development,
 			Supplier<PeerIdentityPolicy> servers) {
 		this.report = nodes.report();
-		this.nodes = nodes.summaries().cache(FRESH);
+		this.nodes = nodes.summaries().cache(FRESH, RpcScheduler.TIMERS.get());
 		this.control = control;
 		this.catalog = new PageCatalog(nodes);
 		this.form = development ? new MethodForm(nodes, this.catalog, servers) : null;

@@ -21,6 +21,7 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.Timeouts;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.lifecycle.StoppedApplicationTests.CallingWorker;
 import io.rpcnet.lifecycle.StoppedApplicationTests.Stock;
 
@@ -82,8 +83,9 @@ class LeftoversTests {
 				assertThat(openFiles()).noneMatch((file) -> file.startsWith("anon_inode:"));
 			}
 			assertThat(FastThreadLocal.size()).isZero();
-			// As Spring Boot does when a WAR is undeployed
+			// As Spring Boot and ThreadExitListener do when a WAR is undeployed
 			Schedulers.shutdownNow();
+			RpcScheduler.followShutdown();
 			Awaitility.await()
 				.pollInSameThread()
 				.atMost(Timeouts.SOON)

@@ -149,14 +149,14 @@ class LargeCallTests {
 
 	@Test
 	void largeRequestIsReadOffTheEventLoop() {
-		assertThat(remote.thread(new byte[MIB + 1]).block(SOON)).startsWith("parallel-");
+		assertThat(remote.thread(new byte[MIB + 1]).block(SOON)).startsWith("rpcnet-call-");
 		assertThat(remote.thread(new byte[MIB]).block(SOON)).startsWith("rpcnet-io-");
 	}
 
 	@Test
 	void largeAnswerIsReadOffTheEventLoop() {
 		Mono<String> thread = remote.download(MIB + 1).map((content) -> Thread.currentThread().getName());
-		assertThat(thread.block(SOON)).startsWith("parallel-");
+		assertThat(thread.block(SOON)).startsWith("rpcnet-call-");
 		thread = remote.twice(1).map((twice) -> Thread.currentThread().getName());
 		assertThat(thread.block(SOON)).startsWith("rpcnet-io-");
 	}

@@ -69,7 +69,7 @@ class NonBlockingHandlerTests {
 
 	@Test
 	void largeRequestIsHandledOffTheEventLoop() {
-		assertThat(remote.thread("x".repeat(2_000_000))).startsWith("parallel-");
+		assertThat(remote.thread("x".repeat(2_000_000))).startsWith("rpcnet-call-");
 	}
 
 	@Test

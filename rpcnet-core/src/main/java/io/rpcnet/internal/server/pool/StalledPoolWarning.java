@@ -2,9 +2,8 @@ package io.rpcnet.internal.server.pool;
 
 import java.util.concurrent.TimeUnit;
 
-import reactor.core.scheduler.Schedulers;
-
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Warns if calls are queued while all handler threads keep waiting for responses. Those
@@ -37,7 +36,7 @@ final class StalledPoolWarning {
 		if (!this.watching && this.queue.isStalled()) {
 			this.watching = true;
 			long ended = this.queue.endedWaits();
-			Schedulers.parallel().schedule(() -> checkAgain(ended), PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+			RpcScheduler.TIMERS.get().schedule(() -> checkAgain(ended), PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
 		}
 	}
 

@@ -28,7 +28,6 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.SignalType;
 import reactor.core.publisher.Sinks;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 import io.rpcnet.internal.call.ThreadLocals;
@@ -37,6 +36,7 @@ import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.HttpReply;
 import io.rpcnet.internal.http.RequestHead;
 import io.rpcnet.internal.server.pool.LentThread;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * An exchange within the dispatches of Spring MVC, as a controller has it.
@@ -266,7 +266,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		}
 		else if (thread.isHeldUp() && reply.status().isError()) {
 			// A slow client, or a handler that has missed its deadline, has the thread
-			Schedulers.parallel().schedule(() -> writeAside(reply), HELD_UP_MILLIS, TimeUnit.MILLISECONDS);
+			RpcScheduler.TIMERS.get().schedule(() -> writeAside(reply), HELD_UP_MILLIS, TimeUnit.MILLISECONDS);
 		}
 		return this.written.asMono();
 	}
@@ -350,7 +350,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 		this.dispatch.thread().wake();
 		if (this.writer.hasFailed()) {
 			// Most containers now end the request themselves, and reject another dispatch
-			Schedulers.parallel().schedule(this::dispatchAgain, 1, TimeUnit.SECONDS);
+			RpcScheduler.TIMERS.get().schedule(this::dispatchAgain, 1, TimeUnit.SECONDS);
 		}
 		else {
 			dispatchAgain();

@@ -6,13 +6,13 @@ import java.util.Map;
 
 import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.operations.RegionCatalogs;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.NotExecutedException;
@@ -62,7 +62,7 @@ record CatalogReader(RegionCatalogs regions) {
 	}
 
 	private Mono<List<Catalog.ContractEntry>> parse(Mono<byte[]> response, String contract) {
-		return response.publishOn(Schedulers.boundedElastic()).map((content) -> {
+		return response.publishOn(RpcScheduler.REQUESTS.get()).map((content) -> {
 			Assert.state(content.length <= MAX_BYTES,
 					() -> "The description has more than %d bytes.".formatted(MAX_BYTES));
 			List<Catalog.ContractEntry> versions = json().readValue(content, Catalog.Services.class)

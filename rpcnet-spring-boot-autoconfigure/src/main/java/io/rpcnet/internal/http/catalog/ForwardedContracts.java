@@ -20,6 +20,7 @@ import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.operations.RegionCatalogs;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
@@ -87,7 +88,8 @@ public final class ForwardedContracts {
 		return description
 			.timeout(timeout,
 					Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
-							"No worker described '%s' within the timeout of the call.".formatted(name))))
+							"No worker described '%s' within the timeout of the call.".formatted(name))),
+					RpcScheduler.TIMERS.get())
 			.map((versions) -> {
 				if (versions.isEmpty() && isExpected(name)) {
 					throw withoutWorker(name);

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.env.Environment;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContract;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Creates the OpenAPI document off the event loop, and keeps it until the offered
@@ -61,7 +61,7 @@ public final class OpenApiDocuments implements SmartInitializingSingleton {
 					.toString()
 					.getBytes(StandardCharsets.UTF_8));
 		// Unlike cache(), this operator does not keep a failure
-		return new Cached(offered, json.subscribeOn(Schedulers.boundedElastic()).cacheInvalidateIf((value) -> false));
+		return new Cached(offered, json.subscribeOn(RpcScheduler.REQUESTS.get()).cacheInvalidateIf((value) -> false));
 	}
 
 	private record Cached(List<OfferedContract> contracts, Mono<byte[]> json) {

@@ -268,6 +268,19 @@ class DnsServersTests {
 		}
 	}
 
+	@Test
+	@Tag("whole")
+	void whenNameServersAreDownThenTheFirstCallWaitsForTheNextOne() {
+		try (TestNameServer down = new TestNameServer()) {
+			down.stopResponding();
+			this.dns.queryAfter(down, down);
+			server(ONE);
+			this.dns.set(NAME, ONE);
+			client("dns:" + NAME);
+			assertThat(call()).isEqualTo(ONE);
+		}
+	}
+
 	private void servers(String... addresses) {
 		Stream.of(addresses).forEach(this::server);
 	}
