@@ -21,8 +21,8 @@ import org.springframework.util.unit.DataSize;
  * stream.
  * @param waitForWorker Maximum time that a call waits, within its timeout, for an
  * eligible node. It then fails with 'UNAVAILABLE', or with 'UNIMPLEMENTED' if no member
- * exports the contract. The default or a longer wait is extended while the first
- * connection to a member is being established.
+ * exports the contract. The default or a longer wait is extended during the first lookup
+ * of a name, and the first connection to a member or a named host.
  * @param keepaliveInterval Interval at which a client sends keepalive frames on each
  * connection.
  * @param keepaliveMaxLifetime Time after which a client closes a connection on which it

@@ -7,10 +7,11 @@
  * then see it as {@code STARTING}. The time that it needs to contact its seeds does not
  * count toward {@code rpcnet.client.wait-for-worker}.
  * <p>
- * The first connection to a member, or to a server of a {@code dns:} address, can take
+ * The first connection to a member, or to a server that is addressed by name, can take
  * longer than that property's default, for example while both JVMs warm up. Unless a
  * shorter time is set, a call therefore waits for that connection until its deadline, or
- * until the member has been unresponsive for 20 seconds.
+ * until the member has been unresponsive for 20 seconds. Likewise, it waits up to 30
+ * seconds for the first lookup of a name or in a service registry.
  * <p>
  * Connections close after the beans that use a client are destroyed, so
  * {@code @PreDestroy} methods and {@code SmartLifecycle.stop()} can make calls.

@@ -3,20 +3,40 @@ package io.rpcnet.lifecycle;
 import java.time.Duration;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for draining and graceful shutdown, bound to {@code
+ * Configuration properties for readiness, draining and graceful shutdown, bound to {@code
  * rpcnet.lifecycle}.
  *
  * @param drainTimeout Time after which in-flight requests are terminated when the node
  * drains or shuts down gracefully.
  * @param streamDrainTimeout Time after which streams and channels are terminated when the
  * node drains or shuts down gracefully.
+ * @param readinessMode Which calls the node gets while Spring Boot reports it as not
+ * ready: 'last-resort' for those that no ready node can serve, 'strict' for none, or
+ * 'off' for its full share.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.lifecycle")
 public record LifecycleProperties(@DefaultValue("20s") Duration drainTimeout,
-		@DefaultValue("5s") Duration streamDrainTimeout) {
+		@DefaultValue("5s") Duration streamDrainTimeout, @DefaultValue("last-resort") ReadinessMode readinessMode) {
+
+	/**
+	 * Create the properties.
+	 */
+	@ConstructorBinding
+	public LifecycleProperties {
+	}
+
+	/**
+	 * Create the properties with the default readiness mode.
+	 * @param drainTimeout the time limit for in-flight requests
+	 * @param streamDrainTimeout the time limit for streams and channels
+	 */
+	public LifecycleProperties(Duration drainTimeout, Duration streamDrainTimeout) {
+		this(drainTimeout, streamDrainTimeout, ReadinessMode.LAST_RESORT);
+	}
 
 }

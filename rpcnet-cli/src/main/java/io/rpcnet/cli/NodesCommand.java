@@ -87,18 +87,18 @@ final class NodesCommand {
 	private void show(NodeClient node, boolean top) {
 		List<List<Json>> views = node.views("calls", "node");
 		List<Json> entries = top ? withCallers(node, views.get(0)) : views.get(0);
+		Map<String, Json> states = byId(views.get(1));
 		if (this.session.json()) {
-			entries.forEach((entry) -> this.terminal.print(describe(entry), true));
+			entries.forEach((entry) -> this.terminal.print(describe(entry, states), true));
 		}
 		else {
 			if (top) {
 				this.terminal.clear();
 			}
-			printNodes(entries);
+			printNodes(entries, states);
 			if (top) {
 				printCalls(entries);
 			}
-			Map<String, Json> states = byId(views.get(1));
 			entries.forEach((entry) -> remark(entry, states.getOrDefault(id(entry), Json.NULL)));
 		}
 		this.earlier = byId(entries);
@@ -136,18 +136,32 @@ final class NodesCommand {
 		return new NodeCalls(this.earlier.getOrDefault(id(entry), entry.at("view")), entry.at("view"));
 	}
 
-	private void printNodes(List<Json> entries) {
+	private void printNodes(List<Json> entries, Map<String, Json> states) {
 		Table table = new Table("NODE", "ROLE", "STATE", "VERSION", "CALLS/S", "FAILED", "P99", "SERVICES");
 		for (Json entry : entries) {
 			Json node = entry.at("node");
 			NodeCalls calls = calls(entry);
 			CallStatistics received = calls.received();
 			table.add(node.at("label").text(), isAttached(entry) ? "attached" : node.at("role").text(),
-					ClusterChecks.isUnresponsive(entry) ? entry.at("status").text() : node.at("state").text(),
-					node.at("applicationVersion").text(), calls.perSecond(received.requests()), received.failed(),
-					received.slowest(), String.join(", ", Catalog.names(node.at("contracts").items())));
+					state(entry, states), node.at("applicationVersion").text(), calls.perSecond(received.requests()),
+					received.failed(), received.slowest(),
+					String.join(", ", Catalog.names(node.at("contracts").items())));
 		}
 		this.terminal.print(table);
+	}
+
+	private static String state(Json entry, Map<String, Json> states) {
+		if (ClusterChecks.isUnresponsive(entry)) {
+			return entry.at("status").text();
+		}
+		String state = entry.at("node").at("state").text();
+		return (state.equals("UP") && isNotReady(entry, states)) ? "NOT_READY" : state;
+	}
+
+	// Older nodes lack the field
+	private static boolean isNotReady(Json entry, Map<String, Json> states) {
+		Json ready = states.getOrDefault(id(entry), Json.NULL).at("ready");
+		return !ready.isNull() && !ready.isTrue();
 	}
 
 	private void printCalls(List<Json> entries) {
@@ -155,8 +169,8 @@ final class NodesCommand {
 		this.terminal.print(new CallFlows(entries, this::calls).table());
 	}
 
-	private Json describe(Json entry) {
-		Json node = entry.at("node");
+	private Json describe(Json entry, Map<String, Json> states) {
+		Json node = isNotReady(entry, states) ? entry.at("node").with("ready", Json.of(false)) : entry.at("node");
 		for (String problem : new String[] { "status", "failure" }) {
 			node = entry.at(problem).isNull() ? node : node.with(problem, entry.at(problem));
 		}

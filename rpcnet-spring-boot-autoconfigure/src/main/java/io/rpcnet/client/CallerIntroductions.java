@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.operations.MembershipLookup;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.wire.CallerIntroduction;
 
@@ -13,18 +14,15 @@ import io.rpcnet.internal.wire.CallerIntroduction;
  */
 final class CallerIntroductions implements Supplier<CallerIntroduction> {
 
-	private final ConfigurableListableBeanFactory beans;
-
-	private final String[] memberships;
+	private final MembershipLookup membership;
 
 	private final boolean countsItself;
 
 	CallerIntroductions(RpcClientProperties properties, ConfigurableListableBeanFactory beans) {
-		this.beans = beans;
-		this.memberships = beans.getBeanNamesForType(ClusterMembership.class, true, false);
+		this.membership = new MembershipLookup(beans);
 		// Only nodes of the same cluster can query this one, and only through a listener
 		this.countsItself = properties.discovery() == RpcClientProperties.Discovery.GOSSIP
-				&& properties.directors().isEmpty() && this.memberships.length > 0
+				&& properties.directors().isEmpty() && this.membership.isDefined()
 				&& beans.getBeanNamesForType(RouteTable.class, true, false).length > 0;
 	}
 
@@ -33,14 +31,8 @@ final class CallerIntroductions implements Supplier<CallerIntroduction> {
 		if (this.countsItself) {
 			return CallerIntroduction.COUNTING_MEMBER;
 		}
-		for (String name : this.memberships) {
-			// Runs on an event loop, which must not create the bean or wait for it
-			if (this.beans.containsSingleton(name)
-					&& this.beans.getSingleton(name) instanceof ClusterMembership membership) {
-				return new CallerIntroduction(false, membership.self().id());
-			}
-		}
-		return CallerIntroduction.EXTERNAL;
+		ClusterMembership member = this.membership.find();
+		return (member != null) ? new CallerIntroduction(false, member.self().id()) : CallerIntroduction.EXTERNAL;
 	}
 
 }

@@ -22,6 +22,7 @@ import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
+import io.rpcnet.internal.connection.ReadinessNotices;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.forward.AttachedWorkers;
@@ -53,15 +54,18 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 	 * Create the connections of typed clients.
 	 * @param attached provides the workers that are attached to this director
 	 * @param reachability provides the bean that tracks which members can be called
+	 * @param readiness provides the bean that tells the clients of a director whether it
+	 * has a worker
 	 */
 	NodeConnections forClients(NodeSource source, ObjectProvider<RpcConnectionFactory> factory,
 			ObjectProvider<AttachedWorkers> attached, ObjectProvider<Reachability> reachability,
-			PeerIdentityPolicy servers) {
+			PeerIdentityPolicy servers, ObjectProvider<ReadinessNotices> readiness) {
 		NodeDirectory nodes = source.open();
 		if (nodes.membership() == null && !this.settings.hasAddresses()) {
 			// There is nothing to connect to, so TLS need not be configured
 			return new NodeConnections(nodes,
-					(address, fixed, trusted) -> Mono.error(new IllegalStateException("Not a member of a cluster")),
+					(address, member, fixed, trusted) -> Mono
+						.error(new IllegalStateException("Not a member of a cluster")),
 					this.loops::getObject, this.open, (label) -> NodeMonitor.NONE,
 					SelectionRules.unrestricted(this.balancing));
 		}
@@ -73,6 +77,9 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		NodeIdentities identities = new NodeIdentities((name) -> workers != null && workers.grants().covers(name));
 		NodeConnections connections = create(nodes, shared, sockets, workers,
 				new SelectionRules(this.balancing, identities, servers));
+		if (workers != null) {
+			readiness.ifAvailable((notices) -> connections.onWorker(notices.awaitFirstWorker()));
+		}
 		if (source.isGossip()) {
 			// Nodes from other sources do not have the ids of members
 			reachability.ifAvailable(connections::reportTo);
@@ -109,7 +116,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		RoutingConnector connector = new RoutingConnector(new MemberConnector(factory, this.tokens.ofConnections()),
 				this.properties.ssl().verifyHostNames(), nodes.directors(), attached);
 		return new NodeConnections(nodes,
-				(address, fixed, trusted) -> connector.connect(address, fixed, trusted)
+				(address, member, fixed, trusted) -> connector.connect(address, member, fixed, trusted)
 					.doOnNext((socket) -> RpcConnectionFactory.reportUnsent(socket, this.dropped)),
 				() -> shared, this.open, this.monitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), rules);
 	}

@@ -54,6 +54,7 @@ import io.rpcnet.internal.codec.ApplicationJackson;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.condition.OnSettingsCondition;
+import io.rpcnet.internal.connection.ReadinessNotices;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.credentials.TokenWithholding;
@@ -181,8 +182,9 @@ public final class RpcClientAutoConfiguration {
 	@DependsOn("rpcFutureThreads")
 	NodeConnections rpcNodeConnections(NodeConnectionsFactory factory, NodeSource source,
 			ObjectProvider<RpcConnectionFactory> connections, ObjectProvider<AttachedWorkers> attached,
-			ObjectProvider<Reachability> reachability, PeerIdentityPolicy servers) {
-		return factory.forClients(source, connections, attached, reachability, servers);
+			ObjectProvider<Reachability> reachability, PeerIdentityPolicy servers,
+			ObjectProvider<ReadinessNotices> readiness) {
+		return factory.forClients(source, connections, attached, reachability, servers, readiness);
 	}
 
 	@Bean

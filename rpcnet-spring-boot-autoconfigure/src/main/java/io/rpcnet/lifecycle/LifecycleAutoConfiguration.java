@@ -2,35 +2,43 @@ package io.rpcnet.lifecycle;
 
 import java.time.Duration;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
+import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.connection.DrainNotices;
+import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.operations.ApplicationReadiness;
 import io.rpcnet.internal.operations.CoordinatedDrain;
 import io.rpcnet.internal.operations.DrainedNode;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.settings.PropertyChecks;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
- * Auto-configuration of draining, on request and when the application stops.
+ * Auto-configuration of the application's readiness for calls, and of draining, on
+ * request and when the application stops.
  *
  * @since 0.1.0
  */
@@ -47,10 +55,16 @@ public final class LifecycleAutoConfiguration {
 	private static final Duration USUAL_PHASE_TIMEOUT = Duration.ofSeconds(30);
 
 	@Bean
+	ApplicationReadiness rpcApplicationReadiness(LifecycleProperties properties,
+			ObjectProvider<ReadinessNotices> notices) {
+		return new ApplicationReadiness(properties.readinessMode(), notices.getIfAvailable(), RpcScheduler.TIMERS::get);
+	}
+
+	@Bean
 	@ConditionalOnMissingBean(RpcDrain.class)
 	CoordinatedDrain rpcDrain(LifecycleProperties properties, ObjectProvider<OwnNode> member,
 			ObjectProvider<RpcServer> server, ObjectProvider<DrainNotices> notices, ObjectProvider<InFlightCalls> calls,
-			ObjectProvider<ClusterReadiness> readiness, ApplicationEventPublisher publisher, Environment environment) {
+			ObjectProvider<ClusterReadiness> readiness, ApplicationReadiness application, ApplicationContext context) {
 		requireNotNegative(properties.drainTimeout(), "drain-timeout");
 		requireNotNegative(properties.streamDrainTimeout(), "stream-drain-timeout");
 		ClusterReadiness judge = readiness.getIfAvailable();
@@ -59,9 +73,12 @@ public final class LifecycleAutoConfiguration {
 					if (judge != null) {
 						judge.setAccepting(ready);
 					}
-					publish(publisher, ready);
+					// The end of a drain does not make a starting application ready
+					publish(context, ready && application.isReady());
 				});
-		Duration phaseTimeout = Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(USUAL_PHASE_TIMEOUT);
+		Duration phaseTimeout = Binder.get(context.getEnvironment())
+			.bind(PHASE_TIMEOUT, Duration.class)
+			.orElse(USUAL_PHASE_TIMEOUT);
 		return new CoordinatedDrain(node, properties, phaseTimeout);
 	}
 
@@ -78,6 +95,19 @@ public final class LifecycleAutoConfiguration {
 		catch (RuntimeException ex) {
 			logger.warn("A readiness listener failed. Draining continues", ex);
 		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(MeterBinder.class)
+	static class MetricsConfiguration {
+
+		@Bean
+		MeterBinder rpcReadinessMetrics(ApplicationReadiness application) {
+			return (registry) -> Gauge.builder("rpc.node.ready", application, (state) -> state.isReady() ? 1 : 0)
+				.description("1 if callers treat the application as ready, and otherwise 0")
+				.register(registry);
+		}
+
 	}
 
 }

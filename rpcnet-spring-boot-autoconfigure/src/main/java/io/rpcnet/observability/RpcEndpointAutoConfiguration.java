@@ -36,6 +36,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.internal.balancer.NodeDirectory;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.Suspects;
@@ -45,6 +46,7 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.operations.AllNodes;
+import io.rpcnet.internal.operations.ApplicationReadiness;
 import io.rpcnet.internal.operations.CallsView;
 import io.rpcnet.internal.operations.CertificateReport;
 import io.rpcnet.internal.operations.ClusterReport;
@@ -115,18 +117,21 @@ public final class RpcEndpointAutoConfiguration {
 			NodeControl.DrainChange.class, NodeControl.Reload.class, NodeControl.Written.class })
 	NodeReport rpcNodeReport(ConfigurableApplicationContext application, NodeProperties properties,
 			ObjectProvider<NodeDescription> description, ObjectProvider<RpcServer> server,
-			ObjectProvider<RpcServices> services, ObjectProvider<RpcDrain> drain, ClusterReport cluster) {
+			ObjectProvider<RpcServices> services, ObjectProvider<RpcDrain> drain,
+			ObjectProvider<ApplicationReadiness> readiness, ClusterReport cluster) {
 		ConfigurableListableBeanFactory beans = application.getBeanFactory();
 		return new NodeReport(application, properties, description.getIfAvailable(), server.getIfAvailable(),
-				services.getIfAvailable(), drain.getIfAvailable(), cluster, new TrafficReport(beans),
-				CertificateReport.of(beans));
+				services.getIfAvailable(), drain.getIfAvailable(), readiness.getIfAvailable(), cluster,
+				new TrafficReport(beans), CertificateReport.of(beans));
 	}
 
 	@Bean
 	@Lazy
 	RemoteNodeClient rpcOtherNodes(ObjectProvider<RpcConnectionFactory> connections,
-			ObjectProvider<AttachedWorkers> attached) {
-		return new RemoteNodeClient((address) -> connections.getObject().connect(address),
+			ObjectProvider<AttachedWorkers> attached, ObjectProvider<ClusterMembership> membership) {
+		boolean gossip = new NodeDirectory(membership.getIfAvailable(), null).isGossip();
+		return new RemoteNodeClient(
+				(target) -> connections.getObject().connect(target.address(), gossip ? target.id() : null),
 				(id) -> Mono.defer(() -> attached.getObject().borrow(id)));
 	}
 

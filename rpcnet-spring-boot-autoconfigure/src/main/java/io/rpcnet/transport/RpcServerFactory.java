@@ -12,9 +12,12 @@ import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.connection.DirectorNotices;
 import io.rpcnet.internal.connection.DrainNotices;
+import io.rpcnet.internal.connection.IntendedMemberCheck;
 import io.rpcnet.internal.connection.ListenerSettings;
 import io.rpcnet.internal.connection.RSocketRpcServer;
+import io.rpcnet.internal.connection.ReadinessNotices;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.operations.MembershipLookup;
 import io.rpcnet.internal.tls.TlsContexts;
 
 /**
@@ -26,7 +29,8 @@ import io.rpcnet.internal.tls.TlsContexts;
  * @param tlsContexts provides TLS
  * @param acceptor serves each connection
  * @param notices announces a drain to callers
- * @param application provides the parts that only a director has
+ * @param application provides the other parts, some of which only members or directors
+ * have
  */
 record RpcServerFactory(ServerProperties properties, EventLoops loops, TlsContexts tlsContexts,
 		ConnectionAcceptor acceptor, DrainNotices notices, ConfigurableApplicationContext application) {
@@ -38,16 +42,18 @@ record RpcServerFactory(ServerProperties properties, EventLoops loops, TlsContex
 	 */
 	RpcServer create(NodeProperties node, Supplier<AttachedNode> missing) {
 		ConfigurableEnvironment environment = this.application.getEnvironment();
+		ReadinessNotices readiness = this.application.getBean(ReadinessNotices.class);
 		if (node.attachTo().isEmpty()) {
 			ListenerSettings settings = ListenerSettingsReader.read(this.properties, environment, this.loops,
 					this.tlsContexts, this.application.getBeanProvider(Attachments.class).getIfAvailable());
-			return new RSocketRpcServer(this.loops, settings, this.acceptor, this.notices,
-					this.application.getBeanProvider(DirectorNotices.class).getIfAvailable());
+			MembershipLookup membership = new MembershipLookup(this.application.getBeanFactory());
+			return new RSocketRpcServer(this.loops, settings, new IntendedMemberCheck(this.acceptor, membership::find),
+					this.notices, readiness, this.application.getBeanProvider(DirectorNotices.class).getIfAvailable());
 		}
 		AttachedNode self = this.application.getBeanProvider(AttachedNode.class).getIfAvailable(missing);
 		return new AttachedRpcServer(
 				ListenerSettingsReader.readAttached(this.properties, node, environment, this.loops, this.tlsContexts),
-				this.acceptor, this.notices, new AttachedRpcServer.Description(self::start, self::encoded));
+				this.acceptor, this.notices, readiness, new AttachedRpcServer.Description(self::start, self::encoded));
 	}
 
 }

@@ -38,6 +38,7 @@ import io.rpcnet.internal.condition.OnAttachedCondition;
 import io.rpcnet.internal.condition.UnsetSettingsPostProcessor;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.connection.DrainNotices;
+import io.rpcnet.internal.connection.ReadinessNotices;
 import io.rpcnet.internal.connection.TransportRuntimeHints;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.RequiredNetty;
@@ -168,6 +169,11 @@ public final class TransportAutoConfiguration {
 		@Bean
 		DrainNotices rpcDrainNotices() {
 			return new DrainNotices();
+		}
+
+		@Bean
+		ReadinessNotices rpcReadinessNotices() {
+			return new ReadinessNotices();
 		}
 
 	}

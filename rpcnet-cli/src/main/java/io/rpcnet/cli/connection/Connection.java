@@ -18,6 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Connection implements AutoCloseable {
 
+	/** The {@link #readiness()} of a node that is ready. */
+	public static final int READY = 0;
+
+	/** The {@link #readiness()} of a node that must get no calls. */
+	public static final int REFUSING = 3;
+
+	static final int NOT_READY = 1;
+
 	/** As typed clients accept. */
 	private static final int MAX_PAYLOAD = 64 * 1024 * 1024;
 
@@ -40,6 +48,8 @@ public final class Connection implements AutoCloseable {
 	private volatile long lastFrame;
 
 	private volatile boolean draining;
+
+	private volatile int readiness = READY;
 
 	private volatile @Nullable CallFailedException end;
 
@@ -110,6 +120,14 @@ public final class Connection implements AutoCloseable {
 	 */
 	public boolean isDraining() {
 		return this.draining;
+	}
+
+	/**
+	 * Return the state of the node's last readiness notice, which also precedes its first
+	 * response. Callers prefer nodes with a lower one.
+	 */
+	public int readiness() {
+		return this.readiness;
 	}
 
 	/**
@@ -185,8 +203,8 @@ public final class Connection implements AutoCloseable {
 			if (frame.type() == Frame.ERROR) {
 				throw CallFailedException.of(frame.error());
 			}
-			if (frame.type() == Frame.METADATA_PUSH && RequestMetadata.isDrainNotice(frame.body())) {
-				this.draining = true;
+			if (frame.type() == Frame.METADATA_PUSH) {
+				takeNotice(frame.body());
 			}
 			if (frame.type() == Frame.KEEPALIVE && frame.has(Frame.RESPOND)) {
 				send(List.of(new Frame(0, Frame.KEEPALIVE, 0, frame.body())));
@@ -209,6 +227,16 @@ public final class Connection implements AutoCloseable {
 			default -> {
 				// CANCEL: the response still ends the call
 			}
+		}
+	}
+
+	private void takeNotice(byte[] metadata) {
+		if (RequestMetadata.isDrainNotice(metadata)) {
+			this.draining = true;
+		}
+		int state = RequestMetadata.readiness(metadata);
+		if (state >= 0) {
+			this.readiness = state;
 		}
 	}
 

@@ -4,14 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes composite metadata, and recognizes drain notices.
+ * Writes composite metadata, and reads drain and readiness notices.
  *
  * @see "The page 'Wire protocol' of the guide"
  */
@@ -29,6 +28,8 @@ public final class RequestMetadata {
 
 	private static final String DRAINING = "message/x.rpcnet.draining.v0";
 
+	private static final String READINESS = "message/x.rpcnet.readiness.v0";
+
 	private static final String REPLACEMENT = "message/x.rpcnet.connection.v0";
 
 	private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -43,6 +44,7 @@ public final class RequestMetadata {
 	public static byte[] ofConnection(@Nullable String token) {
 		RequestMetadata metadata = new RequestMetadata();
 		metadata.add(DRAINING, Frame.NOTHING);
+		metadata.add(READINESS, Frame.NOTHING);
 		if (token != null) {
 			byte[] text = token.getBytes(StandardCharsets.UTF_8);
 			metadata.add("message/x.rsocket.authentication.v0",
@@ -133,7 +135,21 @@ public final class RequestMetadata {
 	 * the replacement of the connection.
 	 */
 	static boolean isDrainNotice(byte[] metadata) {
-		List<String> types = new ArrayList<>();
+		Map<String, Integer> types = firstBytes(metadata);
+		return types.containsKey(DRAINING) && !types.containsKey(REPLACEMENT);
+	}
+
+	/**
+	 * Return the state in the metadata of a METADATA_PUSH frame, or -1 if it has none.
+	 */
+	static int readiness(byte[] metadata) {
+		int state = firstBytes(metadata).getOrDefault(READINESS, -1);
+		return (state <= Connection.REFUSING) ? state : Connection.NOT_READY;
+	}
+
+	/** Return the first byte of each entry by its type, or -1 for an empty entry. */
+	private static Map<String, Integer> firstBytes(byte[] metadata) {
+		Map<String, Integer> types = new HashMap<>();
 		ByteBuffer entries = ByteBuffer.wrap(metadata);
 		int start = 0;
 		while (start < metadata.length) {
@@ -141,12 +157,13 @@ public final class RequestMetadata {
 			int nameLength = Math.max(0, metadata[start] + 1);
 			int content = start + 1 + nameLength + 3;
 			if (content > metadata.length) {
-				return false;
+				return Map.of();
 			}
-			types.add(new String(metadata, start + 1, nameLength, StandardCharsets.US_ASCII));
+			String type = new String(metadata, start + 1, nameLength, StandardCharsets.US_ASCII);
 			start = content + (entries.getInt(content - Integer.BYTES) & 0xFFFFFF);
+			types.put(type, (content < Math.min(start, metadata.length)) ? metadata[content] & 0xFF : -1);
 		}
-		return types.contains(DRAINING) && !types.contains(REPLACEMENT);
+		return types;
 	}
 
 	private void add(String type, byte[] content) {

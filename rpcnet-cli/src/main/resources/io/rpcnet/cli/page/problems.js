@@ -94,6 +94,9 @@ function drains(live, report) {
 			report('a-node-is-not-ready', entry.node.label + (drain === 'DRAINED' ? ' has been drained' : ' has been draining')
 				+ (entry.view.drainSince ? ' for ' + ago(entry.view.drainSince) : '') + ' and accepts no calls', entry.node.label, 'drained');
 		}
+		else if (entry.view?.ready === false) {
+			report('a-node-is-not-ready', entry.node.label + ' is not ready, so callers avoid it', entry.node.label, 'not ready');
+		}
 	}
 }
 

@@ -30,11 +30,11 @@ final class Candidates {
 
 	private final NodeIdentities identities;
 
-	private volatile @Nullable ZonedNodes any;
+	private volatile @Nullable RankedNodes any;
 
 	private volatile @Nullable Map<String, Candidates> byIdentity;
 
-	private final Map<Map<String, String>, ZonedNodes> tagged = new ConcurrentHashMap<>();
+	private final Map<Map<String, String>, RankedNodes> tagged = new ConcurrentHashMap<>();
 
 	/** By the tags that calls ask for. They outlive a change of membership. */
 	private final Map<Map<String, String>, Overflow> overflows;
@@ -79,7 +79,7 @@ final class Candidates {
 			return named(tags).pick(NodeIdentities.others(tags), rejecting, affinity);
 		}
 		if (rejecting.isEmpty()) {
-			return (affinity != null) ? with(tags).pick(affinity) : with(tags).pick();
+			return with(tags).pick(affinity);
 		}
 		return without(rejecting).pick(tags, Set.of(), affinity);
 	}
@@ -180,37 +180,37 @@ final class Candidates {
 		return named(tags).all.stream().filter((candidate) -> candidate.node().hasTags(others));
 	}
 
-	private ZonedNodes with(Map<String, String> tags) {
+	private RankedNodes with(Map<String, String> tags) {
 		if (tags.isEmpty()) {
 			return any();
 		}
-		ZonedNodes known = this.tagged.get(tags);
+		RankedNodes known = this.tagged.get(tags);
 		if (known != null) {
 			return known;
 		}
-		ZonedNodes found = zoned(tags);
+		RankedNodes found = ranked(tags);
 		if (this.tagged.size() < MAX_CACHED_TAGS) {
 			this.tagged.put(Map.copyOf(tags), found);
 		}
 		return found;
 	}
 
-	private ZonedNodes any() {
-		ZonedNodes known = this.any;
+	private RankedNodes any() {
+		RankedNodes known = this.any;
 		if (known == null) {
-			known = zoned(Map.of());
+			known = ranked(Map.of());
 			this.any = known;
 		}
 		return known;
 	}
 
-	private ZonedNodes zoned(Map<String, String> tags) {
+	private RankedNodes ranked(Map<String, String> tags) {
 		Overflow known = this.overflows.get(tags);
 		Overflow overflow = (known != null) ? known : new Overflow();
 		if (known == null && this.overflows.size() <= MAX_CACHED_TAGS) {
 			this.overflows.put(Map.copyOf(tags), overflow);
 		}
-		return new ZonedNodes(tagged(tags).toList(), this.balancing, overflow);
+		return new RankedNodes(tagged(tags).toList(), (equal) -> new ZonedNodes(equal, this.balancing, overflow));
 	}
 
 	/**

@@ -25,11 +25,13 @@ public interface ClientConnections {
 	 * @param inFlight the number of calls over the connection that have not ended
 	 * @param retired whether the connection is closed after its last call, because the
 	 * node drains or is gone
+	 * @param ready whether the node has last reported that it is ready
 	 * @param latency the latency of the node, relative to the mean of all nodes
 	 * @param cost 1 for a node that is idle and sound, and more the busier, slower or
 	 * less reliable it is
 	 */
-	record Connection(Node node, boolean connected, int inFlight, boolean retired, double latency, double cost) {
+	record Connection(Node node, boolean connected, int inFlight, boolean retired, boolean ready, double latency,
+			double cost) {
 
 	}
 

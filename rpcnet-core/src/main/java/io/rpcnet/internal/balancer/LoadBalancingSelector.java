@@ -31,6 +31,7 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.internal.wire.NodeReadiness;
 
 /**
  * Chooses the node for each call of one contract, among {@link Candidates} that are
@@ -180,6 +181,11 @@ public final class LoadBalancingSelector implements NodeSelector {
 		}
 	}
 
+	/** Group the candidates again, because the readiness of a node has changed. */
+	synchronized void regroup() {
+		this.candidates = this.candidates.replaceBy(this.candidates.all());
+	}
+
 	/** Return whether a connection is a candidate, or was rejected as one. */
 	synchronized boolean has(NodeConnection connection) {
 		return this.candidates.all().contains(connection) || this.rejected.containsKey(connection);
@@ -272,7 +278,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Return whether a responsive node is connected. */
 	public boolean isServed() {
-		NodeConnection any = pick(Map.of(), Set.of(), null);
+		NodeConnection any = pickConnected(Map.of(), Set.of(), null);
 		return any != null && !any.isUnresponsive();
 	}
 
@@ -310,9 +316,34 @@ public final class LoadBalancingSelector implements NodeSelector {
 			logger.warn("Calls to '{}' have an affinity key, which directors ignore when they select a worker. "
 					+ "Select workers by tags, or call them as a member of the cluster", this.contract.name());
 		}
-		NodeConnection other = failing.isEmpty() ? null
-				: this.candidates.pick(ofNodes(tags), union(rejecting, failing), affinity);
-		return (other != null) ? other : this.candidates.pick(ofNodes(tags), rejecting, affinity);
+		NodeConnection best = pickConnected(tags, rejecting, affinity);
+		if (best == null || (best.isYielding() && expectsOthers(tags, rejecting))) {
+			return null;
+		}
+		NodeConnection other = failing.isEmpty() ? null : pickConnected(tags, union(rejecting, failing), affinity);
+		// A single failure is no reason to risk a wrong response
+		return (other != null && !best.readiness().isBetterThan(other.readiness())) ? other : best;
+	}
+
+	/** Choose among the connected nodes, even if a better one may be about to connect. */
+	@Nullable NodeConnection pickConnected(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
+		return unlessRefusing(this.candidates.pick(ofNodes(tags), rejecting, affinity));
+	}
+
+	private @Nullable NodeConnection unlessRefusing(@Nullable NodeConnection node) {
+		return (node != null && refuses(node)) ? null : node;
+	}
+
+	// Built-in services do not depend on the application
+	private boolean refuses(NodeConnection node) {
+		return node.readiness() == NodeReadiness.REFUSING && !Contract.isBuiltIn(contract());
+	}
+
+	// A new caller connects to all nodes at once, and one that is not ready may respond
+	// first
+	private boolean expectsOthers(Map<String, String> tags, Set<String> rejecting) {
+		return this.candidates.tagged(ofNodes(tags))
+			.anyMatch((node) -> node.isConnecting() && !rejecting.contains(node.node().id()));
 	}
 
 	static Set<String> union(Set<String> ids, Set<String> others) {
@@ -323,7 +354,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	@Override
 	public @Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided) {
-		return this.candidates.pickResponsive(ofNodes(tags), avoided);
+		return unlessRefusing(this.candidates.pickResponsive(ofNodes(tags), avoided));
 	}
 
 	/**
@@ -340,12 +371,20 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 */
 	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting) {
 		return await(tags, () -> pick(tags, rejecting, null),
-				() -> this.candidates.firstResponses(ofNodes(tags), rejecting));
+				() -> this.candidates.firstResponses(ofNodes(tags), rejecting))
+			.onErrorResume(
+					(none) -> Mono.justOrEmpty(pickConnected(tags, rejecting, null)).switchIfEmpty(Mono.error(none)));
 	}
 
 	/** Wait until a selector finds a node, without a time limit. */
 	Mono<NodeConnection> await(Supplier<@Nullable NodeConnection> selector) {
 		return this.waiting.add(selector);
+	}
+
+	/** Wait as a call does until any node is connected, whether it is ready or not. */
+	public Mono<NodeConnection> awaitConnection() {
+		return await(Map.of(), () -> this.candidates.pick(Map.of(), Set.of(), null),
+				() -> this.candidates.firstResponses(Map.of(), Set.of()));
 	}
 
 	/** Wait for the node with the given id. */
@@ -435,6 +474,14 @@ public final class LoadBalancingSelector implements NodeSelector {
 			return new RpcException(RpcStatus.UNAVAILABLE,
 					"No node for '%s' within %d ms: %d export it without an allowed identity, such as %s.".formatted(
 							this.contract.name(), waited.toMillis(), rejections.size(), rejections.iterator().next()));
+		}
+		List<Node> refusing = this.candidates.tagged(ofNodes(tags))
+			.filter((node) -> node.isUsable() && refuses(node))
+			.map(NodeConnection::node)
+			.toList();
+		if (!refusing.isEmpty()) {
+			return new NoNodeDiagnosis(this.contract, waited, tags, this.candidates.obstacle(ofNodes(tags)))
+				.notReady(refusing);
 		}
 		DirectorNodes directors = this.directory.directors();
 		if (!isFixed() && directors != null) {

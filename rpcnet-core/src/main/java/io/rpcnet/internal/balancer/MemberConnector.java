@@ -21,13 +21,15 @@ public record MemberConnector(RpcConnectionFactory factory, @Nullable CachedToke
 
 	/**
 	 * Connect to a node.
+	 * @param member the id that it must have, or null for any
 	 * @param verifiedHost the name that its certificate must be for, or null for any
 	 * @param trusted decides by the names in its certificate whether it may get the token
 	 */
-	public Mono<RSocket> connect(String address, @Nullable String verifiedHost, Predicate<List<String>> trusted) {
-		return (this.token == null) ? this.factory.connect(address, verifiedHost, null, trusted)
+	public Mono<RSocket> connect(String address, @Nullable String member, @Nullable String verifiedHost,
+			Predicate<List<String>> trusted) {
+		return (this.token == null) ? this.factory.connect(address, member, verifiedHost, null, trusted)
 				: this.token.current()
-					.flatMap((version) -> this.factory.connect(address, verifiedHost, version.token(), trusted)
+					.flatMap((version) -> this.factory.connect(address, member, verifiedHost, version.token(), trusted)
 						.doOnNext((opened) -> replaceWith(version, opened)));
 	}
 

@@ -14,6 +14,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.internal.wire.NodeReadiness;
 
 /**
  * Finds the node for each call of one method. During a rolling update, nodes of the same
@@ -57,7 +58,23 @@ public final class MethodAwareSelector implements NodeSelector {
 	@Override
 	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, Set<String> failing,
 			@Nullable String affinity) {
-		return this.nodes.pick(tags, withUnfit(rejecting), failing, affinity);
+		NodeConnection chosen = this.nodes.pick(tags, withUnfit(rejecting), failing, affinity);
+		return (this.oneWay && chosen != null && mayFindBetter(chosen, tags, rejecting)) ? null : chosen;
+	}
+
+	// A node that is not ready may be the first to list its methods
+	private boolean mayFindBetter(NodeConnection chosen, Map<String, String> tags, Set<String> rejecting) {
+		return chosen.readiness() != NodeReadiness.READY && chosen.directors() == null
+				&& this.workers.candidates()
+					.tagged(tags)
+					.anyMatch((other) -> !rejecting.contains(other.node().id())
+							&& other.readiness().isBetterThan(chosen.readiness()) && isUnsure(other)
+							&& (other.isResponsive() || (other.isConnecting() && chosen.isYielding())));
+	}
+
+	private static boolean isUnsure(NodeConnection candidate) {
+		KnownMethods known = candidate.methods();
+		return known == null || known.isUnsure();
 	}
 
 	@Override
@@ -96,8 +113,7 @@ public final class MethodAwareSelector implements NodeSelector {
 		}
 		KnownMethods known = candidate.methods();
 		return !this.workers.exports(candidate.node(), this.method.version())
-				|| (known != null && known.isMissing(this.method))
-				|| (this.oneWay && (known == null || known.isUnsure()));
+				|| (known != null && known.isMissing(this.method)) || (this.oneWay && isUnsure(candidate));
 	}
 
 	private static Mono<Void> ask(NodeConnection candidate) {
@@ -112,11 +128,12 @@ public final class MethodAwareSelector implements NodeSelector {
 	/**
 	 * Wait until a node is known to be fit, or none is expected to be.
 	 * @param tags the tags that the node must have
+	 * @param found a node that it must be as ready as
 	 */
-	private Mono<Void> findFit(Map<String, String> tags) {
+	private Mono<Void> findFit(Map<String, String> tags, NodeConnection found) {
 		return Flux.fromIterable(this.workers.candidates().tagged(this.workers.ofNodes(tags)).toList())
 			.flatMap((candidate) -> settled(candidate).thenReturn(candidate), Integer.MAX_VALUE)
-			.any(this::isFit)
+			.any((candidate) -> isFit(candidate) && !found.readiness().isBetterThan(candidate.readiness()))
 			.then();
 	}
 
@@ -139,8 +156,8 @@ public final class MethodAwareSelector implements NodeSelector {
 			// The others are probably also of an earlier version
 			all.forEach(MethodAwareSelector::ask);
 			return known.ask()
-				.then(Mono
-					.defer(() -> known.isMissing(this.method) ? findFit(Map.of()).thenReturn(true) : Mono.just(false)));
+				.then(Mono.defer(() -> known.isMissing(this.method) ? findFit(Map.of(), called).thenReturn(true)
+						: Mono.just(false)));
 		}
 		if (this.workers.isFixed()) {
 			// It may be a director, which only lacks the method for now
@@ -149,7 +166,7 @@ public final class MethodAwareSelector implements NodeSelector {
 		else {
 			known.reject(this.method);
 		}
-		return all.stream().anyMatch(this::isFit) ? Mono.just(true) : findFit(Map.of()).thenReturn(true);
+		return all.stream().anyMatch(this::isFit) ? Mono.just(true) : findFit(Map.of(), called).thenReturn(true);
 	}
 
 	@Override
@@ -175,7 +192,7 @@ public final class MethodAwareSelector implements NodeSelector {
 		}
 		List<KnownMethods> asked = connectedMethods();
 		// A connection that is replaced or lost meanwhile proves nothing about its node
-		return findFit(tags).then(Mono.fromSupplier(() -> pick(tags, rejecting, affinity)))
+		return findFit(tags, found).then(Mono.fromSupplier(() -> this.nodes.pick(tags, withUnfit(rejecting), affinity)))
 			.switchIfEmpty(Mono.defer(() -> (found.isUsable() && asked.equals(connectedMethods()))
 					? Mono.error(missing()) : pickOrWait(tags, rejecting, affinity)));
 	}

@@ -15,6 +15,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.cluster.Joining;
+import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.RelaxedName;
 
@@ -44,6 +45,15 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 			.collect(Collectors.joining());
 		return unavailable("No connection for '%s' within %d ms: none of its fixed addresses is connected, %s.%s"
 			.formatted(this.contract.name(), this.waited.toMillis(), tried, unresolved + last()));
+	}
+
+	/** Explain that the connected nodes accept no calls until they are ready. */
+	RpcException notReady(List<Node> nodes) {
+		List<String> labels = nodes.stream().map(Node::label).distinct().limit(MAX_SHOWN).toList();
+		return unavailable(("No node for '%s' within %d ms: the application is not ready on %s, where "
+				+ "'rpcnet.lifecycle.readiness-mode' is 'strict'.%s")
+			.formatted(this.contract.name(), this.waited.toMillis(), Printable.text(String.join(", ", labels)),
+					last()));
 	}
 
 	/** Explain why no director can be called. */

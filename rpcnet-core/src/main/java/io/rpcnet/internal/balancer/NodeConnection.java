@@ -30,6 +30,7 @@ import io.rpcnet.internal.net.ConnectFailures;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsFailures;
 import io.rpcnet.internal.wire.InternalRequest;
+import io.rpcnet.internal.wire.NodeReadiness;
 
 /**
  * The connection to one node. It is opened at once, and again whenever it is lost, until
@@ -51,6 +52,11 @@ public final class NodeConnection {
 
 	/** How long a new client looks for a director with attached workers. */
 	static final Duration SETTLING = Duration.ofSeconds(2);
+
+	/**
+	 * How long a node that is not ready yields to nodes that are connected to with it.
+	 */
+	private static final Duration YIELDING = Duration.ofSeconds(1);
 
 	private volatile Node node;
 
@@ -84,6 +90,9 @@ public final class NodeConnection {
 
 	/** Those of the last socket, so that they are known while the node reconnects. */
 	private volatile @Nullable List<String> serverNames;
+
+	/** As the last socket has reported it. */
+	private volatile NodeReadiness readiness = NodeReadiness.READY;
 
 	private volatile long openedAt = this.created;
 
@@ -160,6 +169,15 @@ public final class NodeConnection {
 		return System.nanoTime() - this.openedAt < SETTLING.toNanos();
 	}
 
+	public NodeReadiness readiness() {
+		return this.readiness;
+	}
+
+	/** Return whether the node is not ready, and has only just been connected. */
+	boolean isYielding() {
+		return this.readiness != NodeReadiness.READY && System.nanoTime() - this.openedAt < YIELDING.toNanos();
+	}
+
 	/** Return the names in the node's certificate, or null before it is connected. */
 	public @Nullable List<String> serverNames() {
 		return this.serverNames;
@@ -202,6 +220,11 @@ public final class NodeConnection {
 		return (!this.retired && !this.firstResponse.isDone()) ? Mono.fromFuture(this.firstResponse, true) : null;
 	}
 
+	/** Return whether the node is being connected to for the first time. */
+	boolean isConnecting() {
+		return !isUsable() && firstResponse() != null;
+	}
+
 	private void opened(RSocket opened) {
 		this.pending = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.patience() : null,
 				this.listener::doubted);
@@ -227,9 +250,43 @@ public final class NodeConnection {
 			completeFirstResponse();
 			NoticeReader.of(opened).expiring().subscribe(null, null, () -> expires(opened));
 			identify(opened).subscribe((director) -> identified(opened, director));
-			if (this.directors != null && !this.timer.isShuttingDown()) {
-				this.timer.schedule(this.listener::changed, SETTLING.toNanos(), TimeUnit.NANOSECONDS);
+			followReadiness(opened);
+			if (this.directors != null) {
+				reportChangeIn(SETTLING);
 			}
+		}
+	}
+
+	private void reportChangeIn(Duration delay) {
+		if (!this.timer.isShuttingDown()) {
+			this.timer.schedule(this.listener::changed, delay.toNanos(), TimeUnit.NANOSECONDS);
+		}
+	}
+
+	private void followReadiness(RSocket opened) {
+		this.listener.available(this);
+		NoticeReader.of(opened)
+			.readinessChanges()
+			.takeUntilOther(opened.onClose().onErrorComplete())
+			.subscribe((state) -> {
+				if (this.socket == opened) {
+					setReadiness(state);
+					this.listener.available(this);
+					this.listener.opened();
+					if (isYielding()) {
+						reportChangeIn(YIELDING);
+					}
+				}
+			});
+	}
+
+	private void setReadiness(NodeReadiness state) {
+		if (state != this.readiness) {
+			if (state == NodeReadiness.READY) {
+				this.load.restartSlowStart();
+			}
+			this.readiness = state;
+			this.listener.readinessChanged();
 		}
 	}
 
@@ -237,6 +294,7 @@ public final class NodeConnection {
 	private void describe(RSocket opened) {
 		this.methods = new KnownMethods(opened, this.listener::changed);
 		this.serverNames = RpcConnectionFactory.serverNames(opened);
+		setReadiness(NoticeReader.of(opened).readiness());
 	}
 
 	private Flux<Confirmation> identify(RSocket opened) {
@@ -270,7 +328,13 @@ public final class NodeConnection {
 
 	private void completeFirstResponse() {
 		if (!this.firstResponse.isDone()) {
-			execute(() -> this.firstResponse.complete(null));
+			execute(() -> {
+				if (this.firstResponse.complete(null) && this.socket == null) {
+					// Calls may have waited for this node instead of using one that is
+					// not ready
+					this.listener.changed();
+				}
+			});
 		}
 	}
 
@@ -309,6 +373,7 @@ public final class NodeConnection {
 				this.monitor, this.directors, backoff, this.load);
 		successor.firstResponse.complete(null);
 		successor.serverNames = this.serverNames;
+		successor.readiness = this.readiness;
 		return successor;
 	}
 
@@ -498,11 +563,21 @@ public final class NodeConnection {
 	@FunctionalInterface
 	interface Listener {
 
-		/** The connection was opened. */
+		/** The connection was opened, or its node has reported another readiness. */
 		void opened();
 
 		/** The certificate of a connection is known, and it is about to be used. */
 		default void authenticated() {
+		}
+
+		/**
+		 * The readiness of a node differs from what it was, and calls must respect it.
+		 */
+		default void readinessChanged() {
+		}
+
+		/** The connection can be used with its current readiness. */
+		default void available(NodeConnection connection) {
 		}
 
 		/** The director of the connection is known, or has announced a change. */
@@ -510,8 +585,9 @@ public final class NodeConnection {
 		}
 
 		/**
-		 * The known methods of the node have changed, or the connection to a director is
-		 * no longer {@link #isNew() new}.
+		 * The known methods of the node have changed, its first connection has failed, or
+		 * the connection is no longer {@link #isNew() new} or {@link #isYielding()
+		 * yielding}.
 		 */
 		default void changed() {
 		}

@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,10 +22,12 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.Suspendable;
+import io.rpcnet.internal.wire.NodeReadiness;
 
 /**
  * The connections of this application, one for each node, shared by all of its clients.
@@ -62,6 +65,9 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private volatile Runnable onChange = () -> {
 	};
 
+	private volatile Consumer<NodeReadiness> onWorker = (readiness) -> {
+	};
+
 	private volatile boolean suspended;
 
 	private volatile boolean closed;
@@ -76,7 +82,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 			BiFunction<String, @Nullable String, Mono<RSocket>> connector, Supplier<EventLoops> loops,
 			OpenConnections open) {
 		this(new NodeDirectory(membership, null),
-				(address, fixed, trusted) -> connector.apply(address, (fixed != null) ? fixed.dataMimeType() : null),
+				(address, member, fixed, trusted) -> connector.apply(address,
+						(fixed != null) ? fixed.dataMimeType() : null),
 				loops, open, (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 	}
 
@@ -129,6 +136,14 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	 */
 	public void onChange(Runnable changed) {
 		this.onChange = changed;
+	}
+
+	/**
+	 * Set what receives the readiness of a node other than a director, on an event loop,
+	 * when the node is connected and after each change.
+	 */
+	public void onWorker(Consumer<NodeReadiness> listener) {
+		this.onWorker = listener;
 	}
 
 	public synchronized void add(LoadBalancingSelector selector) {
@@ -198,7 +213,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private static Connection describe(NodeConnection connection, NodeShares shares, int index) {
 		int inFlight = connection.inFlight();
 		return new Connection(connection.node(), connection.isUsable(), inFlight, connection.isRetired(),
-				shares.latency(index), shares.cost(index, inFlight * shares.perCall(index)));
+				connection.readiness() == NodeReadiness.READY, shares.latency(index),
+				shares.cost(index, inFlight * shares.perCall(index)));
 	}
 
 	/** Return how often the nodes or their known methods have changed. */
@@ -231,8 +247,10 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		if (this.directory.membership() instanceof DirectorNodes directors) {
 			directors.refreshSoon();
 		}
+		String member = (fixedAddress == null && this.directory.isGossip()) ? node.id() : null;
 		return this.connector
-			.connect(address, fixedAddress, (names) -> this.members.mayHaveToken(node, names, this.rules.peers()))
+			.connect(address, member, fixedAddress,
+					(names) -> this.members.mayHaveToken(node, names, this.rules.peers()))
 			.doOnNext((opened) -> {
 				this.open.opened();
 				this.sockets.add(opened);
@@ -306,6 +324,18 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		@Override
 		public void authenticated() {
 			NodeConnections.this.selectors.forEach(LoadBalancingSelector::checkCertificates);
+		}
+
+		@Override
+		public void readinessChanged() {
+			NodeConnections.this.selectors.forEach(LoadBalancingSelector::regroup);
+		}
+
+		@Override
+		public void available(NodeConnection connection) {
+			if (connection.node().role() != NodeRole.DIRECTOR) {
+				NodeConnections.this.onWorker.accept(connection.readiness());
+			}
 		}
 
 		@Override

@@ -15,10 +15,12 @@ public interface NodeConnector {
 
 	/**
 	 * Open a connection.
+	 * @param member the id of a member that gossip has found, or null for other nodes
 	 * @param fixed the fixed address, or null for other nodes
 	 * @param trusted decides by the names in its certificate whether the node may get the
 	 * application's token in SETUP
 	 */
-	Mono<RSocket> connect(String address, @Nullable FixedAddress fixed, Predicate<List<String>> trusted);
+	Mono<RSocket> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
+			Predicate<List<String>> trusted);
 
 }

@@ -35,6 +35,13 @@ public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable St
 		return (this.membership instanceof DirectorNodes directors) ? directors : null;
 	}
 
+	/**
+	 * Return whether the ids of the nodes are those that the nodes have given themselves.
+	 */
+	public boolean isGossip() {
+		return this.membership instanceof Joining;
+	}
+
 	/** Join the cluster now, if the application is still starting. */
 	void joinEarly() {
 		if (this.membership instanceof Joining joining && !joining.decided().toCompletableFuture().isDone()) {

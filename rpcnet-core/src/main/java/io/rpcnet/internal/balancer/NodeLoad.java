@@ -69,6 +69,11 @@ final class NodeLoad {
 		}
 	}
 
+	/** Begin slow start again with the next call, because the node has become ready. */
+	void restartSlowStart() {
+		this.used = false;
+	}
+
 	void use(long now) {
 		if (!this.used) {
 			this.usedSince = now;

@@ -26,12 +26,14 @@ final class OneWayDirectors {
 		if (announced == null) {
 			return false;
 		}
-		if (all.stream().anyMatch((other) -> other.isResponsive() && other.attachedWorkers() > announced.workers())) {
+		if (all.stream()
+			.anyMatch((other) -> other.isResponsive() && !director.readiness().isBetterThan(other.readiness())
+					&& other.attachedWorkers() > announced.workers())) {
 			return true;
 		}
 		// The client may be about to reach a better director
 		return announced.attaches() && director.isNew() && !hasReached(announced.ids(), all)
-				&& (announced.workers() == 0 || all.stream().anyMatch(OneWayDirectors::isConnecting));
+				&& (announced.workers() == 0 || all.stream().anyMatch(NodeConnection::isConnecting));
 	}
 
 	private static boolean hasReached(Set<String> directors, List<NodeConnection> all) {
@@ -40,10 +42,6 @@ final class OneWayDirectors {
 			.map(Confirmation::director)
 			.toList()
 			.containsAll(directors);
-	}
-
-	private static boolean isConnecting(NodeConnection connection) {
-		return !connection.isUsable() && connection.firstResponse() != null;
 	}
 
 }

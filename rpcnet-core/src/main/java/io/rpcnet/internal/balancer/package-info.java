@@ -2,6 +2,11 @@
  * Connects to nodes, and chooses one for each call. Open {@link NodeConnections} first,
  * then {@link LoadBalancingSelector}.
  * <p>
+ * A node that is not ready gets a call only if no readier node is connected and
+ * responsive. A ready node that fails the call or is at capacity is still preferred. For
+ * a second after such a node was connected, calls wait for nodes whose first connection
+ * is still being opened.
+ * <p>
  * The {@code p2c} strategy draws two nodes at random, which keeps callers from all
  * choosing the same node. The probability of a node depends on its weight and its recent
  * responses:

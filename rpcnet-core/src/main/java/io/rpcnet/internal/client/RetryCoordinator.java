@@ -198,8 +198,10 @@ final class RetryCoordinator {
 		}
 		avoided.add(rejecting(called, failure));
 		NodeConnection other = selector().pick(this.call.tags(), avoided, Set.of(), this.call.affinity());
-		// Workers that are at capacity are no reason for failover to another region
-		return other != null && (lacking || other.region() == null);
+		// Workers that are at capacity are no reason for failover to another region, or
+		// to a node that is not ready
+		return other != null
+				&& (lacking || (other.region() == null && !called.readiness().isBetterThan(other.readiness())));
 	}
 
 	/** Rule out all directors except those to which more workers are attached. */

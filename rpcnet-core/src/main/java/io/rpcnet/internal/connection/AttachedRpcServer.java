@@ -22,9 +22,7 @@ public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 
 	private final Settings settings;
 
-	private final ConnectionAcceptor acceptor;
-
-	private final DrainNotices notices;
+	private final ConnectionSetup setup;
 
 	private final Description description;
 
@@ -33,19 +31,16 @@ public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 	 * @param description what this node tells directors about itself
 	 */
 	public AttachedRpcServer(Settings settings, ConnectionAcceptor acceptor, DrainNotices notices,
-			Description description) {
+			ReadinessNotices readiness, Description description) {
 		this.settings = settings;
-		this.acceptor = acceptor;
-		this.notices = notices;
+		this.setup = new ConnectionSetup(acceptor, settings.limits(), notices, readiness, null);
 		this.description = description;
 	}
 
 	@Override
 	DirectorLinks open() {
 		this.description.starter().accept(() -> Optional.ofNullable(endpoint()).ifPresent(DirectorLinks::describe));
-		return new ConnectionSetup(this.acceptor, this.settings.limits(), this.notices, null).bind(new Transport())
-			.blockOptional()
-			.orElseThrow();
+		return this.setup.bind(new Transport()).blockOptional().orElseThrow();
 	}
 
 	@Override
@@ -85,7 +80,7 @@ public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 		@Override
 		public Mono<DirectorLinks> start(ServerTransport.ConnectionAcceptor turned) {
 			return Mono.fromSupplier(() -> new DirectorLinks(AttachedRpcServer.this.settings, turned,
-					AttachedRpcServer.this.description.encoder(), AttachedRpcServer.this.notices));
+					AttachedRpcServer.this.description.encoder(), AttachedRpcServer.this.setup.notices()));
 		}
 
 	}

@@ -13,6 +13,7 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.RequestResponseResponder;
 import io.rpcnet.internal.wire.FramePayloads;
+import io.rpcnet.internal.wire.NodeReadiness;
 
 /**
  * Prepares a connection for calls when its SETUP frame has been received and accepted.
@@ -21,10 +22,11 @@ import io.rpcnet.internal.wire.FramePayloads;
  * @param acceptor accepts or rejects the connection
  * @param limits the limits of the listener's connections
  * @param notices sends drain notices to the clients that accept them
+ * @param readiness sends readiness notices to the clients that ask for them
  * @param directors announces the directors, or null if this node is not a director
  */
 record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, DrainNotices notices,
-		@Nullable DirectorNotices directors) implements SocketAcceptor {
+		ReadinessNotices readiness, @Nullable DirectorNotices directors) implements SocketAcceptor {
 
 	<T extends Closeable> Mono<T> bind(ServerTransport<T> transport) {
 		return RSocketServer.create(this)
@@ -53,6 +55,9 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 		Mono<Void> takesNotices = DrainNotice.isRequested(setup.sliceMetadata()) ? Mono.empty()
 				: connection.earlyKeepalive();
 		takesNotices.subscribe(null, null, () -> this.notices.add(connection, link != null));
+		if (NodeReadiness.isRequested(setup.sliceMetadata())) {
+			this.readiness.add(connection, IntendedMemberCheck.decode(setup.sliceMetadata()) != null);
+		}
 		// After the drain notice, so that no client moves to a director that drains
 		if (this.directors != null && DirectorNotices.isRequested(setup.sliceMetadata())) {
 			this.directors.add(connection);

@@ -1,5 +1,8 @@
 package io.rpcnet.internal.connection;
 
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
@@ -7,11 +10,14 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
+import io.rpcnet.internal.wire.NodeReadiness;
+
 /**
  * Receives a server's notices. The client's responder, which handles no requests.
  *
  * @see DrainNotices
  * @see DirectorNotices
+ * @see ReadinessNotices
  */
 public final class NoticeReader implements RSocket {
 
@@ -22,6 +28,23 @@ public final class NoticeReader implements RSocket {
 	private final Sinks.Many<Attachment.Confirmation> directors = Sinks.many().replay().latest();
 
 	private volatile Attachment.@Nullable Confirmation announced;
+
+	private final AtomicReference<NodeReadiness> readiness;
+
+	private final Sinks.Many<NodeReadiness> readinessChanges;
+
+	NoticeReader() {
+		this.readiness = new AtomicReference<>(NodeReadiness.READY);
+		this.readinessChanges = Sinks.many().replay().latest();
+	}
+
+	/**
+	 * Create another reader of a connection, which shares only the server's readiness.
+	 */
+	NoticeReader(NoticeReader other) {
+		this.readiness = other.readiness;
+		this.readinessChanges = other.readinessChanges;
+	}
 
 	/**
 	 * Return the notices of a connection. Only those of {@link RpcConnectionFactory} get
@@ -50,6 +73,10 @@ public final class NoticeReader implements RSocket {
 		if (announced != null) {
 			this.announced = announced;
 			this.directors.tryEmitNext(announced);
+		}
+		NodeReadiness state = NodeReadiness.decode(payload.metadata());
+		if (state != null && this.readiness.getAndSet(state) != state) {
+			this.readinessChanges.tryEmitNext(state);
 		}
 		payload.release();
 		return Mono.empty();
@@ -90,6 +117,18 @@ public final class NoticeReader implements RSocket {
 	 */
 	public Flux<Attachment.Confirmation> directors() {
 		return this.directors.asFlux();
+	}
+
+	/** Return how ready the server is. A server that sends no notice is ready. */
+	public NodeReadiness readiness() {
+		return Objects.requireNonNull(this.readiness.get());
+	}
+
+	/**
+	 * Return the last change of {@link #readiness()} and all later ones. Never completes.
+	 */
+	public Flux<NodeReadiness> readinessChanges() {
+		return this.readinessChanges.asFlux();
 	}
 
 	/** Return the last announcement, or null if there is none so far. */

@@ -35,10 +35,10 @@ public final class RSocketRpcServer extends AbstractRpcServer<NettyListener> {
 	private final ConnectionSetup setup;
 
 	public RSocketRpcServer(EventLoops loops, ListenerSettings settings, ConnectionAcceptor acceptor,
-			DrainNotices notices, @Nullable DirectorNotices directors) {
+			DrainNotices notices, ReadinessNotices readiness, @Nullable DirectorNotices directors) {
 		this.loops = loops;
 		this.settings = settings;
-		this.setup = new ConnectionSetup(acceptor, settings.limits(), notices, directors);
+		this.setup = new ConnectionSetup(acceptor, settings.limits(), notices, readiness, directors);
 	}
 
 	@Override

@@ -56,10 +56,10 @@ class RequesterRSocket extends RSocketProxy {
 	}
 
 	/**
-	 * Create another requester of the same connection, with separate notices.
+	 * Create another requester of the same connection, with separate drain notices.
 	 */
 	RequesterRSocket(RequesterRSocket shared) {
-		this(shared.source, shared.connection, shared.requester, new NoticeReader());
+		this(shared.source, shared.connection, shared.requester, new NoticeReader(shared.notices));
 	}
 
 	NoticeReader notices() {

@@ -27,6 +27,7 @@ import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.internal.wire.FramePayloads;
+import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
@@ -72,12 +73,23 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * @throws IllegalArgumentException if the address is malformed
 	 */
 	public Mono<RSocket> connect(String address) {
-		return connect(address, null, null, (names) -> true);
+		return connect(address, null);
+	}
+
+	/**
+	 * Open a connection that only a certain member accepts.
+	 * @param member the id of the member, or null for any node
+	 * @return as {@link #connect(String)}
+	 * @see IntendedMemberCheck
+	 */
+	public Mono<RSocket> connect(String address, @Nullable String member) {
+		return connect(address, member, null, null, (names) -> true);
 	}
 
 	/**
 	 * Open a connection whose server gets the token only if its certificate is trusted.
 	 * @param address {@code host:port}, an IPv6 host in brackets
+	 * @param member the id of the member that must accept it, or null for any node
 	 * @param verifiedHost the name that the server's certificate must be for, or null for
 	 * any
 	 * @param token the token for calls over this connection that have none of their own,
@@ -86,11 +98,11 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * @return as {@link #connect(String)}
 	 * @see #lacksToken
 	 */
-	public Mono<RSocket> connect(String address, @Nullable String verifiedHost, @Nullable BearerToken token,
-			Predicate<List<String>> trusted) {
+	public Mono<RSocket> connect(String address, @Nullable String member, @Nullable String verifiedHost,
+			@Nullable BearerToken token, Predicate<List<String>> trusted) {
 		return open(target(address), verifiedHost).flatMap((channel) -> {
 			boolean withheld = token != null && !trusted.test(RequesterRSocket.serverNames(channel));
-			return setUp(channel, this.dataMimeType, Unpooled.EMPTY_BUFFER, withheld ? null : token, true)
+			return setUp(channel, this.dataMimeType, IntendedMemberCheck.encode(member), withheld ? null : token, true)
 				.doOnNext((opened) -> opened.setLacksToken(withheld));
 		});
 	}
@@ -129,7 +141,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * Become the client of a connection that a worker has opened.
 	 * @param confirmation the response to the worker's SETUP
 	 * @return the requester, once the worker has accepted it. It ignores the worker's
-	 * notices, and expires only for reasons on this side
+	 * drain notices, and expires only for reasons on this side
 	 */
 	Mono<RequesterRSocket> turn(FrameConnection connection, Attachment.Confirmation confirmation) {
 		return setUp(connection, this.dataMimeType, confirmation.encode(), null, false);
@@ -142,6 +154,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	private Mono<RequesterRSocket> setUp(FrameConnection channel, String dataMimeType, ByteBuf entries,
 			@Nullable BearerToken token, boolean readsNotices) {
 		ByteBuf metadata = DrainNotice.encodeRequest().writeBytes(entries);
+		NodeReadiness.writeRequest(metadata);
 		if (readsNotices) {
 			DirectorNotices.writeRequest(metadata);
 		}
@@ -151,7 +164,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		}
 		NoticeReader notices = new NoticeReader();
 		return RSocketConnector.create()
-			.acceptor((setup, sender) -> Mono.just(readsNotices ? notices : new NoticeReader()))
+			.acceptor((setup, sender) -> Mono.just(readsNotices ? notices : new NoticeReader(notices)))
 			.metadataMimeType(CallMetadata.COMPOSITE_MIME_TYPE)
 			.dataMimeType(dataMimeType)
 			.setupPayload(OwnedPayload.of(Unpooled.EMPTY_BUFFER, metadata))

@@ -25,7 +25,8 @@ public record RoutingConnector(MemberConnector members, boolean verifyHostNames,
 		@Nullable AttachedWorkers attached) implements NodeConnector {
 
 	@Override
-	public Mono<RSocket> connect(String address, @Nullable FixedAddress fixed, Predicate<List<String>> trusted) {
+	public Mono<RSocket> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
+			Predicate<List<String>> trusted) {
 		Mono<RSocket> worker = (this.attached != null) ? this.attached.connect(address) : null;
 		if (worker != null) {
 			return worker;
@@ -36,7 +37,7 @@ public record RoutingConnector(MemberConnector members, boolean verifyHostNames,
 		}
 		// Members may move to other hosts, so their host names are not verified
 		String host = (this.directors != null && this.verifyHostNames) ? this.directors.host(address) : null;
-		return this.members.connect(address, host, trusted);
+		return this.members.connect(address, member, host, trusted);
 	}
 
 }

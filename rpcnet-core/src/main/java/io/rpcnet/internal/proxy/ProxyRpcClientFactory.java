@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -136,7 +135,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	/**
 	 * Find the nodes that export a contract, including those that drain.
-	 * @return the nodes, as soon as one can be called; fails as a call does if there is
+	 * @return the nodes, as soon as one is connected; fails as a call does if there is
 	 * none, unless all of them drain
 	 */
 	Mono<List<Node>> nodes(Class<?> contract) {
@@ -147,7 +146,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 							+ "list of nodes to send a broadcast to. Make it a member of the cluster, "
 							+ "or send the broadcast from a director."));
 		}
-		return Mono.defer(() -> balancer.pickOrWait(Map.of(), Set.of()))
+		return Mono.defer(balancer::awaitConnection)
 			.then(balancer.awaitCertificates())
 			.then(Mono.fromSupplier(balancer::nodes))
 			.onErrorResume((failure) -> {

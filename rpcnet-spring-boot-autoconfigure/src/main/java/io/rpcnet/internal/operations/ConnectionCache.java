@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.operations.RemoteNodeClient.Target;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -20,29 +21,29 @@ final class ConnectionCache {
 
 	private static final Duration IDLE = Duration.ofSeconds(15);
 
-	private final Function<String, Mono<RSocket>> opener;
+	private final Function<Target, Mono<RSocket>> opener;
 
-	private final Map<String, Kept> kept = new ConcurrentHashMap<>();
+	private final Map<Target, Kept> kept = new ConcurrentHashMap<>();
 
 	/**
 	 * Create an empty set.
-	 * @param opener opens a connection to an address
+	 * @param opener opens a connection to a node
 	 */
-	ConnectionCache(Function<String, Mono<RSocket>> opener) {
+	ConnectionCache(Function<Target, Mono<RSocket>> opener) {
 		this.opener = opener;
 	}
 
 	/**
-	 * Return the connection to an address, for no longer than ten seconds.
+	 * Return the connection to a node, for no longer than ten seconds.
 	 */
-	Mono<RSocket> to(String address) {
-		return Mono.defer(() -> this.kept.compute(address,
+	Mono<RSocket> to(Target target) {
+		return Mono.defer(() -> this.kept.compute(target,
 				(key, known) -> (known != null && !known.isClosed()) ? known : new Kept(key)).connection);
 	}
 
-	/** Return whether a request to an address needs no handshake. */
-	boolean isOpen(String address) {
-		Kept known = this.kept.get(address);
+	/** Return whether a request to a node needs no handshake. */
+	boolean isOpen(Target target) {
+		Kept known = this.kept.get(target);
 		return known != null && known.open != null && !known.isClosed();
 	}
 
@@ -50,8 +51,8 @@ final class ConnectionCache {
 	 * Forget a connection that is closing. It takes no more requests, although its socket
 	 * may still be open.
 	 */
-	void discard(String address, RSocket closing) {
-		this.kept.computeIfPresent(address, (key, known) -> (known.open != closing) ? known : null);
+	void discard(Target target, RSocket closing) {
+		this.kept.computeIfPresent(target, (key, known) -> (known.open != closing) ? known : null);
 	}
 
 	private final class Kept {
@@ -61,12 +62,12 @@ final class ConnectionCache {
 		private volatile @Nullable RSocket open;
 
 		// The source is cancelled when it has had no subscriber for the idle time
-		private Kept(String address) {
-			this.connection = ConnectionCache.this.opener.apply(address)
+		private Kept(Target target) {
+			this.connection = ConnectionCache.this.opener.apply(target)
 				.doOnNext((opened) -> this.open = opened)
 				.flatMapMany((opened) -> Flux.just(opened).concatWith(Mono.never()).doOnCancel(opened::dispose))
-				.doOnError((ex) -> ConnectionCache.this.kept.remove(address, this))
-				.doOnCancel(() -> ConnectionCache.this.kept.remove(address, this))
+				.doOnError((ex) -> ConnectionCache.this.kept.remove(target, this))
+				.doOnCancel(() -> ConnectionCache.this.kept.remove(target, this))
 				.replay(1)
 				.refCount(1, IDLE, RpcScheduler.TIMERS.get())
 				.next();

@@ -41,13 +41,15 @@ import io.rpcnet.transport.RpcServer;
  * @param server the listener, or null
  * @param exported the exported services, or null without a listener
  * @param drain drains the node, or null
+ * @param readiness the readiness of the application, or null
  * @param cluster describes the cluster
  * @param traffic describes calls and connections
  * @param certificates describes the certificates
  */
 public record NodeReport(ApplicationContext application, NodeProperties properties,
 		@Nullable NodeDescription description, @Nullable RpcServer server, @Nullable RpcServices exported,
-		@Nullable RpcDrain drain, ClusterReport cluster, TrafficReport traffic, CertificateReport certificates) {
+		@Nullable RpcDrain drain, @Nullable ApplicationReadiness readiness, ClusterReport cluster,
+		TrafficReport traffic, CertificateReport certificates) {
 
 	/** The names of the views. */
 	static final List<String> VIEWS = List.of("node", "services", "cluster", "workers", "certificates", "snapshot",
@@ -109,7 +111,7 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 
 	Overview overview() {
 		Instant started = Instant.ofEpochMilli(this.application.getStartupDate());
-		return new Overview(node(), state(), drainState(), drainSince(), started,
+		return new Overview(node(), state(), isReady(), drainState(), drainSince(), started,
 				Duration.between(started, Instant.now()).truncatedTo(ChronoUnit.SECONDS),
 				new Connections((this.server != null) ? this.server.connections() : 0, this.traffic.openConnections()),
 				this.traffic.inFlight());
@@ -149,6 +151,11 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 		}
 		RpcDrain.State state = drainState();
 		return (state == null || state == RpcDrain.State.ACTIVE) ? NodeState.UP : NodeState.DRAINING;
+	}
+
+	// Without a server, the state affects no call
+	boolean isReady() {
+		return this.server == null || this.readiness == null || this.readiness.isReady();
 	}
 
 	RpcDrain.@Nullable State drainState() {

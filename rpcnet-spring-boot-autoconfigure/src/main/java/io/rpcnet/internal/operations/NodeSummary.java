@@ -22,6 +22,7 @@ import io.rpcnet.lifecycle.RpcDrain;
  * happened between them.
  *
  * @param time when this was
+ * @param ready whether callers treat the application as ready
  * @param drain whether the node drains
  * @param drainSince since when it does
  * @param received the calls to services of the node
@@ -37,17 +38,18 @@ import io.rpcnet.lifecycle.RpcDrain;
  * @param notJoined why the node has not joined the cluster, or null
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record NodeSummary(Instant time, RpcDrain.@Nullable State drain, @Nullable Instant drainSince, Received received,
-		List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers, List<Expiring> expiring,
-		List<Rejected> refused, List<OtherRegions.Region> regions, List<NodeViews.Unreachable> unreachable,
-		List<Failed> failed, @Nullable String notJoined) {
+public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State drain, @Nullable Instant drainSince,
+		Received received, List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers,
+		List<Expiring> expiring, List<Rejected> refused, List<OtherRegions.Region> regions,
+		List<NodeViews.Unreachable> unreachable, List<Failed> failed, @Nullable String notJoined) {
 
 	static NodeSummary of(NodeReport report) {
 		CountedCalls.Calls calls = report.traffic().calls();
 		CertificateReport certificates = report.certificates();
 		ClusterReport cluster = report.cluster();
-		return new NodeSummary(calls.time(), report.drainState(), report.drainSince(), Received.of(calls.received()),
-				calls.methods(), calls.sent().stream().filter((node) -> node.requests() > 0).map(Sent::of).toList(),
+		return new NodeSummary(calls.time(), report.isReady(), report.drainState(), report.drainSince(),
+				Received.of(calls.received()), calls.methods(),
+				calls.sent().stream().filter((node) -> node.requests() > 0).map(Sent::of).toList(),
 				report.traffic().callers(),
 				certificates.expiring().stream().map((each) -> new Expiring(each.bundle(), each.notAfter())).toList(),
 				certificates.rejected()

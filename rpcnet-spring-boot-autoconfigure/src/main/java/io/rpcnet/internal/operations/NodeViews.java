@@ -33,8 +33,9 @@ public final class NodeViews {
 	}
 
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Overview(Member node, NodeState state, RpcDrain.@Nullable State drain, @Nullable Instant drainSince,
-			Instant started, Duration uptime, Connections connections, InFlight inFlight) {
+	record Overview(Member node, NodeState state, boolean ready, RpcDrain.@Nullable State drain,
+			@Nullable Instant drainSince, Instant started, Duration uptime, Connections connections,
+			InFlight inFlight) {
 
 	}
 
@@ -119,6 +120,7 @@ public final class NodeViews {
 	 * @param connected whether calls may be sent to it
 	 * @param inFlight the calls to it that have not ended
 	 * @param draining whether it takes no new calls
+	 * @param ready false if this node prefers others because it is not ready, or null
 	 * @param weight the share of calls that it asks for
 	 * @param latency its latency, relative to the mean of all nodes
 	 * @param cost how busy, slow or unreliable it is: the lower, the sooner it gets a
@@ -127,14 +129,15 @@ public final class NodeViews {
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Worker(String id, String label, @Nullable String zone, @Nullable String rpcAddress, boolean connected,
-			int inFlight, boolean draining, int weight, double latency, double cost, @Nullable Boolean attached) {
+			int inFlight, boolean draining, @Nullable Boolean ready, int weight, double latency, double cost,
+			@Nullable Boolean attached) {
 
 		static Worker of(ClientConnections.Connection connection) {
 			Node node = connection.node();
 			return new Worker(node.id(), node.label(), node.zone(), node.rpcAddress(), connection.connected(),
-					connection.inFlight(), connection.retired() || node.state() == NodeState.DRAINING, node.weight(),
-					rounded(connection.latency()), rounded(connection.cost()),
-					AttachedMembers.isAttached(node) ? true : null);
+					connection.inFlight(), connection.retired() || node.state() == NodeState.DRAINING,
+					connection.ready() ? null : false, node.weight(), rounded(connection.latency()),
+					rounded(connection.cost()), AttachedMembers.isAttached(node) ? true : null);
 		}
 
 		private static double rounded(double value) {

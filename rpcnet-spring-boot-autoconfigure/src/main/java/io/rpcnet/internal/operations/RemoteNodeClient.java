@@ -20,7 +20,6 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -55,10 +54,10 @@ public final class RemoteNodeClient {
 
 	/**
 	 * Create the client. It opens connections on demand.
-	 * @param connections connects to the address of a member
+	 * @param connections connects to a member
 	 * @param attached leases the connection of an attached worker, by its id
 	 */
-	public RemoteNodeClient(Function<String, Mono<RSocket>> connections, Function<String, Mono<RSocket>> attached) {
+	public RemoteNodeClient(Function<Target, Mono<RSocket>> connections, Function<String, Mono<RSocket>> attached) {
 		this.connections = new ConnectionCache(connections);
 		this.attached = attached;
 	}
@@ -76,7 +75,8 @@ public final class RemoteNodeClient {
 
 	private boolean isConnected(Node node) {
 		String address = node.rpcAddress();
-		return AttachedMembers.isAttached(node) || (address != null && this.connections.isOpen(address));
+		return AttachedMembers.isAttached(node)
+				|| (address != null && this.connections.isOpen(new Target(node.id(), address)));
 	}
 
 	/**
@@ -111,17 +111,16 @@ public final class RemoteNodeClient {
 	 * @param route the route, with the version of the contract
 	 * @param arguments the payload, as JSON
 	 * @param stream whether the method returns a stream
-	 * @param check receives the names in the node's certificate, and throws to prevent
-	 * the call
+	 * @param check receives the connection, and throws to prevent the call
 	 * @return the responses as JSON, or an {@link RpcException}
 	 */
 	public Flux<byte[]> call(Member node, RouteMetadata route, byte[] arguments, boolean stream,
-			Consumer<List<String>> check) {
+			Consumer<RSocket> check) {
 		InternalRequest request = new InternalRequest(route, arguments, CallMetadata.newRequestId(), CALL, Map.of(),
 				null);
 		String address = Objects.requireNonNull(node.rpcAddress());
 		return send(node.id(), node.label(), address,
-				(connection) -> Mono.fromRunnable(() -> check.accept(RpcConnectionFactory.serverNames(connection)))
+				(connection) -> Mono.fromRunnable(() -> check.accept(connection))
 					.thenMany(Flux.defer(() -> stream ? request.stream(connection) : request.send(connection))))
 			.onErrorMap((ex) -> !(ex instanceof RpcException),
 					(ex) -> WireErrors.decode(ex, request.requestId(), true));
@@ -135,10 +134,11 @@ public final class RemoteNodeClient {
 				.onErrorMap((ex) -> unreachable(label, address, ex))
 				.flatMapMany((lease) -> Flux.from(request.apply(lease)).doFinally((signal) -> lease.dispose()));
 		}
-		Flux<byte[]> attempt = this.connections.to(address)
+		Target target = new Target(id, address);
+		Flux<byte[]> attempt = this.connections.to(target)
 			.onErrorMap((ex) -> unreachable(label, address, ex))
 			.flatMapMany((connection) -> Flux.from(request.apply(connection))
-				.doOnError(NotExecutedException.class, (unsent) -> this.connections.discard(address, connection)));
+				.doOnError(NotExecutedException.class, (unsent) -> this.connections.discard(target, connection)));
 		return attempt.onErrorResume(NotExecutedException.class, (unsent) -> attempt);
 	}
 
@@ -161,6 +161,15 @@ public final class RemoteNodeClient {
 		}
 		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument, requestId, PATIENCE,
 				entries, token);
+	}
+
+	/**
+	 * A node to connect to.
+	 *
+	 * @param id its id, or null outside of a cluster
+	 * @param address its RPC address
+	 */
+	public record Target(@Nullable String id, String address) {
 	}
 
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
+import io.rsocket.RSocket;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Signal;
@@ -18,11 +19,14 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cli.call.Payload;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.NoticeReader;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.ArgumentForm;
+import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
@@ -51,19 +55,24 @@ record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPoli
 	private List<Signal<byte[]>> sendToAllowedNode(MethodCall call, CallResult result) {
 		RpcException failure = new RpcException(RpcStatus.UNAVAILABLE,
 				"No node serves '%s' in version %d.".formatted(Printable.text(call.contract()), call.version()));
-		for (Member node : find(call)) {
-			List<Signal<byte[]>> signals = send(node, call);
-			if (signals.isEmpty() || !(signals.get(0).getThrowable() instanceof ExcludedNodeException excluded)) {
-				result.calledNode(node.label());
-				return signals;
+		for (NodeReadiness required : List.of(NodeReadiness.READY, NodeReadiness.NO_WORKER)) {
+			for (Member node : find(call)) {
+				List<Signal<byte[]>> signals = send(node, call, required);
+				if (signals.isEmpty() || !(signals.get(0).getThrowable() instanceof ExcludedNodeException excluded)) {
+					result.calledNode(node.label());
+					return signals;
+				}
+				failure = excluded;
 			}
-			failure = excluded;
 		}
 		throw failure;
 	}
 
-	private void requireAllowed(Member node, String contract, List<String> names) {
-		String mismatch = this.servers.get().mismatch(contract, names);
+	private void requireAllowed(Member node, String contract, RSocket connection, NodeReadiness required) {
+		if (required.isBetterThan(NoticeReader.of(connection).readiness())) {
+			throw new ExcludedNodeException("Node '%s' is not ready.".formatted(node.label()));
+		}
+		String mismatch = this.servers.get().mismatch(contract, RpcConnectionFactory.serverNames(connection));
 		if (mismatch != null) {
 			throw new ExcludedNodeException(
 					"Node '%s' may not serve '%s': %s.".formatted(node.label(), contract, mismatch));
@@ -82,13 +91,14 @@ record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPoli
 	}
 
 	/** Return the signals until the call ends or reaches a limit. */
-	private List<Signal<byte[]>> send(Member node, MethodCall call) {
+	private List<Signal<byte[]>> send(Member node, MethodCall call, NodeReadiness required) {
 		byte[] payload = (call.arguments() != null) ? call.arguments().getBytes(StandardCharsets.UTF_8) : new byte[0];
 		Flux<byte[]> items = this.nodes.others()
 			.get()
 			.call(node,
 					new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON, false, ArgumentForm.DESCRIBED),
-					payload, call.stream(), (names) -> requireAllowed(node, call.contract(), names));
+					payload, call.stream(),
+					(connection) -> requireAllowed(node, call.contract(), connection, required));
 		return items.materialize()
 			.take(CallResult.MAX_ITEMS + 1)
 			.takeUntilOther(Mono.delay(TIME_LIMIT, RpcScheduler.TIMERS.get()))

@@ -130,7 +130,10 @@ public final class ExternalCaller implements AutoCloseable {
 		IDEMPOTENT(CountingClient.class,
 				(client) -> (number) -> client.getBean(CountingClient.WordCount.class).count(SteadyCalls.TEXT)),
 
-		GREETINGS(GreeterClient.class, (client) -> (number) -> client.getBean(Greeter.class).greet("Ada")),
+		GREETINGS(GreeterClient.class,
+				(client) -> (number) -> client.getBean(Greeter.class)
+					.greet("Ada")
+					.doOnNext((greeting) -> assertThat(greeting).isEqualTo("Hello Ada"))),
 
 		GREETINGS_AND_COUNTS(TwoServicesClient.class,
 				(client) -> (number) -> (number % 2 == 0) ? client.getBean(Greeter.class).greet("Ada")

@@ -67,6 +67,25 @@ class KubernetesServicesIT {
 	}
 
 	@Test
+	void serviceThatWarmsUpIsUpdatedWithoutAWrongOrFailedResponse() throws Exception {
+		cluster.kubectl("delete configmap warm-up --ignore-not-found");
+		cluster.kubectl("create configmap warm-up --from-file=%s",
+				Path.of(WarmUp.class.getResource("WarmUp.class").toURI()));
+		apply("greeter", "sample-greeter");
+		cluster.kubectl("scale deployment/greeter --replicas=2");
+		cluster.awaitPods("greeter", 2);
+		try (ExternalCaller member = new ExternalCaller(cluster, Calls.GREETINGS,
+				"--rpcnet.cluster.seeds=rpcnet-nodes:7946")) {
+			cluster.kubectl("patch deployment/greeter --patch-file=%s/warm-up.yaml", KubernetesCluster.FILES);
+			cluster.awaitPods("greeter", 2);
+			member.assertNoCallFailed();
+		}
+		for (String pod : cluster.pods("greeter")) {
+			assertThat(cluster.kubectl("logs " + pod)).contains(WarmUp.LOADED);
+		}
+	}
+
+	@Test
 	void headlessServiceIsScaledAndUpdatedWithoutLosingACall() throws Exception {
 		apply("greeter", "sample-greeter", "headless");
 		cluster.awaitPods("greeter", 1);

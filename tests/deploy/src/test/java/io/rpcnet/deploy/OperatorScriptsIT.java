@@ -334,6 +334,25 @@ class OperatorScriptsIT {
 		}
 	}
 
+	@ParameterizedTest
+	@Tag("whole")
+	@CsvSource({ "ready, 1, did not rejoin within 2 s: its application is not ready",
+			"older, 0, although its application is not ready" })
+	void updateStopsAtANodeThatIsNotReadyIfItsPredecessorWas(String field, int status, String message,
+			@TempDir Path files) throws Exception {
+		String json = """
+				{"node":{"id":"%s","label":"w1","role":"worker","applicationVersion":"2"},"%s":%s,"status":"UP",
+				"drain":"DRAINED","workersAvailable":1,"members":[{"id":"%1$s","label":"w1","role":"worker","state":"UP"}]}""";
+		Path restarted = files.resolve("restarted");
+		try (StubActuator actuator = StubActuator.answering(200,
+				() -> Files.exists(restarted) ? json.formatted(2, "ready", false) : json.formatted(1, field, true))) {
+			Result result = Script.run("rolling-update", actuator.url(), "--to=2", "--watch=0", "--timeout=2",
+					"--restart=touch '%s'".formatted(restarted), actuator.url().replace("--url=", ""));
+			assertThat(result.err()).contains(message);
+			assertThat(result.status()).isEqualTo(status);
+		}
+	}
+
 	private static String[] drainedNode(StubActuator actuator) {
 		return Stream.concat(Stream.of("--watch=0"), Stream.of(whatItNeeds("rolling-update", actuator.url())))
 			.toArray(String[]::new);

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import tools.jackson.databind.JsonNode;
 
 import io.rpcnet.internal.cli.session.NodeMessages;
@@ -76,6 +78,18 @@ class ServicesPageIT {
 			.run("return new Set([...document.querySelectorAll('#picture rect')]"
 					+ ".map((box) => box.x.baseVal.value)).size")
 			.asInt()).isEqualTo(3);
+	}
+
+	@Test
+	void nodeThatIsNotReadyIsAProblem() {
+		AvailabilityChangeEvent.publish(shop.node("stock"), ReadinessState.REFUSING_TRAFFIC);
+		try {
+			await(() -> assertThat(browser.text()).contains("stock is not ready"));
+		}
+		finally {
+			AvailabilityChangeEvent.publish(shop.node("stock"), ReadinessState.ACCEPTING_TRAFFIC);
+		}
+		await(() -> assertThat(browser.text()).doesNotContain("not ready"));
 	}
 
 	@Test

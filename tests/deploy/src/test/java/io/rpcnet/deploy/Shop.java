@@ -60,13 +60,15 @@ final class Shop implements AutoCloseable {
 			.run(arguments));
 	}
 
-	private String port(String label, String listener) {
+	ConfigurableApplicationContext node(String label) {
 		return this.nodes.stream()
-			.map(ConfigurableApplicationContext::getEnvironment)
-			.filter((environment) -> label.equals(environment.getProperty("rpcnet.node.label")))
+			.filter((node) -> label.equals(node.getEnvironment().getProperty("rpcnet.node.label")))
 			.findFirst()
-			.orElseThrow()
-			.getRequiredProperty("local.%s.port".formatted(listener));
+			.orElseThrow();
+	}
+
+	private String port(String label, String listener) {
+		return node(label).getEnvironment().getRequiredProperty("local.%s.port".formatted(listener));
 	}
 
 	String page() {

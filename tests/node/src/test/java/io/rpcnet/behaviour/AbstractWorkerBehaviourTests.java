@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.availability.ReadinessState;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -162,6 +163,23 @@ abstract class AbstractWorkerBehaviourTests {
 			.atMost(SOON)
 			.pollInterval(Duration.ofMillis(1))
 			.until(this.cluster.client(Reports.Neighbour.class)::name, other.name()::equals);
+		assertOnlySharedWorkerGetsCalls();
+	}
+
+	@Test
+	void workerThatIsNotReadyGetsOnlyCallsThatNoOtherCanServe() throws IOException {
+		Worker cold = this.cluster.startWorker();
+		Reports.Neighbour client = this.cluster.client(Reports.Neighbour.class);
+		cold.publish(ReadinessState.REFUSING_TRAFFIC);
+		assertOnlySharedWorkerGetsCalls();
+		if (!this.cluster.isHttp()) {
+			callAndHold(cold).assertExecutedExactlyOnce();
+		}
+		cold.publish(ReadinessState.ACCEPTING_TRAFFIC);
+		Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(client::name, cold.name()::equals);
+	}
+
+	private void assertOnlySharedWorkerGetsCalls() {
 		List<String> ids = Flux.fromArray(this.cluster.models()).repeat(20).concatMap((model) -> {
 			String id = this.cluster.ledger().newId(model);
 			return model.call(this.cluster.client(Jobs.class), id, Mono.empty()).thenReturn(id);

@@ -8,12 +8,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import org.awaitility.Awaitility;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 
 import io.rpcnet.Relay;
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.lifecycle.RpcDrain;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -57,6 +60,18 @@ record Worker(TestNode node, Relay link, TestNode router) implements AutoCloseab
 		Awaitility.await()
 			.atMost(SOON)
 			.untilAsserted(() -> assertThat(listed()).extracting(Node::state).containsExactly(state));
+	}
+
+	/** Publish a readiness state, and wait until the router has received it. */
+	void publish(ReadinessState state) {
+		AvailabilityChangeEvent.publish(this.node.context(), state);
+		Awaitility.await()
+			.atMost(SOON)
+			.until(() -> this.router.bean(ClientConnections.class)
+				.all()
+				.stream()
+				.anyMatch((connection) -> connection.node().hasTags(tags()) && connection.connected()
+						&& connection.ready() == (state == ReadinessState.ACCEPTING_TRAFFIC)));
 	}
 
 	void awaitNotCallable() {

@@ -114,6 +114,14 @@ class SpreadConnectionsTests {
 				"--rpcnet.node.attach-to=127.0.0.1:" + port(first));
 		await(() -> first.getBean(ClusterMembership.class).nodes().all().size() == 2);
 		ConfigurableApplicationContext second = startDirectorOfAttachedWorkers(NodesExtension.seed(first));
+		// Clients avoid a director that has never had a worker
+		ConfigurableApplicationContext lost = this.tlsNodes.start(Server.class, certificate(),
+				"--rpcnet.node.attach-to=127.0.0.1:" + port(second));
+		await(() -> second.getBean(ClientConnections.class)
+			.all()
+			.stream()
+			.anyMatch((node) -> node.connected() && node.ready()));
+		lost.close();
 		await(() -> second.getBean(ClusterMembership.class).nodes().all().size() == 2);
 		ConfigurableApplicationContext client = this.tlsNodes.start(Client.class, certificate(), client()[0],
 				client()[1],

@@ -188,7 +188,7 @@ class WithheldTokensTests {
 		Payload request = DefaultPayload.create(argument.getBytes(StandardCharsets.UTF_8),
 				ByteBufUtil.getBytes(metadata));
 		Mono<RSocket> connection = withholding.getBean(RpcConnectionFactory.class)
-			.connect(rpc(to), null, token, (names) -> true);
+			.connect(rpc(to), null, null, token, (names) -> true);
 		return Mono
 			.usingWhen(connection, (open) -> open.requestResponse(request).map(WithheldTokensTests::read),
 					(open) -> Mono.fromRunnable(open::dispose))

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -100,6 +102,7 @@ class CalleeTests {
 
 	@AfterEach
 	void resume() {
+		AvailabilityChangeEvent.publish(first, ReadinessState.ACCEPTING_TRAFFIC);
 		first.getBean(RpcDrain.class).resume();
 	}
 
@@ -128,6 +131,19 @@ class CalleeTests {
 		RpcDrain drain = first.getBean(RpcDrain.class);
 		drain.drain();
 		Awaitility.await().atMost(Timeouts.SOON).until(() -> drain.state() == RpcDrain.State.DRAINED);
+	}
+
+	@Test
+	void nodeThatIsNotReadyIsMarkedAndCalledOnlyAsALastResort() {
+		AvailabilityChangeEvent.publish(first, ReadinessState.REFUSING_TRAFFIC);
+		assertThat(CommandRun.of(line("call cli.Place.name", first, second)).out()).contains("worker-2");
+		assertThat(CommandRun.of(line("call cli.Place.name", first)).out()).contains("worker-1");
+		Awaitility.await().atMost(Timeouts.SOON).untilAsserted(() -> {
+			assertThat(CommandRun.of(line("--verbose", west)).out()).containsPattern("worker-1 +peer +NOT_READY")
+				.containsPattern("worker-2 +peer +UP");
+			assertThat(CommandRun.of(line("--json", west)).out()).containsOnlyOnce("\"ready\":false")
+				.doesNotContain("NOT_READY");
+		});
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.CallOptions;
+import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.RequestMetadata;
 import io.rpcnet.cli.connection.Trace;
 import io.rpcnet.cli.json.Json;
@@ -93,6 +94,11 @@ public record Callee(NodeClient node, Method method, CallOptions options) implem
 	 */
 	public boolean isDraining() {
 		return this.node.connection().isDraining() && !Catalog.isBuiltIn(this.method.route());
+	}
+
+	/** Return how ready the node is for calls to the method. */
+	int readiness() {
+		return Catalog.isBuiltIn(this.method.route()) ? Connection.READY : this.node.connection().readiness();
 	}
 
 	/**

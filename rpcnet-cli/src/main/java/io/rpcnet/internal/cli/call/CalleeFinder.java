@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.CallOptions;
+import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Trace;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Target;
@@ -42,12 +43,14 @@ final class CalleeFinder {
 	}
 
 	/**
-	 * Return the first node of a cluster that has the method and is not draining.
+	 * Return the first node of a cluster that has the method and is not draining, and one
+	 * that is not ready only if there is no other.
 	 */
 	Callee among(Target target) {
 		CallFailedException reason = null;
 		List<NodeClient> unused = new ArrayList<>();
 		List<NodeClient> withoutContract = new ArrayList<>();
+		Callee lastResort = null;
 		try {
 			for (Address address : target.addresses()) {
 				try {
@@ -62,6 +65,14 @@ final class CalleeFinder {
 						target.trace().log("Skipped %s: it is draining", address);
 						reason = draining(address);
 					}
+					else if (callee.readiness() != Connection.READY) {
+						target.trace().log("Skipped %s: it is not ready", address);
+						reason = notReady(address);
+						if (callee
+							.readiness() < ((lastResort != null) ? lastResort.readiness() : Connection.REFUSING)) {
+							lastResort = callee;
+						}
+					}
 					else {
 						unused.remove(unused.size() - 1);
 						return callee;
@@ -71,6 +82,10 @@ final class CalleeFinder {
 					target.trace().skipped(address, ex);
 					reason = (reason != null) ? reason : ex;
 				}
+			}
+			if (lastResort != null) {
+				unused.remove(lastResort.node());
+				return lastResort;
 			}
 			for (NodeClient node : withoutContract) {
 				if (mayFailOver(node)) {
@@ -170,6 +185,12 @@ final class CalleeFinder {
 		return new CallFailedException("UNAVAILABLE",
 				"%s is draining, and no other queried node accepts calls to '%s'.".formatted(address, this.contract),
 				"Add another node or a director to --to, or resume the node.");
+	}
+
+	private CallFailedException notReady(Address address) {
+		return new CallFailedException("UNAVAILABLE",
+				"%s is not ready, and no other queried node accepts calls to '%s'.".formatted(address, this.contract),
+				"Its 'rpcnet.lifecycle.readiness-mode' is 'strict'. To call it regardless, name it with --node.");
 	}
 
 	private CallFailedException missing(String subject) {

@@ -119,7 +119,7 @@ final class WorkerCatalogs {
 
 	private Mono<Void> awaitWorker() {
 		LoadBalancingSelector selector = this.workers.get();
-		return (selector != null) ? selector.pickOrWait(Map.of(), Set.of()).onErrorComplete().then() : Mono.empty();
+		return (selector != null) ? selector.awaitConnection().onErrorComplete().then() : Mono.empty();
 	}
 
 	private synchronized List<OfferedContract> described() {

@@ -48,20 +48,22 @@ public final class ServerConnectionFuzzTarget {
 		VirtualTimeScheduler.getOrSet();
 		AtomicReference<ServerTransport.ConnectionAcceptor> acceptor = new AtomicReference<>();
 		ConnectionAcceptor application = FuzzedApplication.start().getBean(ConnectionAcceptor.class);
-		new ConnectionSetup(application, LIMITS, new DrainNotices(), null).bind(new ServerTransport<Closeable>() {
+		new ConnectionSetup(application, LIMITS, new DrainNotices(), new ReadinessNotices(), null)
+			.bind(new ServerTransport<Closeable>() {
 
-			@Override
-			public Mono<Closeable> start(ConnectionAcceptor bound) {
-				acceptor.set(bound);
-				return Mono.never();
-			}
+				@Override
+				public Mono<Closeable> start(ConnectionAcceptor bound) {
+					acceptor.set(bound);
+					return Mono.never();
+				}
 
-			@Override
-			public int maxFrameLength() {
-				return LIMITS.frames().maxFrame();
-			}
+				@Override
+				public int maxFrameLength() {
+					return LIMITS.frames().maxFrame();
+				}
 
-		}).subscribe();
+			})
+			.subscribe();
 		return acceptor.get();
 	}
 

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -279,6 +281,18 @@ class DnsServersTests {
 			client("dns:" + NAME);
 			assertThat(call()).isEqualTo(ONE);
 		}
+	}
+
+	@Test
+	@Tag("whole")
+	void serverIsAvoidedWhileItIsNotReady() {
+		ConfigurableApplicationContext one = server(ONE);
+		server(TWO);
+		this.dns.set(NAME, ONE, TWO);
+		client("dns:" + NAME);
+		awaitCalled(ONE, TWO);
+		AvailabilityChangeEvent.publish(one, ReadinessState.REFUSING_TRAFFIC);
+		awaitCalled(TWO);
 	}
 
 	private void servers(String... addresses) {

@@ -116,8 +116,9 @@ class NodeConnectionTests {
 		RpcConnectionFactory factory = TestConnections.factory(() -> loops, () -> null, "application/cbor", KEEPALIVE,
 				LIFETIME, 1024 * 1024);
 		this.connections = new NodeConnections(new NodeDirectory(this.membership, null),
-				(address, mimeType, trusted) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,
-				new OpenConnections(), (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(balancing));
+				(address, member, fixed, trusted) -> factory.connect(address).doOnNext(this.connected::add),
+				() -> loops, new OpenConnections(), (label) -> NodeMonitor.NONE,
+				SelectionRules.unrestricted(balancing));
 		this.remote = remote(SOON);
 		this.hasty = remote(HASTE);
 	}

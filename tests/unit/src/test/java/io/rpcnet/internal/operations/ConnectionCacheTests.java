@@ -19,11 +19,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ConnectionCacheTests {
 
-	private static final String ADDRESS = "127.0.0.1:1";
+	private static final RemoteNodeClient.Target TARGET = new RemoteNodeClient.Target("id", "127.0.0.1:1");
 
 	private final VirtualTimeScheduler time = VirtualTimeScheduler.getOrSet();
 
-	private final ConnectionCache cache = new ConnectionCache((address) -> Mono.fromSupplier(Connection::new));
+	private final ConnectionCache cache = new ConnectionCache((target) -> Mono.fromSupplier(Connection::new));
 
 	@AfterEach
 	void resetTime() {
@@ -32,27 +32,27 @@ class ConnectionCacheTests {
 
 	@Test
 	void connectionStaysOpenWhileItIsUsed() {
-		RSocket first = this.cache.to(ADDRESS).block();
+		RSocket first = this.cache.to(TARGET).block();
 		for (int i = 0; i < 3; i++) {
 			this.time.advanceTimeBy(Duration.ofSeconds(14));
-			assertThat(this.cache.to(ADDRESS).block()).isSameAs(first);
+			assertThat(this.cache.to(TARGET).block()).isSameAs(first);
 		}
-		assertThat(this.cache.isOpen(ADDRESS)).isTrue();
+		assertThat(this.cache.isOpen(TARGET)).isTrue();
 	}
 
 	@Test
 	void idleConnectionIsClosed() {
-		RSocket first = this.cache.to(ADDRESS).block();
+		RSocket first = this.cache.to(TARGET).block();
 		this.time.advanceTimeBy(Duration.ofSeconds(15));
 		assertThat(first.isDisposed()).isTrue();
-		assertThat(this.cache.isOpen(ADDRESS)).isFalse();
-		assertThat(this.cache.to(ADDRESS).block()).isNotSameAs(first);
+		assertThat(this.cache.isOpen(TARGET)).isFalse();
+		assertThat(this.cache.to(TARGET).block()).isNotSameAs(first);
 	}
 
 	@Test
 	void lostConnectionIsReplaced() {
-		this.cache.to(ADDRESS).block().dispose();
-		assertThat(this.cache.to(ADDRESS).block().isDisposed()).isFalse();
+		this.cache.to(TARGET).block().dispose();
+		assertThat(this.cache.to(TARGET).block().isDisposed()).isFalse();
 	}
 
 	@Test
@@ -60,18 +60,18 @@ class ConnectionCacheTests {
 		Iterator<Mono<RSocket>> attempts = List
 			.<Mono<RSocket>>of(Mono.error(new ConnectException()), Mono.just(new Connection()))
 			.iterator();
-		ConnectionCache cache = new ConnectionCache((address) -> attempts.next());
-		StepVerifier.create(cache.to(ADDRESS)).verifyError(ConnectException.class);
-		assertThat(cache.to(ADDRESS).block()).isNotNull();
+		ConnectionCache cache = new ConnectionCache((target) -> attempts.next());
+		StepVerifier.create(cache.to(TARGET)).verifyError(ConnectException.class);
+		assertThat(cache.to(TARGET).block()).isNotNull();
 	}
 
 	@Test
 	void handshakeContinuesAfterItsRequestIsCancelled() {
 		ConnectionCache cache = new ConnectionCache(
-				(address) -> Mono.delay(Duration.ofSeconds(2)).map((tick) -> new Connection()));
-		cache.to(ADDRESS).subscribe().dispose();
+				(target) -> Mono.delay(Duration.ofSeconds(2)).map((tick) -> new Connection()));
+		cache.to(TARGET).subscribe().dispose();
 		this.time.advanceTimeBy(Duration.ofSeconds(2));
-		assertThat(cache.isOpen(ADDRESS)).isTrue();
+		assertThat(cache.isOpen(TARGET)).isTrue();
 	}
 
 	private static final class Connection implements RSocket {

@@ -1,0 +1,118 @@
+package io.rpcnet.internal.operations;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.scheduler.Scheduler;
+
+import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.wire.NodeReadiness;
+import io.rpcnet.lifecycle.ReadinessMode;
+import io.rpcnet.lifecycle.RpcDrain;
+
+/**
+ * Follows Spring Boot's readiness state, and passes it on to the callers of this node. It
+ * ignores the states that a drain publishes, which are not the application's.
+ * Thread-safe.
+ */
+public final class ApplicationReadiness implements ApplicationListener<AvailabilityChangeEvent<?>>, SmartLifecycle {
+
+	/** How long the application may be not ready before a warning is logged. */
+	private static final Duration WARN_AFTER = Duration.ofMinutes(1);
+
+	private static final Logger logger = LoggerFactory.getLogger(ApplicationReadiness.class);
+
+	private final ReadinessMode mode;
+
+	private final @Nullable ReadinessNotices notices;
+
+	private final Supplier<Scheduler> timer;
+
+	private volatile boolean ready;
+
+	private volatile boolean running;
+
+	private Disposable warning = Disposables.disposed();
+
+	/**
+	 * Create the state of an application that is starting.
+	 * @param notices informs the callers, or null if this node serves no calls
+	 */
+	public ApplicationReadiness(ReadinessMode mode, @Nullable ReadinessNotices notices, Supplier<Scheduler> timer) {
+		this.mode = mode;
+		this.notices = notices;
+		this.timer = timer;
+		this.ready = mode == ReadinessMode.OFF;
+		announce();
+	}
+
+	/** Return whether callers treat the application as ready. */
+	public boolean isReady() {
+		return this.ready;
+	}
+
+	@Override
+	public synchronized void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+		if (event.getState() instanceof ReadinessState state && event.getSource() != RpcDrain.class) {
+			boolean accepting = state == ReadinessState.ACCEPTING_TRAFFIC || this.mode == ReadinessMode.OFF;
+			if (accepting != this.ready) {
+				this.ready = accepting;
+				announce();
+			}
+		}
+	}
+
+	// An executor could reorder the events
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	private void announce() {
+		if (this.notices == null) {
+			return;
+		}
+		NodeReadiness notReady = (this.mode == ReadinessMode.STRICT) ? NodeReadiness.REFUSING : NodeReadiness.NOT_READY;
+		this.notices.setApplication(this.ready ? NodeReadiness.READY : notReady);
+		this.warning.dispose();
+		if (this.running && !this.ready) {
+			this.warning = this.timer.get().schedule(this::warn, WARN_AFTER.toMillis(), TimeUnit.MILLISECONDS);
+		}
+	}
+
+	private void warn() {
+		logger.warn(
+				"The application has not been ready for a minute, so this node gets {}. An ApplicationRunner or "
+						+ "CommandLineRunner is still running, or the application has published REFUSING_TRAFFIC. "
+						+ "To get calls regardless, set 'rpcnet.lifecycle.readiness-mode' to 'off'",
+				(this.mode == ReadinessMode.STRICT) ? "no calls" : "only calls that no ready node can serve");
+	}
+
+	@Override
+	public synchronized void start() {
+		this.running = true;
+		announce();
+	}
+
+	@Override
+	public synchronized void stop() {
+		this.running = false;
+		this.warning.dispose();
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}
