@@ -5,15 +5,17 @@ import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
- * Captures the thread-locals that identify a caller: Spring Security's context, and the
- * values of {@link RpcCallLocal} beans.
+ * Captures the thread-locals that identify a caller: Spring Security's context, the
+ * observation, and the values of {@link RpcCallLocal} beans.
  */
 final class CapturedValues {
 
 	private static final String SECURITY = "org.springframework.security.core.context.SecurityContext";
 
+	private static final String OBSERVATION = "micrometer.observation";
+
 	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder()
-		.captureKeyPredicate((key) -> key == RpcCallLocal.class
+		.captureKeyPredicate((key) -> key == RpcCallLocal.class || OBSERVATION.equals(key)
 				|| SECURITY.equals((key instanceof Class<?> type) ? type.getName() : key))
 		.build();
 

@@ -1,6 +1,7 @@
 package io.rpcnet;
 
 import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
 
 /**
  * An incoming call that has not ended, as its handler's threads and outgoing calls reach
@@ -32,5 +33,11 @@ public interface IncomingCall {
 	 * @return the scope, to be closed on the same thread
 	 */
 	RpcContext.Scope enterQuietly();
+
+	/**
+	 * Return the span of the call, as the parent of calls that are made on its behalf.
+	 * @return a Reactor context with the span, which is empty if the call is not traced
+	 */
+	ContextView trace();
 
 }

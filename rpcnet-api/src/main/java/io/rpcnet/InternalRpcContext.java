@@ -116,6 +116,16 @@ public final class InternalRpcContext {
 	}
 
 	/**
+	 * Return a copy of a context with other metadata.
+	 * @param context the context
+	 * @param entries the metadata, which is not copied
+	 * @return the copy
+	 */
+	public static RpcContext withMetadata(RpcContext context, Map<String, String> entries) {
+		return context.withMetadata(entries);
+	}
+
+	/**
 	 * Set an exact deadline.
 	 * @param context the builder of the context
 	 * @param nanos the deadline, in nanoseconds of {@code System.nanoTime()}

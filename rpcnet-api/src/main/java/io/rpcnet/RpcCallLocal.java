@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A client finds the value where it finds a relayed token, as
  * {@code rpcnet.client.token.relay-from} determines. Metadata that is set for a single
- * call overrides the entries of {@link #send}.
+ * call overrides the entries of {@link #send}. A handler that passes its context to a
+ * call forwards its metadata, except the entries that {@link #receive} has looked up.
  * <p>
  * Metadata is only the caller's claim. Check {@link RpcContext#principal()} before you
  * trust it.

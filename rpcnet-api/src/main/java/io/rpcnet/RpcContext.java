@@ -132,8 +132,9 @@ public final class RpcContext {
 	 * Capture the caller that this thread works for: the user of an HTTP request, or the
 	 * caller of the RPC call being handled. A call that gets the result as its argument,
 	 * or through {@link #putInto}, relays the token of that caller and the values of
-	 * {@link RpcCallLocal} beans, whichever thread makes it. Call this method at the
-	 * start of a controller or handler, not in a callback.
+	 * {@link RpcCallLocal} beans, and joins its trace, whichever thread makes it. In a
+	 * handler, the token is always that of the call being handled. Call this method at
+	 * the start of a controller or handler, not in a callback.
 	 * <p>
 	 * The result also has the options of the {@link #current() current context}, but not
 	 * the metadata of the call being handled. On WebFlux, the thread has a user only with
@@ -281,6 +282,11 @@ public final class RpcContext {
 	RpcContext within(@Nullable RpcContext before) {
 		RpcContext handled = (caller(this) != this) ? caller(before) : null;
 		return (handled != null) ? during(handled) : this;
+	}
+
+	/** Return this context with other metadata, which is not copied. */
+	RpcContext withMetadata(Map<String, String> entries) {
+		return mutate().build(entries);
 	}
 
 	private RpcContext during(RpcContext handled) {
@@ -579,9 +585,13 @@ public final class RpcContext {
 		 * @return the context
 		 */
 		public RpcContext build() {
-			RpcContext built = new RpcContext(this.requestId, Map.copyOf(this.tags), Map.copyOf(this.metadata),
-					this.affinity, this.peer, this.labels, this.identity, this.limited, this.deadlineNanos,
-					this.handled, this.origin, this.inheritsDeadline);
+			return build(Map.copyOf(this.metadata));
+		}
+
+		private RpcContext build(Map<String, String> entries) {
+			RpcContext built = new RpcContext(this.requestId, Map.copyOf(this.tags), entries, this.affinity, this.peer,
+					this.labels, this.identity, this.limited, this.deadlineNanos, this.handled, this.origin,
+					this.inheritsDeadline);
 			built.values = this.values;
 			built.captured = this.captured;
 			return built;

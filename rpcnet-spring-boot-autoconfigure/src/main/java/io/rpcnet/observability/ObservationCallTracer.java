@@ -4,6 +4,7 @@ import java.net.SocketAddress;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.ObservationView;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
@@ -86,6 +87,17 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		try (RpcContext.Scope scope = (this.passed != null) ? this.passed.enterForBaggage(parent) : null) {
 			return client(method, requestId, parent);
 		}
+	}
+
+	@Override
+	public ContextView parentOf(ContextView caller, ContextView reactor) {
+		Observation own = caller.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
+		ObservationView found = reactor.getOrDefault(ObservationThreadLocalAccessor.KEY,
+				this.registry.getCurrentObservation());
+		while (found != null && found != own) {
+			found = found.getContextView().getParentObservation();
+		}
+		return (found == own) ? reactor : caller;
 	}
 
 	private @Nullable CallSpan client(ContractMethod method, String requestId, @Nullable Observation parent) {

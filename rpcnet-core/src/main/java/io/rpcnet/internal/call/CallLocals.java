@@ -72,11 +72,12 @@ public final class CallLocals implements SmartInitializingSingleton, AutoCloseab
 	/**
 	 * Add values to the context of an outgoing call.
 	 * @param values the values by bean, or null for none
-	 * @param chosen the context that the caller has chosen, or null
+	 * @param given the context that the caller has chosen, or null
 	 * @return the context with the values
 	 */
 	@SuppressWarnings("unchecked")
-	public @Nullable RpcContext send(@Nullable Map<RpcCallLocal<?>, Object> values, @Nullable RpcContext chosen) {
+	public @Nullable RpcContext send(@Nullable Map<RpcCallLocal<?>, Object> values, @Nullable RpcContext given) {
+		RpcContext chosen = (given != null) ? ReceivedClaims.removeFrom(given) : null;
 		if (values == null) {
 			return chosen;
 		}
@@ -101,11 +102,18 @@ public final class CallLocals implements SmartInitializingSingleton, AutoCloseab
 
 	/**
 	 * Set the values of an incoming call on this thread, which must be in the call's
-	 * scope.
+	 * scope, and store them in its context.
 	 * @return the values, by the keys of their accessors
 	 */
-	@SuppressWarnings("unchecked")
 	public Context receive(RpcContext call) {
+		ReceivedClaims claims = call.metadata().isEmpty() ? null : new ReceivedClaims(call.metadata());
+		Context values = setValues((claims != null) ? InternalRpcContext.withMetadata(call, claims) : call);
+		InternalRpcContext.setValues(call, (claims != null) ? values.put(ReceivedClaims.class, claims) : values);
+		return values;
+	}
+
+	@SuppressWarnings("unchecked")
+	private Context setValues(RpcContext call) {
 		for (RpcCallLocal<?> bean : all()) {
 			Object value = bean.receive(call);
 			if (value != null) {

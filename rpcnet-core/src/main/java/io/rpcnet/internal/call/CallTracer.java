@@ -43,6 +43,17 @@ public interface CallTracer {
 	@Nullable CallSpan client(ContractMethod method, String requestId, ContextView reactor);
 
 	/**
+	 * Return where a call that names its caller finds its parent span.
+	 * @param caller has the span of that caller, if it is traced
+	 * @param reactor the context of the subscriber
+	 * @return the subscriber's context, unless its span or that of the thread may belong
+	 * to another caller
+	 */
+	default ContextView parentOf(ContextView caller, ContextView reactor) {
+		return reactor;
+	}
+
+	/**
 	 * Return the trace of this thread, if context propagation would miss it because it
 	 * has no observation.
 	 * @return the trace; null by default

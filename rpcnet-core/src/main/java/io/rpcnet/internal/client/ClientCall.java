@@ -7,9 +7,12 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.CallerSource;
@@ -121,6 +124,21 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	@Override
 	@Nullable RpcContext handled() {
 		return this.handled;
+	}
+
+	// The trace and its baggage follow a named caller, as its token does
+	@Override
+	ContextView traced(CallTracer tracer, ContextView reactor) {
+		CallerSource callers = clientMethod().callers();
+		RpcContext given = given(clientMethod(), this.arguments);
+		RpcContext named = (callers.isNamedBy(given) || reactor.hasKey(CallSpan.class)) ? given
+				: RpcContext.from(reactor);
+		if (named == null || !callers.isNamedBy(named)
+				|| (this.handled != null && InternalRpcContext.isEntered(this.handled))) {
+			return reactor;
+		}
+		IncomingCall incoming = (this.handled != null) ? InternalRpcContext.call(this.handled) : null;
+		return tracer.parentOf((incoming != null) ? incoming.trace() : InternalRpcContext.values(named), reactor);
 	}
 
 	@Override

@@ -86,6 +86,9 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	/** Return the context of the incoming call whose handler makes this call. */
 	abstract @Nullable RpcContext handled();
 
+	/** Return the Reactor context that has the parent of the span. */
+	abstract ContextView traced(CallTracer tracer, ContextView reactor);
+
 	final ClientMethod clientMethod() {
 		return this.method;
 	}
@@ -146,8 +149,8 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	final void begin(ContextView reactor, long now) {
 		this.startedAt = now;
 		CallTracer tracer = this.method.tracer();
-		CallSpan started = (tracer != null) ? tracer.client(this.method.contractMethod(), this.requestId, reactor)
-				: null;
+		CallSpan started = (tracer != null)
+				? tracer.client(this.method.contractMethod(), this.requestId, traced(tracer, reactor)) : null;
 		this.span = started;
 		RpcContext handled = handled();
 		IncomingCall incoming = (handled != null) ? InternalRpcContext.call(handled) : null;

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.security;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ public final class TokenGate implements CallGate {
 	private final @Nullable TokenCallers tokens;
 
 	private final boolean attached;
+
+	private final AtomicBoolean voucherReported = new AtomicBoolean();
 
 	private volatile Settings settings;
 
@@ -132,6 +135,15 @@ public final class TokenGate implements CallGate {
 		return (this.tokens != null) ? new TokenVouchers(this.tokens) : VoucherSource.WITHOUT_ISSUER;
 	}
 
+	// Only the first voucher shows that a director withholds tokens
+	private void warnIfConverterIsBypassed() {
+		if (this.tokens != null && !this.tokens.readsDefaultClaims() && !this.voucherReported.getAndSet(true)) {
+			LoggerFactory.getLogger(TokenGate.class)
+				.warn("A director has set 'rpcnet.director.withhold-tokens', so the JWT converter, validators and "
+						+ "claim mapping of this worker do not apply to its calls. Configure them on the director");
+		}
+	}
+
 	private final class TokenConnection implements Connection {
 
 		private final RpcPeer peer;
@@ -184,6 +196,7 @@ public final class TokenGate implements CallGate {
 				known = isOfDirector() ? Vouched.read(now, voucher)
 						: new Vouched(now, voucher, OF_UNKNOWN_DIRECTOR, null);
 				this.lastVouched = known;
+				warnIfConverterIsBypassed();
 			}
 			Voucher.Rejection rejection = known.rejection();
 			return (rejection != null)

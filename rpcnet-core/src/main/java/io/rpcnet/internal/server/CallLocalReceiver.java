@@ -8,7 +8,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
-import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.contract.Contract;
@@ -54,9 +53,7 @@ public record CallLocalReceiver(CallLocals locals, boolean mayBlock) implements 
 	}
 
 	private Context receive(Call call) {
-		Context values = this.locals.receive(call.context());
-		InternalRpcContext.setValues(call.context(), values);
-		return values;
+		return this.locals.receive(call.context());
 	}
 
 }

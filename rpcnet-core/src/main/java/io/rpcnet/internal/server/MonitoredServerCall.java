@@ -4,6 +4,8 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
 import org.jspecify.annotations.Nullable;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 import io.rpcnet.IncomingCall;
 import io.rpcnet.RpcContext;
@@ -64,6 +66,12 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 
 	final @Nullable CallSpan span() {
 		return this.span;
+	}
+
+	@Override
+	public final ContextView trace() {
+		CallSpan current = span();
+		return (current != null) ? current.putInto(Context.empty()) : Context.empty();
 	}
 
 	@Override

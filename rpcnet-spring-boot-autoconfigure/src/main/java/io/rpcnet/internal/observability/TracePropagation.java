@@ -144,8 +144,9 @@ public final class TracePropagation {
 	}
 
 	/**
-	 * Give this thread the baggage of a reactive call. Tracers read it from the thread,
-	 * which may have none, or that of another request whose code has resumed this call.
+	 * Give this thread the trace and the baggage of a reactive call. Tracers read them
+	 * from the thread, which may have none, or those of another request whose code has
+	 * resumed this call.
 	 * @param parent the observation in the Reactor context
 	 * @return the scope, to be closed on the same thread; null if none is needed
 	 */
@@ -158,7 +159,10 @@ public final class TracePropagation {
 					: parent.getContextView().get(RECEIVED_BAGGAGE);
 			return (received != null && isInsideOtherTrace(span)) ? OpenTelemetryScopes.replaceBaggage(received) : null;
 		}
-		if (span == null || !(hasCurrentBaggage() || (!isKnownWithoutBaggage(parent) && hasBaggage(span)))) {
+		// Only a span that the application has made current by itself takes precedence
+		boolean foreign = current != null
+				&& (RpcContext.handled() != null || this.registry.getCurrentObservation() != null);
+		if (span == null || !(foreign || hasCurrentBaggage() || (!isKnownWithoutBaggage(parent) && hasBaggage(span)))) {
 			return null;
 		}
 		// A new scope of OpenTelemetry would keep the baggage of the thread

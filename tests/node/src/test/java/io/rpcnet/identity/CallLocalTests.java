@@ -2,6 +2,7 @@ package io.rpcnet.identity;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -171,6 +172,17 @@ class CallLocalTests {
 	}
 
 	@Test
+	void claimThatTheHandlerHasRemovedIsNotForwardedWithItsContext() {
+		assertThat(as(member, "ada", () -> client(member, Middle.class).become(null, null))).isEqualTo("null");
+	}
+
+	@Test
+	void claimThatReceiveHasIgnoredIsNotForwardedButOtherMetadataIs() {
+		RpcContext claim = RpcContext.builder().metadata(KEY, "ignored").metadata("text/x.other", "kept").build();
+		assertThat(client(member, Middle.class).forwarded(claim)).containsOnlyKeys("text/x.other");
+	}
+
+	@Test
 	void metadataOfOneCallOverridesTheValue() {
 		RpcContext eve = RpcContext.builder().metadata(KEY, "eve").build();
 		assertThat(as(member, "ada", () -> client(member, Last.class).who(eve).block())).isEqualTo("eve");
@@ -299,6 +311,8 @@ class CallLocalTests {
 
 		String elsewhere();
 
+		Map<String, String> forwarded(RpcContext context);
+
 	}
 
 	@RpcContract(name = "local.Last")
@@ -308,6 +322,8 @@ class CallLocalTests {
 
 		CompletableFuture<String> whoLater();
 
+		Mono<Map<String, String>> metadata(RpcContext context);
+
 	}
 
 	@RpcService
@@ -316,6 +332,11 @@ class CallLocalTests {
 		@Override
 		public Mono<String> who(RpcContext context) {
 			return Mono.just(String.valueOf(this.user.get()));
+		}
+
+		@Override
+		public Mono<Map<String, String>> metadata(RpcContext context) {
+			return Mono.just(context.metadata());
 		}
 
 		@Override
@@ -380,6 +401,11 @@ class CallLocalTests {
 		}
 
 		@Override
+		public Map<String, String> forwarded(RpcContext context) {
+			return this.last.metadata(context).block();
+		}
+
+		@Override
 		public String elsewhere() {
 			FutureTask<String> task = new FutureTask<>(this.user::get);
 			new Thread(new ContextPropagatingTaskDecorator().decorate(task)).start();
@@ -419,7 +445,7 @@ class CallLocalTests {
 			if ("mallory".equals(name)) {
 				throw new AccessDeniedException("Unknown user");
 			}
-			return name;
+			return "ignored".equals(name) ? null : name;
 		}
 
 		@Override

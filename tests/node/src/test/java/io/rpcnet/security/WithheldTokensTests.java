@@ -213,6 +213,24 @@ class WithheldTokensTests {
 		assertRejected(() -> vault("till").open().contextWrite(context).block(SOON), status, message);
 	}
 
+	@Test
+	void workerWarnsOnceThatItsOwnMappingOfTokensIsBypassed(CapturedOutput output) {
+		try (ConfigurableApplicationContext worker = run(Worker.class, "stall",
+				"--rpcnet.node.attach-to=" + rpc(withholding), TRUSTING,
+				"--spring.security.oauth2.resourceserver.jwt.authorities-claim-name=groups")) {
+			await().atMost(SOON).until(() -> worker.getBean(RpcServer.class).connections() > 0);
+			for (String user : List.of("alice", "bob")) {
+				vault("till").open().contextWrite(at("stall", token(user, "vault:open"))).block(SOON);
+			}
+			assertThat(output).containsOnlyOnce("Configure them on the director");
+		}
+		await().atMost(SOON)
+			.until(() -> withholding.getBean(ClusterMembership.class)
+				.nodes()
+				.withTags(Map.of("name", "stall"))
+				.isEmpty());
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "till", "director" })
 	void allInteractionsCarryTheCallerWithoutItsToken(String caller) {

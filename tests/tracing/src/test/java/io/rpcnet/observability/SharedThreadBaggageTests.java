@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.micrometer.tracing.brave.autoconfigure.BraveAutoConfiguration;
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientFactory;
@@ -78,6 +80,29 @@ class SharedThreadBaggageTests {
 		assertThat(french).succeedsWithin(SOON).isEqualTo("{language=fr}");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void callWithACapturedContextHasTheTraceAndTheBaggageOfThatCaller(boolean auto) {
+		if (!auto) {
+			Hooks.disableAutomaticContextPropagation();
+		}
+		try {
+			CompletableFuture<String> french = with("language", "fr",
+					() -> news.awaitItem().thenCombine(news.trace(null), (nested, own) -> nested.replace(own, "own")));
+			Awaitility.await()
+				.atMost(SOON)
+				.until(() -> node.getBean(NewsService.class).items.currentSubscriberCount() == 1);
+			with("tenant", "acme", news::post);
+			assertThat(french).succeedsWithin(SOON).isEqualTo("own");
+			RpcContext ofController = with("language", "fr", RpcContext::capture);
+			assertThat(with("tenant", "acme", () -> news.trace(ofController).join())).doesNotContain("acme")
+				.isEqualTo(news.trace(ofController).join());
+		}
+		finally {
+			Hooks.enableAutomaticContextPropagation();
+		}
+	}
+
 	@Test
 	void baggageThatAHandlerLeavesOnItsThreadReachesNoLaterCall() {
 		news.leaveBaggage();
@@ -97,6 +122,10 @@ class SharedThreadBaggageTests {
 	interface News {
 
 		Flux<String> follow();
+
+		CompletableFuture<String> awaitItem();
+
+		CompletableFuture<String> trace(RpcContext context);
 
 		boolean post();
 
@@ -120,6 +149,18 @@ class SharedThreadBaggageTests {
 		@Override
 		public Flux<String> follow() {
 			return this.items.asFlux().flatMap((item) -> news.baggage());
+		}
+
+		@Override
+		public CompletableFuture<String> awaitItem() {
+			RpcContext caller = RpcContext.capture();
+			return this.items.asFlux().next().toFuture().thenCompose((item) -> news.trace(caller));
+		}
+
+		@Override
+		public CompletableFuture<String> trace(RpcContext context) {
+			return CompletableFuture
+				.completedFuture(this.tracer.currentSpan().context().traceId() + this.tracer.getAllBaggage());
 		}
 
 		@Override
