@@ -46,6 +46,11 @@ final class SeedJoiner {
 
 	private static final int ROUNDS_BEFORE_WARNING = 10;
 
+	/**
+	 * How long calls wait for the first lookup, which is slow if a name server is down.
+	 */
+	private static final int ROUNDS_FOR_LOOKUP = 60;
+
 	/** How many earlier members get a SYNC in one round. */
 	private static final int MOST_EARLIER = 10;
 
@@ -70,7 +75,13 @@ final class SeedJoiner {
 
 	private final Set<Object> pending = ConcurrentHashMap.newKeySet();
 
+	/** The seeds whose first lookup has ended. */
+	private final Set<HostAndPort> lookedUp = ConcurrentHashMap.newKeySet();
+
 	private int round;
+
+	/** The rounds in which the seeds could have responded. */
+	private int roundsWaited;
 
 	private int roundsAlone;
 
@@ -160,11 +171,11 @@ final class SeedJoiner {
 			return;
 		}
 		boolean alone = this.view.isAlone();
-		if (this.round == ROUNDS_BEFORE_WARNING && alone && this.sending && !this.seeds.isEmpty()) {
+		if (this.roundsWaited == ROUNDS_BEFORE_WARNING && alone && this.sending && !this.seeds.isEmpty()) {
 			logger.warn("No seed in 'rpcnet.cluster.seeds' {} has responded yet. This node "
 					+ "is running alone and keeps trying to join. {}", this.seeds, describeSeeds());
 		}
-		if (this.round == ROUNDS_BEFORE_WARNING || this.listener.knownMembers().foreignNamespace() != null) {
+		if (this.roundsWaited == ROUNDS_BEFORE_WARNING || this.listener.knownMembers().foreignNamespace() != null) {
 			this.states.stopWaiting();
 		}
 		if (alone || this.round % ROUNDS_BETWEEN_MERGES == 0) {
@@ -175,7 +186,9 @@ final class SeedJoiner {
 			sendSyncToSome(this.lost, members);
 		}
 		this.roundsAlone = alone ? Math.min(MAX_DOUBLINGS, this.roundsAlone + 1) : 0;
-		this.round++;
+		if (this.round++ >= ROUNDS_FOR_LOOKUP || this.lookedUp.containsAll(this.seeds)) {
+			this.roundsWaited++;
+		}
 	}
 
 	private static <T> List<T> shuffled(List<T> elements) {
@@ -198,6 +211,7 @@ final class SeedJoiner {
 		}
 		this.listener.transport().resolve(seed).whenComplete((addresses, failure) -> {
 			this.pending.remove(seed);
+			this.lookedUp.add(seed);
 			if (failure != null) {
 				this.sending = true;
 				this.states.unknown(seed);

@@ -17,6 +17,7 @@ import reactor.util.context.ContextView;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -30,7 +31,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 
 	private static final Logger logger = LoggerFactory.getLogger(CachedToken.class);
 
-	private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+	static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
 	private static final Duration SOONEST = Duration.ofSeconds(1);
 
@@ -119,6 +120,8 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 				.subscribeOn(RpcScheduler.CREDENTIALS.get())
 				.switchIfEmpty(Mono.error(() -> new IllegalStateException("it returned no token")))
 				.timeout(LONGEST_WAIT, RpcScheduler.TIMERS.get())
+				.contextWrite(
+						(reactor) -> DroppedErrors.quiet(reactor, logger, "A token request failed after its timeout"))
 				.map(this::keep)
 				.onErrorMap(this::failure)
 				.doOnSuccess((kept) -> forget())

@@ -10,15 +10,20 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.ResolvableType;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.security.oauth2.client.endpoint.OAuth2AccessTokenResponseClient;
 import org.springframework.security.oauth2.client.endpoint.OAuth2ClientCredentialsGrantRequest;
 import org.springframework.security.oauth2.client.endpoint.ReactiveOAuth2AccessTokenResponseClient;
 import org.springframework.security.oauth2.client.endpoint.RestClientClientCredentialsTokenResponseClient;
+import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
 import org.springframework.security.oauth2.client.registration.ReactiveClientRegistrationRepository;
 import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AccessTokenResponse;
+import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.web.client.RestClient;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -81,10 +86,24 @@ public record ClientCredentialsTokens(BeanFactory beans, String registration) im
 		if (client == null && reactive != null) {
 			return reactive.getTokenResponse(request);
 		}
-		return Mono
-			.fromCallable(() -> ((client != null) ? client : new RestClientClientCredentialsTokenResponseClient())
-				.getTokenResponse(request))
+		return Mono.fromCallable(() -> ((client != null) ? client : defaultClient()).getTokenResponse(request))
 			.subscribeOn(RpcScheduler.CREDENTIALS.get());
+	}
+
+	// Spring would choose Reactor Netty or the JDK's HttpClient, which need a thread of
+	// boundedElastic() or of the common pool
+	private static RestClientClientCredentialsTokenResponseClient defaultClient() {
+		SimpleClientHttpRequestFactory requests = new SimpleClientHttpRequestFactory();
+		requests.setConnectTimeout(CachedToken.LONGEST_WAIT);
+		requests.setReadTimeout(CachedToken.LONGEST_WAIT);
+		RestClientClientCredentialsTokenResponseClient client = new RestClientClientCredentialsTokenResponseClient();
+		client.setRestClient(RestClient.builder()
+			.requestFactory(requests)
+			.configureMessageConverters((converters) -> converters.addCustomConverter(new FormHttpMessageConverter())
+				.addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+			.defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+			.build());
+		return client;
 	}
 
 	private <T> @Nullable T client(Class<?> type) {

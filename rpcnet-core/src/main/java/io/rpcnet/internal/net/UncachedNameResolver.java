@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,6 +33,7 @@ import org.springframework.core.NestedExceptionUtils;
  */
 public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 
+	/** How long a query may take before the next server is asked. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
 	/** Bounds the wait for an event loop that is shut down during the lookup. */
@@ -52,9 +54,9 @@ public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 		UnknownHostException failure = null;
 		// One server at a time: Netty skips the remaining search domains after a timeout
 		// of any server
-		for (InetSocketAddress server : this.servers.of(host)) {
+		for (Iterator<InetSocketAddress> left = this.servers.of(host).iterator(); left.hasNext();) {
 			try {
-				return ask(host, server);
+				return ask(host, left.next(), left.hasNext());
 			}
 			catch (UnknownHostException ex) {
 				failure = (failure != null) ? new UnknownHostException(failure.getMessage() + "; " + ex.getMessage())
@@ -68,15 +70,20 @@ public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 		return List.of(InetAddress.getAllByName(host));
 	}
 
-	private List<InetAddress> ask(String host, InetSocketAddress server) throws UnknownHostException {
-		try (DnsNameResolver resolver = new DnsNameResolverBuilder(this.eventLoop)
+	private List<InetAddress> ask(String host, InetSocketAddress server, boolean hasAlternative)
+			throws UnknownHostException {
+		// By default, the timeout is that of resolv.conf
+		DnsNameResolverBuilder builder = new DnsNameResolverBuilder(this.eventLoop);
+		if (hasAlternative) {
+			builder.queryTimeoutMillis(TIMEOUT.toMillis());
+		}
+		try (DnsNameResolver resolver = builder
 			.datagramChannelType(Epoll.isAvailable() ? EpollDatagramChannel.class : NioDatagramChannel.class)
 			// A truncated response is requested again over TCP
 			.socketChannelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
 			.nameServerProvider(new SingletonDnsServerAddressStreamProvider(server))
 			.resolveCache(NoopDnsCache.INSTANCE)
 			.cnameCache(NoopDnsCnameCache.INSTANCE)
-			.queryTimeoutMillis(TIMEOUT.toMillis())
 			.build()) {
 			Future<List<InetAddress>> response = resolver.resolveAll(host);
 			if (!response.awaitUninterruptibly(LONGEST_LOOKUP.toMillis())) {

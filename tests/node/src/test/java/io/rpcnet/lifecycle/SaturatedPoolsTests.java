@@ -26,10 +26,10 @@ import io.rpcnet.Relay;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.SaturatedPools;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.balancer.OpenConnections;
-import io.rpcnet.token.RpcTokenProvider;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -95,19 +95,6 @@ class SaturatedPoolsTests {
 		Awaitility.await().atMost(SOON).until(() -> caller.getBean(OpenConnections.class).count() == 0);
 		this.authority.write(directory, "node", this.authority.named("localhost"));
 		assertThat(caller.getBean(Names.class).nameLater().block(SOON)).isEqualTo("node");
-	}
-
-	@Test
-	@Tag("whole")
-	void tokenIsRequested() {
-		CompletableFuture<Void> requested = new CompletableFuture<>();
-		RpcTokenProvider provider = () -> Mono.fromRunnable(() -> requested.complete(null));
-		this.nodes.start(Names.Caller.class,
-				certificate().andThen((builder) -> builder
-					.initializers((context) -> context.getBeanFactory().registerSingleton("tokens", provider))),
-				NodesExtension.seed(start(Names.Server.class)))
-			.getBean(Names.class);
-		assertThat(requested).succeedsWithin(SOON);
 	}
 
 	@Test

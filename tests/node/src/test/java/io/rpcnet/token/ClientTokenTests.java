@@ -62,6 +62,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.SaturatedPools;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.ImportRpcClients;
@@ -273,10 +274,13 @@ class ClientTokenTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Credentials.class, OwnTokenClient.class, OwnReactiveTokenClient.class })
+	@SuppressWarnings("try")
 	void registeredClientGetsTokensByItsCredentials(Class<?> application) {
 		Credentials.issuer = this.issuer;
-		assertThat(who(start(application, "--rpcnet.client.token.registration=shop")))
-			.isEqualTo((application == Credentials.class) ? "shop-client" : application.getSimpleName());
+		try (SaturatedPools pools = new SaturatedPools()) {
+			assertThat(who(start(application, "--rpcnet.client.token.registration=shop")))
+				.isEqualTo((application == Credentials.class) ? "shop-client" : application.getSimpleName());
+		}
 	}
 
 	@Test
