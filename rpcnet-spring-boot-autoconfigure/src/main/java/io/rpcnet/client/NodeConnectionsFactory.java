@@ -78,7 +78,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientSettings set
 		NodeConnections connections = create(nodes, shared, sockets, workers,
 				new SelectionRules(this.balancing, identities, servers));
 		if (workers != null) {
-			readiness.ifAvailable((notices) -> connections.onWorker(notices.awaitFirstWorker()));
+			readiness.ifAvailable(connections::reportTo);
 		}
 		if (source.isGossip()) {
 			// Nodes from other sources do not have the ids of members

@@ -317,7 +317,11 @@ public final class LoadBalancingSelector implements NodeSelector {
 					+ "Select workers by tags, or call them as a member of the cluster", this.contract.name());
 		}
 		NodeConnection best = pickConnected(tags, rejecting, affinity);
-		if (best == null || (best.isYielding() && expectsOthers(tags, rejecting))) {
+		if (best != null && best.isYielding()) {
+			// Again, because the last of the others may have connected since
+			best = expectsOthers(tags, rejecting) ? null : pickConnected(tags, rejecting, affinity);
+		}
+		if (best == null) {
 			return null;
 		}
 		NodeConnection other = failing.isEmpty() ? null : pickConnected(tags, union(rejecting, failing), affinity);
@@ -342,8 +346,12 @@ public final class LoadBalancingSelector implements NodeSelector {
 	// A new caller connects to all nodes at once, and one that is not ready may respond
 	// first
 	private boolean expectsOthers(Map<String, String> tags, Set<String> rejecting) {
-		return this.candidates.tagged(ofNodes(tags))
+		return isJoining() || this.candidates.tagged(ofNodes(tags))
 			.anyMatch((node) -> node.isConnecting() && !rejecting.contains(node.node().id()));
+	}
+
+	private boolean isJoining() {
+		return !isFixed() && !this.directory.settled().isDone();
 	}
 
 	static Set<String> union(Set<String> ids, Set<String> others) {

@@ -264,14 +264,12 @@ public final class NodeConnection {
 	}
 
 	private void followReadiness(RSocket opened) {
-		this.listener.available(this);
 		NoticeReader.of(opened)
 			.readinessChanges()
 			.takeUntilOther(opened.onClose().onErrorComplete())
 			.subscribe((state) -> {
 				if (this.socket == opened) {
 					setReadiness(state);
-					this.listener.available(this);
 					this.listener.opened();
 					if (isYielding()) {
 						reportChangeIn(YIELDING);
@@ -574,10 +572,6 @@ public final class NodeConnection {
 		 * The readiness of a node differs from what it was, and calls must respect it.
 		 */
 		default void readinessChanged() {
-		}
-
-		/** The connection can be used with its current readiness. */
-		default void available(NodeConnection connection) {
 		}
 
 		/** The director of the connection is known, or has announced a change. */

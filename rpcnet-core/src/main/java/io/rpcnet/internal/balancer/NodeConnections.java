@@ -9,7 +9,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +24,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.cluster.Reachability;
+import io.rpcnet.internal.connection.ReadinessNotices;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.Suspendable;
 import io.rpcnet.internal.wire.NodeReadiness;
@@ -65,8 +65,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private volatile Runnable onChange = () -> {
 	};
 
-	private volatile Consumer<NodeReadiness> onWorker = (readiness) -> {
-	};
+	private volatile @Nullable ReadinessNotices director;
 
 	private volatile boolean suspended;
 
@@ -106,6 +105,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		this.listener = new Listener();
 		if (directory.membership() != null) {
 			directory.membership().addListener(this::changed);
+			directory.settled().thenRun(this.listener::changed);
 		}
 	}
 
@@ -138,12 +138,26 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		this.onChange = changed;
 	}
 
-	/**
-	 * Set what receives the readiness of a node other than a director, on an event loop,
-	 * when the node is connected and after each change.
-	 */
-	public void onWorker(Consumer<NodeReadiness> listener) {
-		this.onWorker = listener;
+	/** Report the readiness of the best worker to the clients of this director. */
+	public void reportTo(ReadinessNotices notices) {
+		this.director = notices;
+		reportWorkers();
+	}
+
+	private void reportWorkers() {
+		ReadinessNotices notices = this.director;
+		if (notices != null) {
+			notices.setWorkers(this::bestWorker);
+		}
+	}
+
+	// Usually the first of thousands is ready
+	private NodeReadiness bestWorker() {
+		return Stream.of(NodeReadiness.READY, NodeReadiness.NOT_READY)
+			.filter((state) -> allConnections().anyMatch((worker) -> worker.readiness() == state && worker.isUsable()
+					&& worker.node().role() != NodeRole.DIRECTOR))
+			.findFirst()
+			.orElse(NodeReadiness.NO_WORKER);
 	}
 
 	public synchronized void add(LoadBalancingSelector selector) {
@@ -155,6 +169,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		}
 		if (selector.isFixed()) {
 			this.fixed.connect(selector);
+			reportWorkers();
 		}
 		else {
 			this.members.connect(selector);
@@ -183,6 +198,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private synchronized void resolved(FixedAddress name) {
 		if (!isClosed()) {
 			this.fixed.resolved(name);
+			reportWorkers();
 		}
 	}
 
@@ -318,6 +334,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		@Override
 		public void opened() {
 			changed();
+			reportWorkers();
 			NodeConnections.this.onChange.run();
 		}
 
@@ -329,13 +346,6 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		@Override
 		public void readinessChanged() {
 			NodeConnections.this.selectors.forEach(LoadBalancingSelector::regroup);
-		}
-
-		@Override
-		public void available(NodeConnection connection) {
-			if (connection.node().role() != NodeRole.DIRECTOR) {
-				NodeConnections.this.onWorker.accept(connection.readiness());
-			}
 		}
 
 		@Override
@@ -355,6 +365,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 			NodeConnections.this.fixed.ended(connection);
 			// One-way calls may have avoided the other directors
 			countChange();
+			reportWorkers();
 			NodeConnections.this.onChange.run();
 		}
 
@@ -370,6 +381,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 		public void drains(NodeConnection connection) {
 			NodeConnections.this.fixed.ended(connection);
 			replace(connection, connection::afterDrain);
+			reportWorkers();
 		}
 
 		@Override

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.balancer;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -40,6 +41,12 @@ public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable St
 	 */
 	public boolean isGossip() {
 		return this.membership instanceof Joining;
+	}
+
+	/** Return a future that completes when this node has heard of the first members. */
+	CompletableFuture<Void> settled() {
+		return (this.membership instanceof Joining joining) ? joining.settled().toCompletableFuture()
+				: CompletableFuture.completedFuture(null);
 	}
 
 	/** Join the cluster now, if the application is still starting. */

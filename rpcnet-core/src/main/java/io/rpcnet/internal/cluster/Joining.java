@@ -24,6 +24,15 @@ public interface Joining {
 	CompletionStage<Void> decided();
 
 	/**
+	 * Return a future for the end of joining.
+	 * @return completes when the listeners have received the members that
+	 * {@link #decided()} waits for
+	 */
+	default CompletionStage<Void> settled() {
+		return decided();
+	}
+
+	/**
 	 * Return why this node is alone.
 	 * @return the problem of each seed, in sentences; null when there is another member,
 	 * or there are no seeds

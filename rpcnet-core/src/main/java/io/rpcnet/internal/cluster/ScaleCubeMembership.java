@@ -71,6 +71,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 
 	private final CompletableFuture<Void> decided = new CompletableFuture<>();
 
+	private final CompletableFuture<Void> settled = new CompletableFuture<>();
+
 	private final AtomicBoolean hurried = new AtomicBoolean();
 
 	private volatile @Nullable ScaleCubeEngine engine;
@@ -108,6 +110,10 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		this.reused = new ReusedAddresses(this.view, this.lost, settings.earlier());
 		this.events.addListener(this.lost::changed);
 		this.events.addListener(this.reused::changed);
+		this.decided.thenRun(() -> this.events.publish(() -> {
+			this.settled.complete(null);
+			return List.of();
+		}));
 	}
 
 	@Override
@@ -212,6 +218,11 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	@Override
 	public CompletionStage<Void> decided() {
 		return this.decided;
+	}
+
+	@Override
+	public CompletionStage<Void> settled() {
+		return this.settled;
 	}
 
 	@Override

@@ -2,7 +2,7 @@ package io.rpcnet.internal.connection;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.wire.NodeReadiness;
@@ -19,7 +19,7 @@ public final class ReadinessNotices {
 
 	private volatile NodeReadiness application = NodeReadiness.READY;
 
-	/** On a director, the best state that any worker has had so far. */
+	/** On a director, the state of the best connected worker. */
 	private volatile NodeReadiness workers = NodeReadiness.READY;
 
 	/** Set the state of the application, which is ready by default. */
@@ -29,17 +29,12 @@ public final class ReadinessNotices {
 	}
 
 	/**
-	 * Let the clients of this director prefer other directors until it has a ready
-	 * worker. Call this before the listener starts.
-	 * @return receives the state of each connected worker, and its changes
+	 * Set the state of this director's best worker.
+	 * @param best finds the state; called under a lock, so that the latest result counts
 	 */
-	public Consumer<NodeReadiness> awaitFirstWorker() {
-		this.workers = NodeReadiness.NO_WORKER;
-		return this::workerChanged;
-	}
-
-	private synchronized void workerChanged(NodeReadiness worker) {
-		if (worker.isBetterThan(this.workers)) {
+	public synchronized void setWorkers(Supplier<NodeReadiness> best) {
+		NodeReadiness worker = best.get();
+		if (worker != this.workers) {
 			this.workers = worker;
 			this.clients.forEach(Client::updateSoon);
 		}

@@ -14,10 +14,10 @@ public enum NodeReadiness {
 	/** The server gets its full share of calls. */
 	READY,
 
-	/** The application is not ready, or no worker of a director has been ready yet. */
+	/** The application is not ready, or no worker of a director is ready. */
 	NOT_READY,
 
-	/** The server is a director that waits for its first worker. */
+	/** The server is a director without a worker that accepts calls. */
 	NO_WORKER,
 
 	/** The application is not ready, and must get no calls. */

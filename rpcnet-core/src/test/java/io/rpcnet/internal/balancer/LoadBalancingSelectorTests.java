@@ -252,11 +252,11 @@ class LoadBalancingSelectorTests {
 		return new LoadBalancingSelector(AWAITED, connections, Duration.ofMillis(1), List.of());
 	}
 
-	private static final class JoiningMembership extends FixedMembership implements Joining {
+	static final class JoiningMembership extends FixedMembership implements Joining {
 
 		private final CompletableFuture<Void> decided;
 
-		private JoiningMembership(CompletableFuture<Void> decided) {
+		JoiningMembership(CompletableFuture<Void> decided) {
 			this.decided = decided;
 		}
 

@@ -56,6 +56,8 @@ class RankedNodesTests {
 
 	private final Sinks.Empty<Void> handshake = Sinks.empty();
 
+	private final CompletableFuture<Void> joined = new CompletableFuture<>();
+
 	private NodeConnections connections;
 
 	private LoadBalancingSelector selector;
@@ -63,7 +65,7 @@ class RankedNodesTests {
 	@BeforeEach
 	void connectToTheColdNode() {
 		this.cold.readiness().setApplication(NodeReadiness.NOT_READY);
-		FixedMembership membership = new FixedMembership();
+		FixedMembership membership = new LoadBalancingSelectorTests.JoiningMembership(this.joined);
 		membership.join(FixedMembership.node("ready", this.ready.address(), Map.of(), CONTRACT.name()));
 		membership.join(FixedMembership.node("cold", this.cold.address(), Map.of("gpu", "yes"), CONTRACT.name()));
 		RpcConnectionFactory factory = TestConnections.factory(() -> this.loops, () -> null, "text/plain", SOON, SOON,
@@ -87,9 +89,19 @@ class RankedNodesTests {
 
 	@Test
 	void firstCallWaitsBrieflyForANodeThatIsStillConnecting() {
+		this.joined.complete(null);
 		NodeConnection first = this.selector.pick(Map.of(), Set.of(), null);
 		assertThat(first == null || !first.isYielding()).isTrue();
 		assertThat(this.selector.pickOrWait(Map.of(), Set.of()).block(SOON)).isSameAs(node("cold"));
+	}
+
+	@Test
+	void firstCallWaitsBrieflyForTheMembersThatASeedHasListed() {
+		Map<String, String> onlyCold = Map.of("gpu", "yes");
+		NodeConnection first = this.selector.pick(onlyCold, Set.of(), null);
+		assertThat(first == null || !first.isYielding()).isTrue();
+		this.joined.complete(null);
+		assertThat(this.selector.pick(onlyCold, Set.of(), null)).isSameAs(node("cold"));
 	}
 
 	@Test
@@ -133,6 +145,7 @@ class RankedNodesTests {
 	}
 
 	private void connectToTheReadyNode() {
+		this.joined.complete(null);
 		this.handshake.tryEmitEmpty();
 		await(node("ready")::isUsable);
 	}

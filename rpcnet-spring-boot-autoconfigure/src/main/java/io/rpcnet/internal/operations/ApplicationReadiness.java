@@ -61,6 +61,11 @@ public final class ApplicationReadiness implements ApplicationListener<Availabil
 		return this.ready;
 	}
 
+	/** Return whether the node gets no calls at all, because it is not ready. */
+	boolean isRefusing() {
+		return !this.ready && this.mode == ReadinessMode.STRICT;
+	}
+
 	@Override
 	public synchronized void onApplicationEvent(AvailabilityChangeEvent<?> event) {
 		if (event.getState() instanceof ReadinessState state && event.getSource() != RpcDrain.class) {
@@ -82,7 +87,7 @@ public final class ApplicationReadiness implements ApplicationListener<Availabil
 		if (this.notices == null) {
 			return;
 		}
-		NodeReadiness notReady = (this.mode == ReadinessMode.STRICT) ? NodeReadiness.REFUSING : NodeReadiness.NOT_READY;
+		NodeReadiness notReady = isRefusing() ? NodeReadiness.REFUSING : NodeReadiness.NOT_READY;
 		this.notices.setApplication(this.ready ? NodeReadiness.READY : notReady);
 		this.warning.dispose();
 		if (this.running && !this.ready) {
@@ -95,7 +100,7 @@ public final class ApplicationReadiness implements ApplicationListener<Availabil
 				"The application has not been ready for a minute, so this node gets {}. An ApplicationRunner or "
 						+ "CommandLineRunner is still running, or the application has published REFUSING_TRAFFIC. "
 						+ "To get calls regardless, set 'rpcnet.lifecycle.readiness-mode' to 'off'",
-				(this.mode == ReadinessMode.STRICT) ? "no calls" : "only calls that no ready node can serve");
+				isRefusing() ? "no calls" : "only calls that no ready node can serve");
 	}
 
 	@Override

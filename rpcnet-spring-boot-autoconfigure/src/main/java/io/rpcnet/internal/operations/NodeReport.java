@@ -111,7 +111,8 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 
 	Overview overview() {
 		Instant started = Instant.ofEpochMilli(this.application.getStartupDate());
-		return new Overview(node(), state(), isReady(), drainState(), drainSince(), started,
+		boolean refusing = !isReady() && this.readiness != null && this.readiness.isRefusing();
+		return new Overview(node(), state(), isReady(), refusing ? true : null, drainState(), drainSince(), started,
 				Duration.between(started, Instant.now()).truncatedTo(ChronoUnit.SECONDS),
 				new Connections((this.server != null) ? this.server.connections() : 0, this.traffic.openConnections()),
 				this.traffic.inFlight());

@@ -33,9 +33,9 @@ public final class NodeViews {
 	}
 
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Overview(Member node, NodeState state, boolean ready, RpcDrain.@Nullable State drain,
-			@Nullable Instant drainSince, Instant started, Duration uptime, Connections connections,
-			InFlight inFlight) {
+	record Overview(Member node, NodeState state, boolean ready, @Nullable Boolean refusing,
+			RpcDrain.@Nullable State drain, @Nullable Instant drainSince, Instant started, Duration uptime,
+			Connections connections, InFlight inFlight) {
 
 	}
 

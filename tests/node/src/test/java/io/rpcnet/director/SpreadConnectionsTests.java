@@ -114,15 +114,9 @@ class SpreadConnectionsTests {
 				"--rpcnet.node.attach-to=127.0.0.1:" + port(first));
 		await(() -> first.getBean(ClusterMembership.class).nodes().all().size() == 2);
 		ConfigurableApplicationContext second = startDirectorOfAttachedWorkers(NodesExtension.seed(first));
-		// Clients avoid a director that has never had a worker
-		ConfigurableApplicationContext lost = this.tlsNodes.start(Server.class, certificate(),
-				"--rpcnet.node.attach-to=127.0.0.1:" + port(second));
-		await(() -> second.getBean(ClientConnections.class)
-			.all()
-			.stream()
-			.anyMatch((node) -> node.connected() && node.ready()));
-		lost.close();
-		await(() -> second.getBean(ClusterMembership.class).nodes().all().size() == 2);
+		// Clients avoid a director without any worker
+		this.tlsNodes.start(OtherServer.class, certificate(), NodesExtension.seed(first));
+		await(() -> second.getBean(ClusterMembership.class).nodes().all().size() == 3);
 		ConfigurableApplicationContext client = this.tlsNodes.start(Client.class, certificate(), client()[0],
 				client()[1],
 				"--rpcnet.client.directors=127.0.0.1:%d,127.0.0.1:%d".formatted(port(first), port(second)));
@@ -167,7 +161,8 @@ class SpreadConnectionsTests {
 
 	private ConfigurableApplicationContext startDirectorOfAttachedWorkers(String argument) {
 		return this.tlsNodes.start(Director.class, certificate(), "--rpcnet.node.role=director",
-				"--rpcnet.director.forward=spread.Counter", "--rpcnet.director.attach.[*]=spread.Counter", argument);
+				"--rpcnet.director.forward=spread.Counter,spread.Other", "--rpcnet.director.attach.[*]=spread.Counter",
+				argument);
 	}
 
 	private Consumer<SpringApplicationBuilder> certificate() {
@@ -268,6 +263,24 @@ class SpreadConnectionsTests {
 	@EnableAutoConfiguration
 	@Import(CounterService.class)
 	static class Server {
+
+	}
+
+	@RpcContract(name = "spread.Other")
+	interface Other {
+
+		String name();
+
+	}
+
+	@EnableAutoConfiguration
+	@RpcService
+	static class OtherServer implements Other {
+
+		@Override
+		public String name() {
+			return "other";
+		}
 
 	}
 

@@ -116,7 +116,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void clientAvoidsADirectorUntilItsFirstWorkerIsReady() {
+	void clientAvoidsADirectorWhileNoneOfItsWorkersIsReady() {
 		ConfigurableApplicationContext served = director();
 		ConfigurableApplicationContext waiting = director();
 		server("warm", NodesExtension.seed(served));
@@ -124,11 +124,14 @@ class ReadinessTests {
 		awaitConnections(caller, 4);
 		await().until(() -> connections(caller).anyMatch(ClientConnections.Connection::ready));
 		assertThat(called(caller)).containsOnly("warm");
-		startWithRunner((starting) -> {
+		ConfigurableApplicationContext cold = startWithRunner((starting) -> {
 			awaitConnections(waiting, 1);
 			assertThat(called(caller)).containsOnly("warm");
 		}, NodesExtension.seed(waiting));
 		await().until(() -> called(caller).contains("cold"));
+		refusing(cold);
+		await().until(() -> connections(caller).filter(ClientConnections.Connection::ready).count() == 2);
+		assertThat(called(caller)).containsOnly("warm");
 	}
 
 	private ConfigurableApplicationContext server(String label, String... arguments) {

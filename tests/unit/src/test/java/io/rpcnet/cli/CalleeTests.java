@@ -85,7 +85,7 @@ class CalleeTests {
 				"--rpcnet.director.regions[0].name=west", "--rpcnet.director.regions[0].directors=" + address(west));
 		relay.leadTo(east.getBean(RpcServer.class).address().getPort());
 		first = start(Worker.class, "worker-1", NodesExtension.seed(west));
-		second = start(Worker.class, "worker-2", NodesExtension.seed(west));
+		second = start(Worker.class, "worker-2", NodesExtension.seed(west), "--rpcnet.lifecycle.readiness-mode=strict");
 		attached = nodes.start(Worker.class, nodes.certificate(certificates, certificates.named("shop.example.org")),
 				"--rpcnet.node.label=shop", "--rpcnet.node.role=worker", "--rpcnet.node.attach-to=" + address(west));
 		Awaitility.await()
@@ -103,6 +103,7 @@ class CalleeTests {
 	@AfterEach
 	void resume() {
 		AvailabilityChangeEvent.publish(first, ReadinessState.ACCEPTING_TRAFFIC);
+		AvailabilityChangeEvent.publish(second, ReadinessState.ACCEPTING_TRAFFIC);
 		first.getBean(RpcDrain.class).resume();
 	}
 
@@ -131,6 +132,14 @@ class CalleeTests {
 		RpcDrain drain = first.getBean(RpcDrain.class);
 		drain.drain();
 		Awaitility.await().atMost(Timeouts.SOON).until(() -> drain.state() == RpcDrain.State.DRAINED);
+	}
+
+	@Test
+	void strictNodeThatIsNotReadyFailsTheCheckAndIsCalledOnlyByName() {
+		AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);
+		assertThat(CommandRun.of(line("call cli.Place.name", second)).err()).contains("is not ready");
+		assertThat(CommandRun.of(line("call cli.Place.name --node=worker-2", second)).out()).contains("worker-2");
+		assertThat(CommandRun.of(line("check", second)).out()).contains("worker-2 is not ready");
 	}
 
 	@Test

@@ -194,6 +194,10 @@ public final class ClusterChecks {
 						since.isNull() ? "" : " for " + Times.describe(Duration.between(Times.read(since), now)),
 						howToResume(label(node))));
 			}
+			else if (node.at("view").at("refusing").isTrue()) {
+				problems.add("%s is not ready, and its 'rpcnet.lifecycle.readiness-mode' is 'strict'."
+					.formatted(label(node)));
+			}
 		}
 		return new Check("Do all nodes take calls?", "Do all nodes accept calls?", problems, "A node is not ready");
 	}
