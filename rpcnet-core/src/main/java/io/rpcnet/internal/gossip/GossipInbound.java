@@ -16,7 +16,6 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
-import io.scalecube.cluster.membership.MembershipProtocolImpl;
 import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -133,7 +132,8 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 			int length = content.readableBytes();
 			ValueReader reader = new ValueReader(content, GossipInbound.this.knownMembers);
 			Message message = GossipCodec.decode(content, reader);
-			if (!this.limiter.consume(length, responseSize(message))) {
+			if (!this.limiter.consume(length,
+					GossipRateLimiter.responseSize(message, GossipInbound.this.knownMembers))) {
 				context.channel().config().setAutoRead(false);
 			}
 			String objection = reader.objection();
@@ -144,11 +144,6 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 			if (reader.isUsable(message)) {
 				GossipInbound.this.receiver.accept(message);
 			}
-		}
-
-		private int responseSize(Message message) {
-			KnownMembers named = GossipInbound.this.knownMembers;
-			return (named != null && MembershipProtocolImpl.SYNC.equals(message.qualifier())) ? named.count() : 0;
 		}
 
 		@Override

@@ -3,6 +3,8 @@ package io.rpcnet.internal.gossip;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import io.scalecube.cluster.membership.MembershipProtocolImpl;
+import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,13 @@ final class GossipRateLimiter {
 		this.paused = paused;
 		this.clock = clock;
 		this.refilled = clock.getAsLong();
+	}
+
+	/**
+	 * Return the number of members that the response to a message lists.
+	 */
+	static int responseSize(Message message, @Nullable KnownMembers members) {
+		return (members != null && MembershipProtocolImpl.SYNC.equals(message.qualifier())) ? members.count() : 0;
 	}
 
 	/**

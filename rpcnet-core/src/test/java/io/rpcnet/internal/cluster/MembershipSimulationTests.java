@@ -203,6 +203,17 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	void floodOnOneConnectionRemovesNoMember(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		List<SimulatedMember> pair = cluster.randomMembers(2);
+		// Without the rate limit, the receiver would do nothing else for 30 seconds
+		cluster.network().charge(Duration.ofMillis(2));
+		cluster.network().flood(pair.get(0).address(), pair.get(1).address(), 15_000);
+		cluster.pass(AFTERMATH);
+		assertThat(cluster.awaitEqualViews()).isZero();
+	}
+
+	@Simulation
 	void shortOutageRemovesNoMember(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		List<String> some = minority(cluster).stream().map(SimulatedMember::address).toList();

@@ -6,8 +6,10 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -16,6 +18,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.util.NetUtil;
+import io.scalecube.cluster.Member;
 import io.scalecube.cluster.gossip.GossipProtocolImpl;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
@@ -28,9 +31,9 @@ import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.simulation.VirtualTime;
 
 /**
- * A network in virtual time, with the real codec and the real validation of records. Each
- * link takes up to 200 ms to open, keeps the order of its messages, and delays them by
- * one to four milliseconds. TLS and the rate limit are not simulated.
+ * A network in virtual time, with the real codec, validation of records and rate limiter.
+ * Each link takes up to 200 ms to open, keeps the order of its messages, and delays them
+ * by one to four milliseconds. TLS and the limits of send buffers are not simulated.
  */
 public final class SimulatedNetwork {
 
@@ -77,6 +80,27 @@ public final class SimulatedNetwork {
 		this.messageCost = cost;
 	}
 
+	/**
+	 * Make one member slow.
+	 * @param address the address of the member
+	 * @param lag how long each message waits before the member reads it
+	 */
+	public void delay(String address, Duration lag) {
+		this.endpoints.get(address).lag = lag;
+	}
+
+	/**
+	 * Send many messages at once, which need no response.
+	 * @param from the address of the sender
+	 * @param to the address of the receiver
+	 * @param count the number of messages
+	 */
+	public void flood(String from, String to, int count) {
+		Object request = GossipFrames.make("metadata.GetMetadataRequest", new Member("unknown", null, to, "rpcnet"));
+		Message message = GossipFrames.message("sc/metadata/req", request);
+		this.endpoints.get(from).send(to, message).repeat(count - 1).subscribe();
+	}
+
 	public long gossipMessages() {
 		return this.sent.getOrDefault(GossipProtocolImpl.GOSSIP_REQ, 0L);
 	}
@@ -107,18 +131,64 @@ public final class SimulatedNetwork {
 		ByteBuf frame = GossipCodec.encode(message, ALLOCATOR).skipBytes(GossipCodec.LENGTH_SIZE);
 		this.fingerprint = 31 * this.fingerprint + VirtualTime.nanos() + address.hashCode() + frame.readableBytes();
 		long micros = 1000 + Math.floorMod(7919L * sender.address.hashCode() * address.hashCode(), 3001);
-		long opens = sender.links.computeIfAbsent(receiver,
-				(key) -> VirtualTime.nanos() + VirtualTime.random().nextLong(MAX_HANDSHAKE.toNanos()));
-		receiver.process.schedule(() -> receiver.receive(frame),
-				Math.max(0, opens - VirtualTime.nanos()) + 1000 * micros);
+		Link link = sender.links.computeIfAbsent(receiver, Link::new);
+		receiver.process.schedule(() -> link.arrive(frame),
+				Math.max(0, link.opens - VirtualTime.nanos()) + 1000 * micros + receiver.lag.toNanos());
+	}
+
+	/**
+	 * A connection, which its receiver reads as {@link GossipInbound} does.
+	 */
+	private static final class Link {
+
+		private final long opens = VirtualTime.nanos() + VirtualTime.random().nextLong(MAX_HANDSHAKE.toNanos());
+
+		private final Queue<ByteBuf> unread = new LinkedList<>();
+
+		private final Endpoint receiver;
+
+		private final GossipRateLimiter limiter;
+
+		private boolean paused;
+
+		private Link(Endpoint receiver) {
+			this.receiver = receiver;
+			this.limiter = new GossipRateLimiter(receiver.paused, VirtualTime::nanos);
+		}
+
+		private void arrive(ByteBuf frame) {
+			this.unread.add(frame);
+			read();
+		}
+
+		private void read() {
+			while (!this.paused && !this.unread.isEmpty()) {
+				this.receiver.receive(this.unread.remove(), this.limiter);
+				pauseAboveLimit();
+			}
+		}
+
+		private void pauseAboveLimit() {
+			Long millis = this.limiter.pause();
+			this.paused = millis != null;
+			if (this.paused) {
+				this.receiver.process.schedule(() -> {
+					pauseAboveLimit();
+					read();
+				}, Duration.ofMillis(millis).toNanos());
+			}
+		}
+
 	}
 
 	private final class Endpoint implements GossipNetwork {
 
 		private final Sinks.Many<Message> messages = Sinks.many().multicast().directBestEffort();
 
-		// The time at which the link to each receiver is open
-		private final Map<Endpoint, Long> links = new HashMap<>();
+		// By receiver
+		private final Map<Endpoint, Link> links = new HashMap<>();
+
+		private final GossipRateLimiter.PausedCount paused = new GossipRateLimiter.PausedCount();
 
 		private final VirtualTime.Process process;
 
@@ -131,6 +201,8 @@ public final class SimulatedNetwork {
 
 		private String address = "";
 
+		private Duration lag = Duration.ZERO;
+
 		private boolean stopped;
 
 		private Endpoint(VirtualTime.Process process, KnownMembers knownMembers) {
@@ -138,11 +210,13 @@ public final class SimulatedNetwork {
 			this.knownMembers = knownMembers;
 		}
 
-		private void receive(ByteBuf frame) {
+		private void receive(ByteBuf frame, GossipRateLimiter limiter) {
 			this.process.occupy(SimulatedNetwork.this.messageCost);
 			try {
+				int length = frame.readableBytes();
 				ValueReader reader = new ValueReader(frame, this.knownMembers);
 				Message message = GossipCodec.decode(frame, reader);
+				limiter.consume(length, GossipRateLimiter.responseSize(message, this.knownMembers));
 				if (reader.isUsable(message) && !this.stopped) {
 					this.messages.tryEmitNext(message);
 				}
