@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of this node's description that can change while it runs. All other nodes
- * receive a change within a second, as a {@link NodeUpdated} event. Thread-safe; no
- * method blocks.
+ * receive a change within about a second, as a {@link NodeUpdated} event. Changes in
+ * quick succession are merged, so other nodes may see only the last of them. Thread-safe;
+ * no method blocks.
  * <p>
  * A change that makes the description too large for other nodes to read is not applied,
  * and throws an {@link IllegalArgumentException}.

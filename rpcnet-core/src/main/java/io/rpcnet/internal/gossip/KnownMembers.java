@@ -77,6 +77,10 @@ public final class KnownMembers {
 		this.leaving = true;
 	}
 
+	synchronized boolean isLeaving() {
+		return this.leaving;
+	}
+
 	synchronized boolean isSelf(Member member) {
 		return this.self != null && member.id().equals(this.self.id());
 	}

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.gossip;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -56,6 +57,12 @@ public final class ScaleCubeProtocol {
 	/** For each doubling above this many members, SYNC waits one more interval. */
 	private static final int SMALL_CLUSTER = 32;
 
+	/**
+	 * The minimum time between two gossips about changes of this node. Each of them makes
+	 * all members request the description.
+	 */
+	private static final Duration ANNOUNCEMENT_INTERVAL = Duration.ofMillis(250);
+
 	private final GossipNetwork transport;
 
 	private final Message sync;
@@ -85,6 +92,8 @@ public final class ScaleCubeProtocol {
 	private final MembershipProtocolImpl membership;
 
 	private final RemovalCheck removalCheck;
+
+	private final CoalescingTask announcement;
 
 	/** The first round in which members from a SYNC_ACK are gossiped to others. */
 	private volatile long settled = Long.MAX_VALUE;
@@ -123,6 +132,7 @@ public final class ScaleCubeProtocol {
 				this.detector, this.gossip, this.metadata, config,
 				new FixedDelayScheduler(this.engine, this::expire, this::nextSync));
 		this.removalCheck = new RemovalCheck(this.rounds, this.liveness, this::probe, this::sync, listener);
+		this.announcement = new CoalescingTask(this.engine, ANNOUNCEMENT_INTERVAL, this::announce);
 		this.membership.listen().subscribe(this::changed);
 		knownMembers.begin(this.self);
 	}
@@ -266,12 +276,21 @@ public final class ScaleCubeProtocol {
 	}
 
 	/**
-	 * Publish a changed description of this node.
+	 * Publish a changed description of this node. Changes in quick succession share one
+	 * gossip, so other members may see only the last of them.
 	 * @param description the encoded description
-	 * @return completes when the change has probably reached all members
+	 * @return completes when the gossip is scheduled
 	 */
 	public Mono<Void> update(byte[] description) {
-		return replace(description).then(this.membership.updateIncarnation());
+		return replace(description).then(Mono.fromRunnable(this.announcement::request));
+	}
+
+	private void announce() {
+		// The engine would replace LEAVING with ALIVE
+		if (!this.knownMembers.isLeaving()) {
+			this.membership.updateIncarnation()
+				.subscribe(null, (ex) -> logger.warn("Could not gossip a change to this node", ex));
+		}
 	}
 
 	/**

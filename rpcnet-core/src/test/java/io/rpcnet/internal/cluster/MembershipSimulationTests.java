@@ -44,6 +44,9 @@ class MembershipSimulationTests {
 
 	private static final Duration PAUSE = Duration.ofSeconds(5);
 
+	/** The time in which a change reaches all members. */
+	private static final Duration PROMPTLY = Duration.ofMillis(1500);
+
 	static LongStream seeds() {
 		return Arrays.stream(System.getProperty("simulation.seeds", "1,2").split(",")).mapToLong(Long::parseLong);
 	}
@@ -111,6 +114,45 @@ class MembershipSimulationTests {
 				.filteredOn((other) -> !other.view().contains(member.self()))
 				.as("members without the change after %d ms", millis)
 				.isEmpty();
+		}
+	}
+
+	@Simulation
+	void quickChangesAreMerged(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		long before = cluster.network().gossipMessages();
+		changeOften(cluster, cluster.randomMembers(1).get(0), 1000, Duration.ofMillis(1));
+		assertThat(report("Equal views after 1,000 changes in a second", cluster.awaitEqualViews()))
+			.isLessThanOrEqualTo(PROMPTLY);
+		assertThat((cluster.network().gossipMessages() - before) / MEMBERS).isLessThan(5 * MAX_MESSAGES_PER_MEMBER);
+	}
+
+	@Simulation
+	void drainAndLeaveAfterQuickChangesArriveInTime(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, 2, SimulatedCluster.TWO_SEEDS);
+		SimulatedMember member = cluster.members().get(1);
+		changeOften(cluster, member, 3010, Duration.ofMillis(1));
+		Duration allowed = member.drain();
+		assertThat(cluster.awaitEqualViews()).isLessThan(allowed);
+		changeOften(cluster, member, 3010, Duration.ofMillis(1));
+		cluster.leave(member);
+		assertThat(cluster.awaitEqualViews()).isLessThan(allowed);
+	}
+
+	@Simulation
+	void pendingChangeDoesNotRevokeALeave(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		for (SimulatedMember member : cluster.randomMembers(3)) {
+			changeOften(cluster, member, 240, Duration.ofMillis(1));
+			cluster.leave(member);
+			assertThat(cluster.awaitEqualViews()).isLessThanOrEqualTo(PROMPTLY);
+		}
+	}
+
+	private static void changeOften(SimulatedCluster cluster, SimulatedMember member, int times, Duration interval) {
+		for (int weight = 1; weight <= times; weight++) {
+			member.changeWeight(weight);
+			cluster.pass(interval);
 		}
 	}
 

@@ -62,6 +62,12 @@ final class SimulatedMember {
 		this.process.run(() -> this.membership.changeWeight(weight));
 	}
 
+	/** Begin to drain, and return the time that a node allows for others to notice. */
+	Duration drain() {
+		this.process.run(() -> this.membership.changeState(NodeState.DRAINING));
+		return this.membership.spreadTime();
+	}
+
 	void pause(Duration time) {
 		this.process.occupy(time);
 	}
