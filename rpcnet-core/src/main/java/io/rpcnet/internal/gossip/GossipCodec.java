@@ -95,6 +95,10 @@ public final class GossipCodec {
 	 * @throws IOException never, as the message is well-formed
 	 */
 	public static Message sync(Member self) throws IOException {
+		return sync(self, 0);
+	}
+
+	static Message sync(Member self, int incarnation) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
 		ValueWriter writer = new ValueWriter(new ByteBufOutputStream(buffer));
 		writer.writeByte(FORMAT);
@@ -109,7 +113,7 @@ public final class GossipCodec {
 		writer.writeByte(WireKind.RECORD.ordinal());
 		writer.writeObject(self);
 		writer.writeObject(MemberStatus.ALIVE);
-		writer.writeInt(0);
+		writer.writeInt(incarnation);
 		// The engine's classes have no accessible constructors, but the decoder can
 		// create them
 		return decode(buffer);

@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 import io.scalecube.cluster.Member;
@@ -17,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A member never changes its address. Its incarnation rises by one each time that it
  * changes or refutes a suspicion; a record with a much higher one could have the member
- * removed, as the member could not refute it. A stranger, which is a node that has not
- * joined yet, is not accepted as suspected. If it is alive, the engine asks it directly,
- * and only a limited number at a time. If it is leaving, it no longer joins. Repetitions
- * within a second are dropped.
+ * removed, as the member could not refute it. Such a record is accepted only from the
+ * member itself, in response to an {@link IncarnationCheck}. A stranger, which is a node
+ * that has not joined yet, is not accepted as suspected. If it is alive, the engine asks
+ * it directly, and only a limited number at a time. If it is leaving, it no longer joins.
+ * Repetitions within a second are dropped.
  * <p>
  * Thread-safe.
  */
@@ -45,6 +49,9 @@ public final class KnownMembers {
 	// Oldest first
 	private final Map<String, KnownNode> strangers = new LinkedHashMap<>();
 
+	private Consumer<String> gapListener = (id) -> {
+	};
+
 	private @Nullable Member self;
 
 	private boolean leaving;
@@ -67,6 +74,41 @@ public final class KnownMembers {
 		this.self = self;
 		// With half the rate that others accept, so that they accept what this node does
 		this.members.put(self.id(), new KnownNode(self.address(), 0, 1, this.clock.getAsLong()));
+	}
+
+	/**
+	 * Set the listener for records that are rejected because of their incarnation.
+	 * @param listener receives the id of the member, on the thread of the engine
+	 */
+	synchronized void onGap(Consumer<String> listener) {
+		this.gapListener = listener;
+	}
+
+	/**
+	 * Return the correlation id with which a member can confirm any incarnation. It must
+	 * be sent only to that member.
+	 */
+	synchronized String secretOf(Member member) {
+		KnownNode known = known(member);
+		if (known.secret == null) {
+			known.secret = UUID.randomUUID().toString();
+		}
+		return known.secret;
+	}
+
+	/**
+	 * Count a change of this node, so that it can refute a suspicion after any number of
+	 * changes.
+	 * @return the new incarnation; the engine's can be higher after a refutation
+	 */
+	synchronized int countChange(Member self) {
+		KnownNode known = known(self);
+		known.suspected = false;
+		return ++known.incarnation;
+	}
+
+	private KnownNode known(Member member) {
+		return Objects.requireNonNull(this.members.get(member.id()));
 	}
 
 	/**
@@ -145,14 +187,20 @@ public final class KnownMembers {
 	 * Accept a received record, or reject it.
 	 * @param gossiper the id of the member that started the gossip, or null for a record
 	 * in a member list
+	 * @param correlationId the correlation id of the message, if any
 	 * @return as {@link #admit(Member, MemberStatus, int)}
 	 */
-	synchronized @Nullable String admit(@Nullable String gossiper, Member member, MemberStatus status,
-			int incarnation) {
+	synchronized @Nullable String admit(@Nullable String gossiper, @Nullable String correlationId, Member member,
+			MemberStatus status, int incarnation) {
 		// The engine keeps the gossip numbers of each sender for good, even if the sender
 		// never joins. A record that is dropped here must not count as received
 		if (gossiper != null && !gossiper.equals(member.id()) && !has(gossiper)) {
 			return UNREPORTED;
+		}
+		KnownNode known = (correlationId != null) ? this.members.get(member.id()) : null;
+		if (known != null && Objects.equals(known.secret, correlationId)) {
+			// Close the gap, so that the record is the next one
+			known.incarnation = Math.max(known.incarnation, incarnation - 1);
 		}
 		String objection = admit(member, status, incarnation);
 		// A gossip about such a node is still to be passed on
@@ -183,6 +231,9 @@ public final class KnownMembers {
 			String objection = known.update(status, incarnation, now);
 			if (objection == null && !isSelf(member)) {
 				judge(member, status);
+			}
+			else if (!isSelf(member)) {
+				this.gapListener.accept(member.id());
 			}
 			return objection;
 		}
@@ -247,6 +298,8 @@ public final class KnownMembers {
 		private final int factor;
 
 		private final long met;
+
+		private @Nullable String secret;
 
 		private int incarnation;
 

@@ -65,8 +65,6 @@ public final class ScaleCubeProtocol {
 
 	private final GossipNetwork transport;
 
-	private final Message sync;
-
 	private final KnownMembers knownMembers;
 
 	private final Member self;
@@ -94,6 +92,10 @@ public final class ScaleCubeProtocol {
 	private final RemovalCheck removalCheck;
 
 	private final CoalescingTask announcement;
+
+	private final IncarnationCheck incarnationCheck;
+
+	private volatile Message sync;
 
 	/** The first round in which members from a SYNC_ACK are gossiped to others. */
 	private volatile long settled = Long.MAX_VALUE;
@@ -133,6 +135,8 @@ public final class ScaleCubeProtocol {
 				new FixedDelayScheduler(this.engine, this::expire, this::nextSync));
 		this.removalCheck = new RemovalCheck(this.rounds, this.liveness, this::probe, this::sync, listener);
 		this.announcement = new CoalescingTask(this.engine, ANNOUNCEMENT_INTERVAL, this::announce);
+		this.incarnationCheck = new IncarnationCheck(this.engine, this::requestIncarnation);
+		knownMembers.onGap(this.incarnationCheck::confirm);
 		this.membership.listen().subscribe(this::changed);
 		knownMembers.begin(this.self);
 	}
@@ -195,6 +199,7 @@ public final class ScaleCubeProtocol {
 		}
 		else if (event.isRemoved()) {
 			this.knownMembers.gone(event.member());
+			this.incarnationCheck.gone(event.member().id());
 		}
 		this.events.tryEmitNext(event);
 		try {
@@ -227,7 +232,17 @@ public final class ScaleCubeProtocol {
 
 	// The engine adds a removed member again when its SYNC_ACK arrives
 	private void sync(Member other) {
-		this.transport.send(other.address(), syncMessage())
+		sync(other, syncMessage());
+	}
+
+	private void requestIncarnation(String id) {
+		this.membership.memberById(id)
+			.ifPresent((other) -> sync(other,
+					Message.with(syncMessage()).correlationId(this.knownMembers.secretOf(other)).build()));
+	}
+
+	private void sync(Member other, Message sync) {
+		this.transport.send(other.address(), sync)
 			.subscribe(null, (ex) -> logger.debug("Cannot request the member list from {}: {}", other.address(),
 					Printable.text(ex.getMessage())));
 	}
@@ -288,7 +303,10 @@ public final class ScaleCubeProtocol {
 	private void announce() {
 		// The engine would replace LEAVING with ALIVE
 		if (!this.knownMembers.isLeaving()) {
-			this.membership.updateIncarnation()
+			// With an old incarnation in the SYNC, a new member would begin with a gap
+			Mono.fromCallable(() -> GossipCodec.sync(this.self, this.knownMembers.countChange(this.self)))
+				.doOnNext((sync) -> this.sync = sync)
+				.then(this.membership.updateIncarnation())
 				.subscribe(null, (ex) -> logger.warn("Could not gossip a change to this node", ex));
 		}
 	}

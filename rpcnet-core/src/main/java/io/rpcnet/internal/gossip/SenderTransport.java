@@ -2,6 +2,7 @@ package io.rpcnet.internal.gossip;
 
 import java.util.function.BiPredicate;
 
+import io.scalecube.cluster.membership.MembershipProtocolImpl;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
 import reactor.core.publisher.Flux;
@@ -39,7 +40,15 @@ record SenderTransport(Transport transport, String prefix, BiPredicate<String, M
 
 	@Override
 	public Flux<Message> listen() {
-		return this.transport.listen().filter((message) -> message.qualifier().startsWith(this.prefix));
+		return this.transport.listen()
+			.filter((message) -> message.qualifier().startsWith(this.prefix))
+			.map(SenderTransport::uncorrelated);
+	}
+
+	// The engine would ignore the response to an IncarnationCheck for its correlation id
+	private static Message uncorrelated(Message message) {
+		return MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier())
+				? Message.with(message).correlationId(null).build() : message;
 	}
 
 	@Override

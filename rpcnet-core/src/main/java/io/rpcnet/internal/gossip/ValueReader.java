@@ -57,6 +57,10 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 
 	private int depth;
 
+	private @Nullable String lastText;
+
+	private @Nullable String correlationId;
+
 	private @Nullable String gossiper;
 
 	private @Nullable Member subject;
@@ -110,9 +114,19 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 		}
 		return switch (kind) {
 			case NULL -> null;
-			case TEXT -> readUTF();
+			case TEXT -> readHeaderValue();
 			default -> readInner(kind);
 		};
+	}
+
+	// Records are checked before their message is complete, but after its headers
+	private String readHeaderValue() throws IOException {
+		String name = this.lastText;
+		String value = readUTF();
+		if (Message.HEADER_CORRELATION_ID.equals(name)) {
+			this.correlationId = value;
+		}
+		return value;
 	}
 
 	private Externalizable readInner(WireKind kind) throws ClassNotFoundException, IOException {
@@ -163,7 +177,7 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 		if (this.incarnation == LEFT_BEHIND) {
 			return KnownMembers.UNREPORTED;
 		}
-		return this.knownMembers.admit(this.gossiper, this.subject, this.status, this.incarnation);
+		return this.knownMembers.admit(this.gossiper, this.correlationId, this.subject, this.status, this.incarnation);
 	}
 
 	private void reject(String objected) {
@@ -228,6 +242,7 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 		if (this.outer == WireKind.GOSSIP) {
 			this.gossiper = text;
 		}
+		this.lastText = text;
 		return text;
 	}
 

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import io.scalecube.cluster.membership.MemberStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -149,6 +151,63 @@ class MembershipSimulationTests {
 		}
 	}
 
+	@Simulation
+	void changeArrivesAfterAGapInIncarnations(long seed) {
+		SimulatedCluster cluster = pairWithAGap(seed);
+		cluster.members().get(0).changeWeight(1);
+		assertThat(cluster.awaitEqualViews()).isLessThanOrEqualTo(PROMPTLY);
+	}
+
+	@Simulation
+	void leaveArrivesAfterAGapInIncarnations(long seed) {
+		SimulatedCluster cluster = pairWithAGap(seed);
+		cluster.leave(cluster.members().get(0));
+		assertThat(cluster.awaitEqualViews()).isLessThanOrEqualTo(PROMPTLY);
+	}
+
+	// The second member starts with an outdated record of the first
+	private static SimulatedCluster pairWithAGap(long seed) {
+		SimulatedCluster cluster = oneOftenChangedMember(seed, List.of());
+		String first = cluster.members().get(0).address();
+		String second = cluster.join().address();
+		cluster.network().forge(first, second, MemberStatus.ALIVE, 0);
+		cluster.network().forge(second, first, MemberStatus.ALIVE, 0);
+		cluster.awaitEqualViews();
+		return cluster;
+	}
+
+	@Simulation
+	void syncOfAnOftenChangedMemberCausesNoGap(long seed) {
+		SimulatedCluster cluster = oneOftenChangedMember(seed, SimulatedCluster.TWO_SEEDS.subList(1, 2));
+		cluster.join();
+		cluster.pass(AFTERMATH);
+		assertThat(cluster.awaitEqualViews()).isZero();
+		assertThat(cluster.network().confirmations()).isZero();
+	}
+
+	private static SimulatedCluster oneOftenChangedMember(long seed, List<HostAndPort> seeds) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, 1, seeds);
+		changeOften(cluster, cluster.members().get(0), 2500, Duration.ofMillis(300));
+		return cluster;
+	}
+
+	@Simulation
+	void forgedIncarnationsCauseOneRequestPerSecondAndNoRemoval(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, 10, SimulatedCluster.TWO_SEEDS);
+		String receiver = cluster.members().get(0).address();
+		for (int tenth = 0; tenth < 100; tenth++) {
+			cluster.members()
+				.forEach(
+						(member) -> cluster.network().forge(member.address(), receiver, MemberStatus.LEAVING, 1 << 30));
+			cluster.pass(Duration.ofMillis(100));
+		}
+		assertThat(cluster.network().confirmations()).isEqualTo(10);
+		assertThat(cluster.awaitEqualViews()).isZero();
+		cluster.pass(AFTERMATH);
+		// Each of the other members was still waiting for its turn
+		assertThat(cluster.network().confirmations()).isEqualTo(10 + 9);
+	}
+
 	private static void changeOften(SimulatedCluster cluster, SimulatedMember member, int times, Duration interval) {
 		for (int weight = 1; weight <= times; weight++) {
 			member.changeWeight(weight);
@@ -198,7 +257,11 @@ class MembershipSimulationTests {
 	@Simulation
 	void killedMemberIsRemovedEverywhere(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
-		for (SimulatedMember member : cluster.randomMembers(3)) {
+		assertKillsAreDetected(cluster, cluster.randomMembers(3));
+	}
+
+	private static void assertKillsAreDetected(SimulatedCluster cluster, List<SimulatedMember> members) {
+		for (SimulatedMember member : members) {
 			cluster.kill(member);
 			assertThat(report("A killed member is removed from all views", cluster.awaitEqualViews()))
 				.isLessThanOrEqualTo(Duration.ofSeconds(20));
@@ -292,7 +355,10 @@ class MembershipSimulationTests {
 	}
 
 	private static void assertPartitionHeals(long seed, Direction dropped) {
-		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		assertPartitionHeals(new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS), dropped);
+	}
+
+	private static void assertPartitionHeals(SimulatedCluster cluster, Direction dropped) {
 		List<SimulatedMember> minority = minority(cluster);
 		cluster.separate(minority, dropped);
 		report("Equal views on each side of a cut, " + dropped, cluster.awaitEqualViews());
@@ -305,10 +371,19 @@ class MembershipSimulationTests {
 		assertThat(cluster.unready()).isEmpty();
 	}
 
+	@Tag("whole")
+	@Simulation
+	void oneClusterSurvivesKillsAndAPartition(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		// Workers of the majority, so that the number of directors stays the same
+		assertKillsAreDetected(cluster, cluster.members().subList(MEMBERS / 2, MEMBERS / 2 + 3));
+		assertPartitionHeals(cluster, Direction.BOTH);
+	}
+
 	// A third of the members, with one of the seeds and two of the five directors
 	private static List<SimulatedMember> minority(SimulatedCluster cluster) {
 		List<SimulatedMember> all = cluster.members();
-		return Stream.concat(all.subList(1, 3).stream(), all.subList(MEMBERS - MEMBERS / 3 + 2, MEMBERS).stream())
+		return Stream.concat(all.subList(1, 3).stream(), all.subList(all.size() - MEMBERS / 3 + 2, all.size()).stream())
 			.toList();
 	}
 

@@ -116,6 +116,26 @@ class KnownMembersTests {
 	}
 
 	@Test
+	void thisNodeCanBeSuspectedAfterAnyNumberOfChanges() {
+		for (int change = 0; change < 5000; change++) {
+			this.knownMembers.countChange(self);
+		}
+		assertThat(objection(self, MemberStatus.SUSPECT, 5000)).isNull();
+	}
+
+	@Test
+	void secretConfirmsOnlyTheIncarnationOfItsMember() {
+		join(0);
+		Member third = member("third", 3);
+		this.knownMembers.joined(third);
+		String secret = this.knownMembers.secretOf(other);
+		assertThat(this.knownMembers.admit(null, this.knownMembers.secretOf(third), other, MemberStatus.ALIVE, 5000))
+			.isNotEmpty();
+		assertThat(this.knownMembers.admit(null, null, other, MemberStatus.ALIVE, 5000)).isNotEmpty();
+		assertThat(this.knownMembers.admit(null, secret, other, MemberStatus.ALIVE, 5000)).isNull();
+	}
+
+	@Test
 	void numberOfStrangersIsLimited() {
 		for (int number = 0; number < 1024; number++) {
 			assertThat(objection(member("n" + number, number), MemberStatus.ALIVE, 0)).isNull();

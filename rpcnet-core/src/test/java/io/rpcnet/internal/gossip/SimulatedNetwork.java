@@ -20,8 +20,11 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.util.NetUtil;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.gossip.GossipProtocolImpl;
+import io.scalecube.cluster.membership.MemberStatus;
+import io.scalecube.cluster.membership.MembershipProtocolImpl;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
+import org.springframework.test.util.ReflectionTestUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -53,6 +56,8 @@ public final class SimulatedNetwork {
 	private int lossPercent;
 
 	private Duration messageCost = Duration.ZERO;
+
+	private long confirmations;
 
 	private long fingerprint;
 
@@ -101,6 +106,31 @@ public final class SimulatedNetwork {
 		this.endpoints.get(from).send(to, message).repeat(count - 1).subscribe();
 	}
 
+	/**
+	 * Send a member list with one record, in the name of the member that it describes.
+	 * @param about the address of that member
+	 * @param to the address of the receiver
+	 * @param status the status in the record
+	 * @param incarnation the incarnation in the record
+	 */
+	public void forge(String about, String to, MemberStatus status, int incarnation) {
+		Endpoint subject = this.endpoints.get(about);
+		Member member = (Member) ReflectionTestUtils.getField(subject.knownMembers, "self");
+		Object list = GossipFrames.make("membership.SyncData",
+				List.of(GossipFrames.record(member, status, incarnation)));
+		subject
+			.send(to, Message.with(GossipFrames.message(MembershipProtocolImpl.SYNC_ACK, list)).sender(about).build())
+			.subscribe();
+	}
+
+	/**
+	 * Return how often a member was asked to confirm its incarnation.
+	 * @return the number of requests
+	 */
+	public long confirmations() {
+		return this.confirmations;
+	}
+
 	public long gossipMessages() {
 		return this.sent.getOrDefault(GossipProtocolImpl.GOSSIP_REQ, 0L);
 	}
@@ -120,6 +150,9 @@ public final class SimulatedNetwork {
 	private void send(Endpoint sender, String address, Message message) throws IOException {
 		Endpoint receiver = this.endpoints.get(address);
 		this.sent.merge(message.qualifier(), 1L, Long::sum);
+		if (MembershipProtocolImpl.SYNC.equals(message.qualifier()) && message.correlationId() != null) {
+			this.confirmations++;
+		}
 		if (this.cut.test(sender.address, address) || VirtualTime.random().nextInt(100) < this.lossPercent) {
 			return;
 		}
