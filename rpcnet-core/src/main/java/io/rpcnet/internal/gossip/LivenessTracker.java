@@ -23,6 +23,9 @@ final class LivenessTracker {
 	// The addresses of members whose last probe has failed
 	private final Set<String> overdue = ConcurrentHashMap.newKeySet();
 
+	// The address of the member whose response was the last to be late
+	private volatile String lastLate = "";
+
 	LivenessTracker(Rounds rounds) {
 		this.rounds = rounds;
 	}
@@ -47,11 +50,14 @@ final class LivenessTracker {
 	}
 
 	/**
-	 * Record that a member has responded to a request of this node.
+	 * Record that a member has responded to a request of this node. Repeated late
+	 * responses of one member show that the member is slow, not this node, so they count
+	 * only once, unless there is no other member to compare it with.
 	 * @param address the address that the member advertises
 	 */
 	void recordResponse(String address) {
-		if (this.overdue.remove(address)) {
+		if (this.overdue.remove(address) && (!address.equals(this.lastLate) || this.lastMessages.size() == 1)) {
+			this.lastLate = address;
 			this.rounds.recordLateResponse();
 		}
 	}

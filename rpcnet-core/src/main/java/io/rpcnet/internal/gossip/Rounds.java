@@ -18,7 +18,8 @@ import reactor.core.scheduler.Scheduler;
  * arrives after its probe has failed doubles the multiplier, and any other round lowers
  * it by one. Probes, timeouts and suspicions all follow it, so an overloaded cluster
  * sends less and suspects less until it has recovered. A probe without any response does
- * not count, because a network partition would then slow down its own detection.
+ * not count, because a network partition would then slow down its own detection. Nor do
+ * repeated late responses of one member, which {@link LivenessTracker} filters out.
  * Thread-safe.
  *
  * @see "A. Dadgar, J. Phillips, J. Currey, Lifeguard: Local Health Awareness for More

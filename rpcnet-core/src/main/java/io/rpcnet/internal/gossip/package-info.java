@@ -7,8 +7,9 @@
  * cluster:
  * <ul>
  * <li>Any message from the member in the last two seconds proves that it is alive.</li>
- * <li>A node that is slow itself, or receives late responses, probes less often and waits
- * up to eight times as long (Lifeguard's local health awareness).</li>
+ * <li>A node that is slow itself, or receives late responses from several members, probes
+ * less often and waits up to eight times as long (Lifeguard's local health
+ * awareness).</li>
  * <li>A suspected member is marked alive as soon as it refutes the suspicion.</li>
  * </ul>
  * <p>

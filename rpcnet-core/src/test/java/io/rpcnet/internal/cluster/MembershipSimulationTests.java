@@ -269,6 +269,27 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	void slowMemberDoesNotDelayTheRemovalOfAKilledOne(long seed) {
+		// The smaller the cluster, the more probes go to the slow member
+		for (int size : new int[] { 3, 5, 10 }) {
+			Duration usual = timeToRemoveBeside(seed, size, Duration.ZERO);
+			Duration time = timeToRemoveBeside(seed, size, Duration.ofSeconds(2));
+			results.info("{} members. Removal beside a slow member: {}, usually {}", size, time, usual);
+			assertThat(time).isLessThanOrEqualTo(usual.multipliedBy(2));
+		}
+	}
+
+	private static Duration timeToRemoveBeside(long seed, int size, Duration lag) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, size, SimulatedCluster.TWO_SEEDS);
+		List<SimulatedMember> members = cluster.members();
+		cluster.network().delay(members.get(1).address(), lag);
+		cluster.pass(AFTERMATH);
+		cluster.kill(members.get(0));
+		return cluster.await("the removal on the healthy members",
+				() -> members.stream().skip(2).allMatch((member) -> member.view().size() < size));
+	}
+
+	@Simulation
 	void messageLossAndPausesRemoveNoMember(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		long before = cluster.network().messages();

@@ -2,6 +2,7 @@ package io.rpcnet.internal.gossip;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MemberStatus;
@@ -59,6 +60,26 @@ class LifeguardFailureDetectorTests {
 		this.liveness.recordResponse(member.address());
 		rounds(1);
 		assertThat(this.rounds.stretch(1)).isEqualTo(2);
+	}
+
+	@Test
+	void lateResponsesOfOneMemberCountOnce() {
+		Member other = new Member("b", null, "10.0.0.2:7946", "rpcnet");
+		this.liveness.joined(other);
+		assertThat(Stream.of(member, member, other, member).map(this::multiplierAfterLateResponse)).containsExactly(2L,
+				1L, 2L, 4L);
+	}
+
+	@Test
+	void allLateResponsesOfTheOnlyOtherMemberCount() {
+		assertThat(Stream.of(member, member).map(this::multiplierAfterLateResponse)).containsExactly(2L, 4L);
+	}
+
+	private long multiplierAfterLateResponse(Member late) {
+		this.liveness.recordFailedProbe(late);
+		this.liveness.recordResponse(late.address());
+		rounds(1);
+		return this.rounds.stretch(1);
 	}
 
 	@Test
