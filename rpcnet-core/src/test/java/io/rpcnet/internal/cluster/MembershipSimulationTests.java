@@ -329,6 +329,15 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	void localHealthKeepsSaturatedMembersTogether(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, 3, SimulatedCluster.TWO_SEEDS);
+		// At the usual rate, the probes alone need more time than the members have
+		cluster.network().charge(Duration.ofMillis(300));
+		cluster.pass(Duration.ofMinutes(3));
+		assertThat(cluster.members()).extracting(SimulatedMember::suspicions).containsOnly(0L);
+	}
+
+	@Simulation
 	void floodOnOneConnectionRemovesNoMember(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		List<SimulatedMember> pair = cluster.randomMembers(2);
@@ -358,6 +367,17 @@ class MembershipSimulationTests {
 		// Each member probes each other member twice in this time
 		cluster.pass(Duration.ofSeconds(MEMBERS).plus(AFTERMATH));
 		assertThat(cluster.awaitEqualViews()).isZero();
+	}
+
+	@Simulation
+	void isolatedMemberRemovesAllOthersAtOnce(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
+		SimulatedMember member = cluster.randomMembers(1).get(0);
+		cluster.separate(List.of(member), Direction.BOTH);
+		// Without PartitionCheck, it would need half a second for each member
+		assertThat(
+				report("An isolated member is alone", cluster.await("the removals", () -> member.view().size() == 1)))
+			.isLessThanOrEqualTo(Duration.ofSeconds(12));
 	}
 
 	@Simulation
