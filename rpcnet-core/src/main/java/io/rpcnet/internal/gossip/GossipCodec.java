@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MemberStatus;
 import io.scalecube.cluster.membership.MembershipProtocolImpl;
+import io.scalecube.cluster.metadata.MetadataStoreImpl;
 import io.scalecube.cluster.transport.api.Message;
 
 /**
@@ -100,14 +101,7 @@ public final class GossipCodec {
 
 	static Message sync(Member self, int incarnation) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
-		ValueWriter writer = new ValueWriter(new ByteBufOutputStream(buffer));
-		writer.writeByte(FORMAT);
-		writer.writeByte(WireKind.MESSAGE.ordinal());
-		writer.writeInt(2);
-		writer.writeUTF(Message.HEADER_QUALIFIER);
-		writer.writeObject(MembershipProtocolImpl.SYNC);
-		writer.writeUTF(Message.HEADER_SENDER);
-		writer.writeObject(self.address());
+		ValueWriter writer = writeHeaders(buffer, MembershipProtocolImpl.SYNC, self);
 		writer.writeByte(WireKind.SYNC.ordinal());
 		writer.writeInt(1);
 		writer.writeByte(WireKind.RECORD.ordinal());
@@ -117,6 +111,29 @@ public final class GossipCodec {
 		// The engine's classes have no accessible constructors, but the decoder can
 		// create them
 		return decode(buffer);
+	}
+
+	/**
+	 * Create the message that asks another member for its metadata.
+	 */
+	static Message metadataRequest(Member self, Member other) throws IOException {
+		ByteBuf buffer = Unpooled.buffer();
+		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_REQ, self);
+		writer.writeByte(WireKind.METADATA_REQUEST.ordinal());
+		writer.writeObject(other);
+		return decode(buffer);
+	}
+
+	private static ValueWriter writeHeaders(ByteBuf buffer, String qualifier, Member sender) throws IOException {
+		ValueWriter writer = new ValueWriter(new ByteBufOutputStream(buffer));
+		writer.writeByte(FORMAT);
+		writer.writeByte(WireKind.MESSAGE.ordinal());
+		writer.writeInt(2);
+		writer.writeUTF(Message.HEADER_QUALIFIER);
+		writer.writeObject(qualifier);
+		writer.writeUTF(Message.HEADER_SENDER);
+		writer.writeObject(sender.address());
+		return writer;
 	}
 
 }

@@ -83,8 +83,6 @@ public final class ScaleCubeProtocol {
 
 	private final GossipProtocol gossip;
 
-	private final MetadataStore store;
-
 	private final CachingMetadataStore metadata;
 
 	private final MembershipProtocolImpl membership;
@@ -127,9 +125,9 @@ public final class ScaleCubeProtocol {
 				(ping, delay, unit) -> this.rounds.after(Rounds.in(delay, unit), ping));
 		this.detector = detector(config, stretched);
 		this.gossip = gossip(config);
-		this.store = new MetadataStoreImpl(this.self, new SenderTransport(transport, "sc/metadata/"), config.metadata(),
-				config, stretched);
-		this.metadata = new CachingMetadataStore(this.store, stretched, knownMembers::hasLeft, this::changed);
+		MetadataStore store = new MetadataStoreImpl(this.self, new SenderTransport(transport, "sc/metadata/"),
+				config.metadata(), config, stretched);
+		this.metadata = new CachingMetadataStore(store, stretched, knownMembers::hasLeft, this::changed);
 		this.membership = new MembershipProtocolImpl(this.self, new SenderTransport(transport, "sc/membership/"),
 				this.detector, this.gossip, this.metadata, config,
 				new FixedDelayScheduler(this.engine, this::expire, this::nextSync));
@@ -179,9 +177,13 @@ public final class ScaleCubeProtocol {
 	}
 
 	// Unlike a PING, only the member itself responds to this, not a successor at its
-	// address
+	// address. Nothing waits for the response, because a partition causes thousands
+	// of probes
 	private void probe(Member member) {
-		this.store.fetchMetadata(member).onErrorComplete().subscribe();
+		Mono.fromCallable(() -> GossipCodec.metadataRequest(this.self, member))
+			.flatMap((request) -> this.transport.send(member.address(), request))
+			.onErrorComplete()
+			.subscribe();
 	}
 
 	private Set<Member> suspects() {

@@ -329,12 +329,15 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
-	void localHealthKeepsSaturatedMembersTogether(long seed) {
-		SimulatedCluster cluster = new SimulatedCluster(seed, 3, SimulatedCluster.TWO_SEEDS);
-		// At the usual rate, the probes alone need more time than the members have
-		cluster.network().charge(Duration.ofMillis(300));
-		cluster.pass(Duration.ofMinutes(3));
-		assertThat(cluster.members()).extracting(SimulatedMember::suspicions).containsOnly(0L);
+	void localHealthReducesTheTrafficOfSlowMembers(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, 10, SimulatedCluster.TWO_SEEDS);
+		cluster.members().forEach((member) -> cluster.network().delay(member.address(), Duration.ofSeconds(1)));
+		cluster.pass(AFTERMATH);
+		long before = cluster.network().messages();
+		cluster.pass(Duration.ofSeconds(60));
+		// At the usual rate, the failing probes would cause 28
+		assertThat((cluster.network().messages() - before) / 10 / 60).as("messages per member and second")
+			.isLessThan(10);
 	}
 
 	@Simulation
@@ -378,6 +381,7 @@ class MembershipSimulationTests {
 		assertThat(
 				report("An isolated member is alone", cluster.await("the removals", () -> member.view().size() == 1)))
 			.isLessThanOrEqualTo(Duration.ofSeconds(12));
+		assertThat(cluster.network().subscribers(member.address())).as("pending requests").isLessThan(20);
 	}
 
 	@Simulation

@@ -33,7 +33,8 @@ final class SimulatedCluster {
 
 	private static final Duration STEP = Duration.ofMillis(100);
 
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	// One of 1,000 members needs over eight minutes to probe all others
+	private static final Duration PATIENCE = Duration.ofMinutes(15);
 
 	private final SimulatedNetwork network = new SimulatedNetwork();
 

@@ -131,6 +131,15 @@ public final class SimulatedNetwork {
 		return this.confirmations;
 	}
 
+	/**
+	 * Return how many subscribers get each message of a member.
+	 * @param address the address of the member
+	 * @return the number, which includes one for each pending request
+	 */
+	public int subscribers(String address) {
+		return this.endpoints.get(address).messages.currentSubscriberCount();
+	}
+
 	public long gossipMessages() {
 		return this.sent.getOrDefault(GossipProtocolImpl.GOSSIP_REQ, 0L);
 	}
