@@ -105,6 +105,15 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	void callsWaitForASlowLookupOfTheSeeds(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, 3, SimulatedCluster.ALL_SEEDS);
+		cluster.network().delayLookups(Duration.ofSeconds(15));
+		SimulatedMember member = cluster.join();
+		cluster.await("the join", member::hasJoined);
+		assertThat(member.view()).hasSize(4);
+	}
+
+	@Simulation
 	void changeRightAfterJoiningReachesAllMembers(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.ALL_SEEDS);
 		for (int millis : new int[] { 0, 10, 50, 100, 200, 400 }) {

@@ -57,6 +57,8 @@ public final class SimulatedNetwork {
 
 	private Duration messageCost = Duration.ZERO;
 
+	private Duration lookupTime = Duration.ZERO;
+
 	private long confirmations;
 
 	private long fingerprint;
@@ -71,6 +73,10 @@ public final class SimulatedNetwork {
 	 */
 	public void cut(BiPredicate<String, String> links) {
 		this.cut = links;
+	}
+
+	public void delayLookups(Duration time) {
+		this.lookupTime = time;
 	}
 
 	public void lose(int percent) {
@@ -302,6 +308,12 @@ public final class SimulatedNetwork {
 
 		@Override
 		public CompletableFuture<List<InetSocketAddress>> resolve(HostAndPort target) {
+			Duration time = SimulatedNetwork.this.lookupTime;
+			return time.isZero() ? lookUp(target)
+					: Mono.delay(time, VirtualTime.SCHEDULER).toFuture().thenCompose((waited) -> lookUp(target));
+		}
+
+		private CompletableFuture<List<InetSocketAddress>> lookUp(HostAndPort target) {
 			return CompletableFuture.completedFuture(target.equals(ALL_MEMBERS)
 					? SimulatedNetwork.this.endpoints.values().stream().map((endpoint) -> endpoint.bound).toList()
 					: List.of(new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(target.host()),
