@@ -38,6 +38,7 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.service.RpcServerInterceptor;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -165,7 +166,7 @@ class LargeCallTests {
 	void requestThatIsCancelledBeforeItIsReadCallsNoHandler() {
 		Gate gate = new Gate();
 		synchronized (gate) {
-			holdParallelThreads(gate);
+			holdDecodingThreads(gate);
 			Disposable call = remote.thread(new byte[2 * MIB]).subscribe();
 			Awaitility.await().atMost(SOON).untilAtomic(Service.arrived, is(1));
 			call.dispose();
@@ -180,7 +181,7 @@ class LargeCallTests {
 		AtomicReference<Throwable> failure = new AtomicReference<>();
 		Gate gate = new Gate();
 		synchronized (gate) {
-			holdParallelThreads(gate);
+			holdDecodingThreads(gate);
 			remote.brief(new byte[2 * MIB]).subscribe(null, failure::set);
 			Awaitility.await().atMost(SOON).untilAtomic(Service.arrived, is(1));
 			// The server starts to count the remaining time here
@@ -192,11 +193,11 @@ class LargeCallTests {
 		assertThat(((RpcException) failure.get()).status()).isEqualTo(RpcStatus.DEADLINE_EXCEEDED);
 	}
 
-	private static void holdParallelThreads(Gate gate) {
+	private static void holdDecodingThreads(Gate gate) {
 		AtomicInteger held = new AtomicInteger();
 		// Other tasks use the threads too, so add tasks until each thread is held
 		Awaitility.await().pollDelay(Duration.ZERO).atMost(SOON).until(() -> {
-			Schedulers.parallel().schedule(() -> {
+			RpcScheduler.CALLS.get().schedule(() -> {
 				held.incrementAndGet();
 				gate.pass();
 			});
@@ -207,7 +208,7 @@ class LargeCallTests {
 	private static void assertNothingBegun() {
 		// Gives each thread a task that runs after the request
 		Flux.range(0, 2 * Schedulers.DEFAULT_POOL_SIZE)
-			.flatMap((i) -> Mono.delay(Duration.ZERO, Schedulers.parallel()))
+			.flatMap((i) -> Mono.delay(Duration.ZERO, RpcScheduler.CALLS.get()))
 			.blockLast(SOON);
 		assertThat(Service.begun).hasValue(0);
 	}
