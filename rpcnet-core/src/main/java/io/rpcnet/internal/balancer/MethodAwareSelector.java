@@ -193,6 +193,8 @@ public final class MethodAwareSelector implements NodeSelector {
 		List<KnownMethods> asked = connectedMethods();
 		// A connection that is replaced or lost meanwhile proves nothing about its node
 		return findFit(tags, found).then(Mono.fromSupplier(() -> this.nodes.pick(tags, withUnfit(rejecting), affinity)))
+			// The call has waited already, so it also takes a node that yields to others
+			.switchIfEmpty(Mono.fromSupplier(() -> this.workers.pickConnected(tags, withUnfit(rejecting), affinity)))
 			.switchIfEmpty(Mono.defer(() -> (found.isUsable() && asked.equals(connectedMethods()))
 					? Mono.error(missing()) : pickOrWait(tags, rejecting, affinity)));
 	}

@@ -135,6 +135,16 @@ class RankedNodesTests {
 	}
 
 	@Test
+	void oneWayCallThatMayNotWaitTakesTheColdNode() {
+		this.joined.complete(null);
+		LoadBalancingSelector impatient = new LoadBalancingSelector(CONTRACT, this.connections, Duration.ZERO,
+				List.of());
+		this.connections.add(impatient);
+		MethodAwareSelector oneWay = new MethodAwareSelector(impatient, "test.Prices.update", 1, true);
+		assertThat(oneWay.pickOrWait(Map.of(), Set.of(), null).block(SOON)).isSameAs(node("cold"));
+	}
+
+	@Test
 	void slowStartBeginsWhenTheNodeIsReady() {
 		NodeLoad load = node("cold").load();
 		load.use(0);
