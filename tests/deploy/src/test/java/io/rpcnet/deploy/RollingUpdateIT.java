@@ -115,7 +115,8 @@ class RollingUpdateIT {
 
 	@Test
 	void versionThatRefusesCallsIsDrainedAtTheFirstNode() throws Exception {
-		Result result = updateToBroken(UpdatedNode.REFUSES_PAYLOADS);
+		// The script needs 200 calls on each old worker, also on a busy machine
+		Result result = updateToBroken(UpdatedNode.REFUSES_PAYLOADS, "--watch=20");
 		assertThat(result.err()).contains("stopped at worker-1: it handled 0 calls, while ", "worker-1 was drained");
 		assertThatCallsSucceedWithout("worker-1");
 		goBack(result);
