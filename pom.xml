@@ -51,6 +51,7 @@
 		<module>src-docs</module>
 		<module>tests/kotlin</module>
 		<module>tests/cloud</module>
+		<module>tests/feign</module>
 		<module>tests/tracing</module>
 		<module>tests/data</module>
 	</modules>
@@ -79,7 +80,8 @@
 		<openapi-generator.version>7.27.0</openapi-generator.version>
 		<resilience4j.version>2.4.0</resilience4j.version>
 		<scalecube-cluster.version>2.7.10</scalecube-cluster.version>
-		<!-- Boot 4.1 needs 5.0. The boot-4.2 profile sets the version for Boot 4.2. -->
+		<!-- Boot 4.1 needs 5.0. The boot-4.2 profile sets both versions for Boot 4.2. -->
+		<spring-cloud-clients.version>5.0.4</spring-cloud-clients.version>
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<spring-javaformat.version>0.0.47</spring-javaformat.version>
 		<springdoc.version>3.2.1</springdoc.version>
@@ -129,7 +131,7 @@
 	spring-security-web (optional)  the application's authentication requirements for calls over HTTP
 	spring-security-oauth2-client (optional)  tokens by client credentials, when a user adds it
 	spring-webmvc, spring-webflux, jakarta.servlet-api (optional)  calls over HTTP, and the HTTP status of failed calls, in web applications
-	spring-web (optional)      the status of ResponseStatusException and @ResponseStatus in handlers
+	spring-web (optional)      Spring's exceptions with an HTTP status, MultipartFile and the annotations of request parameters
 	spring-data-commons (optional)  pages and sort orders as payloads, when a user adds it
 	spring-orm, jakarta.persistence-api (optional)  an open EntityManager around handlers, when a user adds JPA
 	reactor-netty-core (optional)  closes the connections of stalled HTTP streams, on WebFlux
@@ -157,6 +159,8 @@
 	springdoc-openapi-starter-webmvc-ui (tests, profile interop)  the guide's Swagger UI
 	jackson-databind, jackson-datatype-jsr310 of Jackson 2 (tests, profile interop)  what the generated Java client needs
 	spring-boot-starter-data-jpa (tests)  an application with entities, whose services must behave like its controllers
+	spring-cloud-starter-openfeign, -netflix-eureka-client (tests)  the clients that applications migrate from
+	mybatis-plus-extension, pagehelper (tests)  their page classes, which must cause few warnings
 	spring-boot-devtools (tests)  the class loader of a restart
 	spring-boot-jetty (tests)  calls over HTTP on a second servlet container
 	spring-security-config (tests)  @PreAuthorize on services
@@ -547,6 +551,7 @@
 			<!-- Only for the tests/boot-4.2 script, which first compiles the main classes and then changes the parent POM. -->
 			<id>boot-4.2</id>
 			<properties>
+				<spring-cloud-clients.version>5.1.0</spring-cloud-clients.version>
 				<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<test.excluded-groups>soak | fuzz | hostile | (whole &amp; !aot)</test.excluded-groups>
