@@ -14,6 +14,7 @@ import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.PropertyChecks;
@@ -72,7 +73,8 @@ record ClientPropertiesReader(RpcClientProperties properties) {
 				"rpcnet.client.load-balancing.slow-start", balancing.slowStart(),
 				"It must be from 0, which disables slow start, to 24h.");
 		if (balancing.preferZone() && node.zone() == null) {
-			logger.warn("'rpcnet.client.load-balancing.prefer-zone' has no effect: also set 'rpcnet.node.zone'.");
+			StartupWarning.INEFFECTIVE_PROPERTY.reportFor("rpcnet.client.load-balancing.prefer-zone", logger,
+					"'rpcnet.client.load-balancing.prefer-zone' has no effect: also set 'rpcnet.node.zone'.");
 		}
 		return Balancing.of(balancing.strategy(), balancing.slowStart(), balancing.preferZone() ? node.zone() : null);
 	}

@@ -20,6 +20,7 @@ import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.injection.ImportedContract;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.RelaxedName;
@@ -105,7 +106,8 @@ final class PeerIdentityPolicyReader {
 							.map(String::valueOf)
 							.map(RelaxedName::of)
 							.anyMatch(RelaxedName.of(SUFFIX)::equals)) {
-					logger.warn("'{}' is empty, so any node may serve the contract",
+					StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, logger,
+							"'{}' is empty, so any node may serve the contract",
 							ConfigurableNames.key(parent, name) + SUFFIX);
 				}
 			});

@@ -17,6 +17,7 @@ import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.TokenRelay;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.server.route.RouteTable;
 
 /**
@@ -53,8 +54,10 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 	/** Warn if the application asks for automatic propagation, but does not get it. */
 	static void warnIfPropagationIsOff() {
 		if (!Hooks.isAutomaticContextPropagationEnabled()) {
-			logger.warn("'{}=auto' has no effect, so Reactor's operators do not get the token, trace and other "
-					+ "thread-locals of their call. Add the dependency {}", PROPAGATION, JAR);
+			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(PROPAGATION, logger,
+					"'{}=auto' has no effect, so Reactor's operators do not get the token, trace and other "
+							+ "thread-locals of their call. Add the dependency {}",
+					PROPAGATION, JAR);
 		}
 	}
 
@@ -72,11 +75,12 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 			.filter((contract) -> !Contract.isBuiltIn(contract.name()))
 			.flatMap((contract) -> contract.methods().stream()), true);
 		if ((handler != null || this.webFlux) && !this.warned.getAndSet(true)) {
-			logger.warn("Blocking and future methods such as '{}' take relayed tokens and RpcCallLocal values from the "
-					+ "current thread. If {} calls one, that thread may work for another user, or for none. Set "
-					+ "'rpcnet.client.token.relay-from=explicit'. Alternatively, set '{}=auto' and add the dependency "
-					+ "{}, which covers Reactor's operators, but not shared futures and caches", relayed,
-					(handler != null) ? "an operator of a reactive handler such as '" + handler + "'"
+			StartupWarning.RELAY_FROM_THREAD.report(logger,
+					"Blocking and future methods such as '{}' take relayed tokens and RpcCallLocal values from the "
+							+ "current thread. If {} calls one, that thread may work for another user, or for none. Set "
+							+ "'rpcnet.client.token.relay-from=explicit'. Alternatively, set '{}=auto' and add the dependency "
+							+ "{}, which covers Reactor's operators, but not shared futures and caches",
+					relayed, (handler != null) ? "an operator of a reactive handler such as '" + handler + "'"
 							: "a WebFlux controller",
 					PROPAGATION, JAR);
 		}

@@ -67,6 +67,7 @@ import io.rpcnet.internal.injection.InjectedClient;
 import io.rpcnet.internal.injection.InjectionPointScanner;
 import io.rpcnet.internal.injection.RpcClientFactoryBean;
 import io.rpcnet.internal.injection.TaggedClients;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.proxy.NodeBroadcast;
@@ -196,10 +197,11 @@ public final class RpcClientAutoConfiguration {
 		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections,
 				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(application)), settings,
 				interceptors.orderedStream().toList(), CallObservers.monitor(application),
-				CallObservers.tracer(application), tokens, regions.getIfAvailable());
+				CallObservers.tracer(application), tokens, regions.getIfAvailable(), application.getBeanFactory());
 		Readiness readiness = new Readiness(factory, new RelayCheck(application.getBeanProvider(RouteTable.class),
 				application instanceof ReactiveWebApplicationContext));
 		application.addApplicationListener(readiness);
+		StartupWarnings.current().expect(() -> factory.check(readiness.relay()));
 		// The first client may be requested when the event has been published
 		if (application.isRunning()) {
 			readiness.run();

@@ -21,6 +21,7 @@ import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.internal.injection.ClientDefinitions;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Registers a client bean for each contract that {@link ImportRpcClients} imports.
@@ -45,7 +46,7 @@ record RpcClientRegistrar(Environment environment,
 			scan(basePackage, contracts);
 		}
 		if (contracts.isEmpty()) {
-			logger.warn(
+			StartupWarning.INEFFECTIVE_ANNOTATION.reportFor(importing.getClassName(), logger,
 					"@ImportRpcClients on {} imports nothing: no interface in {} has @RpcContract. List the contracts in 'types', or their packages in 'basePackages'",
 					importing.getClassName(), Arrays.toString(packages));
 		}

@@ -20,6 +20,7 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.forward.OverflowSettings;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.PropertyChecks;
 
 /**
@@ -75,10 +76,10 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 	Map<String, List<String>> attach(Environment environment) {
 		this.properties.attach().values().forEach((names) -> names.forEach((name) -> check(ATTACH, name)));
 		if (!this.properties.attach().isEmpty() && !StringUtils.hasText(environment.getProperty(MIN_WORKERS))) {
-			logger
-				.warn("This director is not ready until it has a worker, and workers cannot attach through a load balancer "
-						+ "that waits for its readiness. Set '{}' to 0 if all workers attach in this way, or to 1 otherwise",
-						MIN_WORKERS);
+			StartupWarning.DIRECTOR_READINESS.report(logger,
+					"This director is not ready until it has a worker, and workers cannot attach through a load balancer "
+							+ "that waits for its readiness. Set '{}' to 0 if all workers attach in this way, or to 1 otherwise",
+					MIN_WORKERS);
 		}
 		return this.properties.attach();
 	}
@@ -87,10 +88,11 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 	boolean withholdTokens() {
 		Boolean withhold = this.properties.withholdTokens();
 		if (withhold == null && !this.properties.attach().isEmpty()) {
-			logger
-				.warn("Attached workers receive the tokens of their callers, and can use them to call other services. "
-						+ "Set '{}' to true to send only each caller's name and permissions, or to false to relay tokens "
-						+ "without this warning", WITHHOLD_TOKENS);
+			StartupWarning.TOKENS_NOT_WITHHELD.report(logger,
+					"Attached workers receive the tokens of their callers, and can use them to call other services. "
+							+ "Set '{}' to true to send only each caller's name and permissions, or to false to relay tokens "
+							+ "without this warning",
+					WITHHOLD_TOKENS);
 		}
 		return Boolean.TRUE.equals(withhold);
 	}
@@ -110,7 +112,8 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 					"Set '%s[0].name' and '%1$s[0].directors'.".formatted(REGIONS));
 		}
 		if (overflow.length == 0 && !this.properties.regions().isEmpty()) {
-			logger.warn("'{}' has no effect: set '{}' to the contracts whose calls may fail over to another region.",
+			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(REGIONS, logger,
+					"'{}' has no effect: set '{}' to the contracts whose calls may fail over to another region.",
 					REGIONS, OVERFLOW);
 			return new OverflowSettings((name) -> false, List.of());
 		}

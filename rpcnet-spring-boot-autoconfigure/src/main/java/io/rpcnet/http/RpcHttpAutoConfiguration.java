@@ -45,6 +45,7 @@ import io.rpcnet.internal.http.catalog.ForwardedContracts;
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
 import io.rpcnet.internal.http.openapi.OpenApiDocuments;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.page.WebControl;
@@ -86,7 +87,8 @@ public final class RpcHttpAutoConfiguration {
 	SmartInitializingSingleton rpcHttpAvailabilityCheck(ListableBeanFactory beans) {
 		return () -> {
 			if (!beans.containsBean(MVC_ROUTES) && !beans.containsBean(WEBFLUX_ROUTES)) {
-				logger.warn("'rpcnet.http.contracts' has no effect, because {}",
+				StartupWarning.INEFFECTIVE_PROPERTY.reportFor("rpcnet.http.contracts", logger,
+						"'rpcnet.http.contracts' has no effect, because {}",
 						(beans.getBeanNamesForType(RouteTable.class).length == 0)
 								? "this application neither exports nor forwards a contract"
 								: "this application runs neither Spring MVC nor Spring WebFlux. "
@@ -179,10 +181,10 @@ public final class RpcHttpAutoConfiguration {
 		SmartInitializingSingleton rpcHttpSchedulerCheck(@Qualifier("rpcHandlerScheduler") Scheduler handlers) {
 			return () -> {
 				if (!HandlerSchedulers.usesLentThreads(handlers)) {
-					logger
-						.warn("Blocking handlers of HTTP calls run on the application's 'rpcHandlerScheduler', so they "
-								+ "see neither the request scope nor those thread-locals of filters and interceptors "
-								+ "that lack a ThreadLocalAccessor");
+					StartupWarning.HTTP_SCHEDULER.report(logger,
+							"Blocking handlers of HTTP calls run on the application's 'rpcHandlerScheduler', so they "
+									+ "see neither the request scope nor those thread-locals of filters and interceptors "
+									+ "that lack a ThreadLocalAccessor");
 				}
 			};
 		}
@@ -221,9 +223,11 @@ public final class RpcHttpAutoConfiguration {
 			return () -> {
 				if (ManagementPortType.get(environment) == ManagementPortType.SAME
 						&& WebControl.isWritable(endpoints)) {
-					logger.warn("{} shares its port with the 'rpcnet' Actuator endpoint, which drains this node and "
-							+ "does not authenticate callers itself. Set 'management.server.port' to a port that callers "
-							+ "cannot reach", settings.path());
+					StartupWarning.OPEN_MANAGEMENT_PORT.report(logger,
+							"{} shares its port with the 'rpcnet' Actuator endpoint, which drains this node and "
+									+ "does not authenticate callers itself. Set 'management.server.port' to a port that callers "
+									+ "cannot reach",
+							settings.path());
 				}
 			};
 		}

@@ -15,6 +15,7 @@ import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeRole;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
@@ -40,7 +41,7 @@ public final class IdleNodeAutoConfiguration {
 		return () -> {
 			NodeRole role = node.role();
 			if (role == NodeRole.WORKER || role == NodeRole.PEER) {
-				logger.warn(
+				StartupWarning.INEFFECTIVE_PROPERTY.reportFor("rpcnet.node.role", logger,
 						"'rpcnet.node.role' is '{}', but no bean has @RpcService, so this node has no "
 								+ "services to call. Without a web server, the application also exits after "
 								+ "startup. Check that the package of the service is scanned, or set the role to "

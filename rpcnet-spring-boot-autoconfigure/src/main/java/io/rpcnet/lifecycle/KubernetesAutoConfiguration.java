@@ -11,6 +11,7 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
@@ -32,10 +33,11 @@ public final class KubernetesAutoConfiguration {
 	SmartInitializingSingleton rpcMissingWebServerWarning(Environment environment) {
 		return () -> {
 			if (CloudPlatform.KUBERNETES.isActive(environment)) {
-				logger.warn("This node runs on Kubernetes without a web server, so HTTP probes fail and Prometheus "
-						+ "cannot scrape it. Add org.springframework.boot:spring-boot-starter-webflux or "
-						+ "spring-boot-starter-webmvc to its dependencies, and do not set "
-						+ "'spring.main.web-application-type' to 'none'");
+				StartupWarning.MISSING_WEB_SERVER.report(logger,
+						"This node runs on Kubernetes without a web server, so HTTP probes fail and Prometheus "
+								+ "cannot scrape it. Add org.springframework.boot:spring-boot-starter-webflux or "
+								+ "spring-boot-starter-webmvc to its dependencies, and do not set "
+								+ "'spring.main.web-application-type' to 'none'");
 			}
 		};
 	}

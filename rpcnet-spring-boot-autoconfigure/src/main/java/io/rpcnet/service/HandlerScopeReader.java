@@ -19,6 +19,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.server.HandlerScope;
 
 /**
@@ -69,10 +70,10 @@ record HandlerScopeReader(ListableBeanFactory beans) {
 		if (method.result().style() != ResultStyle.PLAIN
 				&& PayloadCodecs.classesIn(Stream.ofNullable(method.resultType()))
 					.anyMatch(HandlerScopeReader::isLazy)) {
-			logger
-				.warn("'{}' returns entities with lazy associations, but '{}' does not cover streams and asynchronous results. "
-						+ "Calls will fail unless the handler loads the associations. Return a plain value or a List, or records",
-						method.route(), PROPERTY);
+			StartupWarning.LAZY_ENTITY.reportFor(method.service(), logger,
+					"'{}' returns entities with lazy associations, but '{}' does not cover streams and asynchronous results. "
+							+ "Calls will fail unless the handler loads the associations. Return a plain value or a List, or records",
+					method.route(), PROPERTY);
 		}
 	}
 
@@ -94,10 +95,11 @@ record HandlerScopeReader(ListableBeanFactory beans) {
 			.sorted()
 			.toList();
 		if (!entities.isEmpty()) {
-			logger
-				.warn("RPC contracts use the entities {}, but open-in-view applies only to controllers. Outside a transaction, handlers "
-						+ "cannot load lazy associations, and their changes to entities are lost. Set '{}' to true for the "
-						+ "behavior of controllers, or to false to remove this warning", entities, PROPERTY);
+			StartupWarning.LAZY_ENTITY.report(logger,
+					"RPC contracts use the entities {}, but open-in-view applies only to controllers. Outside a transaction, handlers "
+							+ "cannot load lazy associations, and their changes to entities are lost. Set '{}' to true for the "
+							+ "behavior of controllers, or to false to remove this warning",
+					entities, PROPERTY);
 		}
 	}
 

@@ -10,6 +10,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.server.HandlerScope;
@@ -73,8 +74,10 @@ record RoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate>
 			return this.gates.getIfAvailable();
 		}
 		catch (BeansException ex) {
-			logger.warn("The caller's identity is not available to handlers and method security, because no token "
-					+ "can be verified: {}", Printable.text(ex.getMostSpecificCause().getMessage()));
+			StartupWarning.UNVERIFIED_TOKENS.report(logger,
+					"The caller's identity is not available to handlers and method security, because no token "
+							+ "can be verified: {}",
+					Printable.text(ex.getMostSpecificCause().getMessage()));
 			return null;
 		}
 	}

@@ -8,6 +8,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -21,6 +22,7 @@ import io.rpcnet.internal.settings.EmptySettingsBindHandler;
 import io.rpcnet.internal.settings.RawPropertyText;
 import io.rpcnet.internal.settings.UnitlessDurationBindHandler;
 import io.rpcnet.internal.settings.UnknownSettingsPostProcessor;
+import io.rpcnet.lifecycle.WarningProperties;
 
 /**
  * Auto-configuration of the validation and binding of configuration properties. Does
@@ -31,6 +33,7 @@ import io.rpcnet.internal.settings.UnknownSettingsPostProcessor;
 @AutoConfiguration
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 @Conditional(OnSettingsCondition.class)
+@EnableConfigurationProperties(WarningProperties.class)
 public final class SettingsAutoConfiguration {
 
 	@Bean

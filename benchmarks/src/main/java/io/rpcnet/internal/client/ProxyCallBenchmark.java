@@ -19,6 +19,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
@@ -54,7 +55,7 @@ public class ProxyCallBenchmark {
 			() -> this.loops, new OpenConnections());
 
 	private final Calls calls = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), settings(),
-			List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null)
+			List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 		.create(Calls.class);
 
 	@SuppressWarnings("NullAway") // It overlooks that a nested type may be null

@@ -31,6 +31,7 @@ import io.rpcnet.internal.credentials.TokenRelay;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.credentials.TokenText;
 import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.token.RpcTokenProvider;
@@ -109,9 +110,11 @@ public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) 
 			.sorted()
 			.toList();
 		if (!keys.isEmpty()) {
-			logger.warn("Calls to servers in 'addresses' carry no token: the token of '{}' or of an RpcTokenProvider "
-					+ "bean is not sent to them. Set 'file', 'value', 'registration', 'provider' or 'relay' under '{}', "
-					+ "or 'relay=false' there if the servers need no token.", COMMON, String.join("', '", keys));
+			StartupWarning.MISSING_TOKEN.report(logger,
+					"Calls to servers in 'addresses' carry no token: the token of '{}' or of an RpcTokenProvider "
+							+ "bean is not sent to them. Set 'file', 'value', 'registration', 'provider' or 'relay' under '{}', "
+							+ "or 'relay=false' there if the servers need no token.",
+					COMMON, String.join("', '", keys));
 		}
 	}
 

@@ -32,6 +32,7 @@ import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.GossipTransport;
 import io.rpcnet.internal.gossip.KnownMembers;
 import io.rpcnet.internal.gossip.Suspicions;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.thread.DaemonThreads;
 
 /**
@@ -158,8 +159,9 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	@Override
 	public void start() {
 		if (this.settings.tls() == null) {
-			logger.warn("Gossip is not encrypted, because 'rpcnet.cluster.ssl.enabled' is false: anyone on the "
-					+ "network can read and forge it");
+			StartupWarning.PLAINTEXT.report(logger,
+					"Gossip is not encrypted, because 'rpcnet.cluster.ssl.enabled' is false: anyone on the "
+							+ "network can read and forge it");
 		}
 		ScaleCubeEngine engine = begin(this.description.complete());
 		this.running = true;

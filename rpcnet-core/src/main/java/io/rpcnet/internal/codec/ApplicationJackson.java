@@ -18,6 +18,7 @@ import tools.jackson.databind.module.SimpleModule;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.codec.jackson.PageSizes;
+import io.rpcnet.internal.log.StartupWarnings;
 
 /**
  * What an application contributes to the CBOR and JSON formats.
@@ -39,10 +40,13 @@ public final class ApplicationJackson {
 
 	private final PageSizes pageSizes;
 
+	private final StartupWarnings warnings;
+
 	private final HiddenFields hidden = new HiddenFields(this);
 
 	public ApplicationJackson(BeanFactory beans) {
 		this.beans = beans;
+		this.warnings = StartupWarnings.of(beans);
 		this.properties = beans.getBeanProvider(SerializationProperties.class)
 			.getIfAvailable(() -> new SerializationProperties(null, null));
 		this.pageSizes = PageSizes.of(this.properties.maxPageSize(), beans);
@@ -58,6 +62,11 @@ public final class ApplicationJackson {
 
 	PageSizes pageSizes() {
 		return this.pageSizes;
+	}
+
+	/** Run a check of payload types, on any thread. */
+	void check(Runnable check) {
+		((this != NONE) ? this.warnings : StartupWarnings.current()).run(check);
 	}
 
 	HiddenFields hidden() {

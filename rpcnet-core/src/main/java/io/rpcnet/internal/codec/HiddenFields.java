@@ -40,6 +40,7 @@ import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -114,7 +115,11 @@ final class HiddenFields {
 	}
 
 	/** Check the payloads that have been added. */
-	synchronized void check(ObjectMapper rpc) {
+	void check(ObjectMapper rpc) {
+		this.application.check(() -> checkWaiting(rpc));
+	}
+
+	private synchronized void checkWaiting(ObjectMapper rpc) {
 		this.checked = rpc;
 		Lazy<ObjectMapper> http = new Lazy<>(() -> Objects.requireNonNullElseGet(this.application.httpMapper(),
 				() -> this.application.withModuleBeans(rpc)));
@@ -162,7 +167,7 @@ final class HiddenFields {
 			}
 		});
 		if (!hidden.isEmpty() && this.seen.add(List.of(type, hidden))) {
-			logger.warn(payload.input()
+			StartupWarning.HIDDEN_FIELD.reportFor(type.getRawClass().getName(), logger, payload.input()
 					? "Callers of '{}' can set the fields {} of {}, which the application ignores or converts over HTTP. {}"
 					: "Calls to '{}' include the fields {} of {}, which the application hides or replaces over HTTP. {}",
 					payload.route(), hidden, type.getRawClass().getName(),

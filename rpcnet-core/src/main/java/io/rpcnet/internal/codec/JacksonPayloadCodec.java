@@ -71,7 +71,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 
 	@Override
 	public void prepare() {
-		this.lostContent.check();
+		this.format.application().check(this.lostContent::check);
 	}
 
 	ObjectMapper mapper() {

@@ -43,11 +43,12 @@ import io.rpcnet.internal.codec.jackson.FieldNames;
 import io.rpcnet.internal.codec.jackson.GetterOnlyCollections;
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.LostProperties;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Compares what Jackson writes of a class with what it reads back, and warns about
  * content that would be lost: Jackson reports nothing, as it ignores fields that it does
- * not know. A getter loses nothing if all fields of its class arrive, because it then
+ * not know. A getter loses nothing if the fields that it reads arrive, because it then
  * computes the same value for the receiver. It also warns about filters and subtypes that
  * make calls fail.
  * <p>
@@ -79,7 +80,7 @@ final class LostContent {
 	}
 
 	/**
-	 * Check the types that have been added, and log a warning for each property that is
+	 * Check the types that have been added, and report each type whose properties are
 	 * lost.
 	 */
 	synchronized void check() {
@@ -128,7 +129,8 @@ final class LostContent {
 
 	private static void warnOfFailure(PayloadNames names, JavaType type, @Nullable String reason) {
 		if (reason != null) {
-			logger.warn("Calls to '{}' will fail if they contain a {}: {}.", names.route(), JacksonFormat.display(type),
+			StartupWarning.UNUSABLE_TYPE.reportFor(type.getRawClass().getName(), logger,
+					"Calls to '{}' will fail if they contain a {}: {}.", names.route(), JacksonFormat.display(type),
 					reason);
 		}
 	}
@@ -142,22 +144,26 @@ final class LostContent {
 							.anyMatch((each) -> each.getAnnotation(JsonFilter.class) != null));
 	}
 
-	private static void checkWriteOnly(BeanDescription owner, SettableBeanProperty property, PayloadNames names) {
+	private static void checkWriteOnly(BeanDescription owner, SettableBeanProperty property, PayloadNames names,
+			LostProperties lost) {
 		JsonIgnoreProperties ignored = owner.getClassInfo().getAnnotation(JsonIgnoreProperties.class);
 		Field field = FieldNames.ofProperty(owner, property.getName());
 		if ((property.getAnnotation(JsonProperty.class) != null || (ignored != null && ignored.allowSetters()))
 				&& field != null && isHidden(owner, property, field)) {
-			LostProperties.warn(owner.getBeanClass(), property.getName(),
+			lost.add(property.getName(),
 					"it is write-only, so the client of '%s' does not send it".formatted(names.route()),
 					"Use a separate type for the argument, in which the property is not hidden");
 		}
 	}
 
 	private static void checkContainer(Class<?> type) {
-		ReflectionUtils.doWithFields(type, (field) -> LostProperties.warn(type, field.getName(),
-				"only the elements of a collection or map are sent", "Use a record with the elements and this field"),
+		LostProperties lost = new LostProperties();
+		ReflectionUtils.doWithFields(type,
+				(field) -> lost.add(field.getName(), "only the elements of a collection or map are sent",
+						"Use a record with the elements and the fields that the receiver needs"),
 				(field) -> !Libraries.contain(field.getDeclaringClass()) && FieldNames.isContent(field)
 						&& field.getAnnotations().length == 0);
+		lost.report(StartupWarning.LOST_PROPERTY, type);
 	}
 
 	private static Map<String, PropertyWriter> properties(ValueSerializer<?> writer) {
@@ -178,8 +184,10 @@ final class LostContent {
 		BeanDescription description = this.mapper._deserializationContext().introspectBeanDescription(type);
 		if (Libraries.contain(raw)) {
 			if (first && Collections.disjoint(written.keySet(), read.keySet())) {
-				logger.warn("Values of {} arrive empty, because Jackson does not support this class. "
-						+ "Use an array, a collection or a record instead", raw.getName());
+				StartupWarning.LOST_PROPERTY.reportFor(raw.getName(), logger,
+						"Values of {} arrive empty, because Jackson does not support this class. "
+								+ "Use an array, a collection or a record instead",
+						raw.getName());
 			}
 		}
 		else if (reader.getValueInstantiator().canCreateUsingDefault()
@@ -190,7 +198,9 @@ final class LostContent {
 			Map<String, SettableBeanProperty> unwritten = new LinkedHashMap<>(read);
 			unwritten.keySet().removeAll(written.keySet());
 			if (names.client() && names.isSent()) {
-				unwritten.values().forEach((property) -> checkWriteOnly(description, property, names));
+				LostProperties unsent = new LostProperties();
+				unwritten.values().forEach((property) -> checkWriteOnly(description, property, names, unsent));
+				unsent.report(StartupWarning.WRITE_ONLY_PROPERTY, raw);
 			}
 			if (!first) {
 				return;
@@ -204,18 +214,19 @@ final class LostContent {
 				unread.keySet().retainAll(description.getIgnoredPropertyNames());
 			}
 			Set<Field> unset = unsetFields(description, read.keySet(), reader);
-			unread.values().forEach((property) -> checkUnread(description, property, unwritten.values(), unset));
+			LostProperties lost = new LostProperties();
+			unread.values().forEach((property) -> checkUnread(description, property, unwritten.values(), unset, lost));
 			if (unread.isEmpty() && !reader.hasAnySetter()) {
-				unwritten.values().forEach((property) -> checkUnwritten(description, property));
+				unwritten.values().forEach((property) -> checkUnwritten(description, property, lost));
 			}
+			lost.report(StartupWarning.LOST_PROPERTY, raw);
 		}
 	}
 
-	private static void checkUnwritten(BeanDescription owner, SettableBeanProperty property) {
+	private static void checkUnwritten(BeanDescription owner, SettableBeanProperty property, LostProperties lost) {
 		Field field = FieldNames.ofProperty(owner, property.getName());
 		if (field != null && !isHidden(owner, property, field)) {
-			LostProperties.warn(owner.getBeanClass(), field.getName(), "it has no getter",
-					"Add a getter, or make the class a record");
+			lost.add(field.getName(), "there is no getter", "Add a getter, or make the class a record");
 		}
 	}
 
@@ -239,7 +250,7 @@ final class LostContent {
 	}
 
 	private static void checkUnread(BeanDescription owner, PropertyWriter property,
-			Collection<SettableBeanProperty> unwritten, Set<Field> unset) {
+			Collection<SettableBeanProperty> unwritten, Set<Field> unset, LostProperties lost) {
 		Class<?> type = owner.getBeanClass();
 		Field field = FieldNames.ofProperty(owner, property.getName());
 
@@ -249,19 +260,23 @@ final class LostContent {
 			.findFirst()
 			.orElse(null);
 		if (renamed != null) {
-			LostProperties.warn(type, property.getName(),
-					"the constructor parameter is named '%s'".formatted(renamed.getName()),
+			lost.add(property.getName(), "the constructor parameter is named '%s'".formatted(renamed.getName()),
 					"Use the same name, or add @JsonProperty");
 		}
 		else if (field != null && unset.contains(field)) {
-			LostProperties.warn(type, field.getName(), "Jackson writes the property but does not read it",
+			lost.add(field.getName(), "Jackson writes the property but does not read it",
 					"Add it to the constructor or add a setter, and remove READ_ONLY if it has that");
 		}
 		else if (field == null && !unset.isEmpty()) {
-			logger.warn(
-					"Values of {} may arrive without '{}', because Jackson writes the property but does not read it, and does not set the fields {}. "
-							+ "Add a setter, or name the getter after its field",
-					type.getName(), property.getName(), unset.stream().map(Field::getName).toList());
+			List<String> needed = unset.stream()
+				.map(Field::getName)
+				.filter(GetterInputs.of(property.getMember().getMember(), type))
+				.toList();
+			if (!needed.isEmpty()) {
+				lost.add(property.getName(),
+						"Jackson writes the property but does not read it, and does not set the fields " + needed,
+						"Add a setter, or name the getter after its field");
+			}
 		}
 	}
 

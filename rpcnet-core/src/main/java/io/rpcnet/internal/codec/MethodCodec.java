@@ -16,6 +16,7 @@ import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.KotlinDefaults;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.wire.ArgumentForm;
 
 /**
@@ -99,7 +100,8 @@ public final class MethodCodec {
 			.of(obstacle(this.arguments.declared(), server), obstacle(this.item, server),
 					obstacle(this.result, !server))
 			.filter(Objects::nonNull)
-			.forEach((obstacle) -> logger.warn("Calls to '{}' will fail. {}", route, obstacle));
+			.forEach((obstacle) -> StartupWarning.UNUSABLE_TYPE.reportFor(route.substring(0, route.lastIndexOf('.')),
+					logger, "Calls to '{}' will fail. {}", route, obstacle));
 	}
 
 	private static @Nullable String obstacle(@Nullable ValueCodec codec, boolean reading) {

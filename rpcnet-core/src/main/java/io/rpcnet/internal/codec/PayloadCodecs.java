@@ -25,6 +25,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.StrictValues;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 
@@ -184,6 +185,7 @@ public final class PayloadCodecs {
 		CborPayloadCodec cbor = CborPayloadCodec.of(application);
 		Map<String, PayloadCodec> merged = new LinkedHashMap<>();
 		merged.put(CBOR, cbor);
+		StartupWarnings.current().expect(cbor::prepare);
 		Lazy<JacksonPayloadCodec> json = new Lazy<>(() -> cbor.jackson().get().asJson());
 		merged.put(JSON, new LazyFormat(JSON, json, new Lazy<>(() -> json.get().strict())));
 		if (PROTOBUF_PRESENT) {

@@ -13,6 +13,7 @@ import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.frame.FrameLimits;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.EventLoops;
 
@@ -45,11 +46,12 @@ public final class RSocketRpcServer extends AbstractRpcServer<NettyListener> {
 	void opened(NettyListener bound) {
 		this.settings.onBound().accept(bound.address().getPort());
 		if (this.settings.tls() == null && !this.loops.areInMemory()) {
-			logger.warn("RPC listener uses plaintext: anyone on the network can read and forge calls. Remove "
-					+ "'rpcnet.server.ssl.enabled=false' and set 'rpcnet.server.ssl.bundle'");
+			StartupWarning.PLAINTEXT.report(logger,
+					"RPC listener uses plaintext: anyone on the network can read and forge calls. Remove "
+							+ "'rpcnet.server.ssl.enabled=false' and set 'rpcnet.server.ssl.bundle'");
 		}
 		if (this.settings.limits().frames().maxFrame() < FrameLimits.FRAGMENT_SIZE) {
-			logger.warn(
+			StartupWarning.FRAME_SIZE.report(logger,
 					"Typed clients send frames of up to {} bytes and will be disconnected if a "
 							+ "frame exceeds {}. Raise 'rpcnet.server.max-frame-size'",
 					FrameLimits.FRAGMENT_SIZE, this.settings.limits().frames().maxFrame());

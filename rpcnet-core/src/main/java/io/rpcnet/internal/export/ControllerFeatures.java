@@ -1,7 +1,11 @@
 package io.rpcnet.internal.export;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.slf4j.Logger;
@@ -12,7 +16,9 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ReflectionUtils;
 
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Warns about features of controllers that a service uses, but that do not apply to RPC
@@ -33,18 +39,28 @@ public final class ControllerFeatures {
 			PAGING, "InitBinder", "Restrict and validate the arguments in the handler, or with constraints",
 			"ExceptionHandler", "Map the same exceptions with an RpcExceptionMapper bean");
 
+	private static final Set<String> HEADERS = Set.of("RequestHeader", "CookieValue");
+
+	private static final String CHOSEN = "It is an ordinary argument, so any caller chooses its value, and no gateway or filter sets or removes it. "
+			+ "If it identifies or authorizes the caller, use a Principal parameter or @RequiresPermission instead";
+
 	private ControllerFeatures() {
 	}
 
-	/** Check the parameters of a method, in the contract and in the service's class. */
-	public static void check(ContractMethod method, Class<?> service) {
-		AnnotatedMethod handler = new AnnotatedMethod(method.handler(service));
-		for (ContractMethod.Parameter value : method.values()) {
-			MethodParameter parameter = handler.getMethodParameters()[value.position()];
-			warn("the parameter '%s' of '%s'".formatted(parameter.getParameter().getName(), method.route()),
-					Stream.concat(types(MergedAnnotations.from(parameter.getParameterAnnotations())),
-							Stream.of(parameter.nestedIfOptional().getNestedParameterType())));
+	/** Check the parameters of a contract, also as the service's class declares them. */
+	public static void check(Contract contract, Class<?> service) {
+		Map<Class<?>, List<String>> places = new LinkedHashMap<>();
+		for (ContractMethod method : contract.methods()) {
+			AnnotatedMethod handler = new AnnotatedMethod(method.handler(service));
+			for (ContractMethod.Parameter value : method.values()) {
+				MethodParameter parameter = handler.getMethodParameters()[value.position()];
+				collect("the parameter '%s' of '%s'".formatted(parameter.getParameter().getName(), method.route()),
+						Stream.concat(types(MergedAnnotations.from(parameter.getParameterAnnotations())),
+								Stream.of(parameter.nestedIfOptional().getNestedParameterType())),
+						places);
+			}
 		}
+		warn(contract.name(), places);
 	}
 
 	/**
@@ -52,24 +68,37 @@ public final class ControllerFeatures {
 	 * @param mapped whether the application has an exception mapper
 	 */
 	public static void check(Class<?> service, boolean mapped) {
+		Map<Class<?>, List<String>> places = new LinkedHashMap<>();
 		for (Method method : ReflectionUtils.getUniqueDeclaredMethods(service, ReflectionUtils.USER_DECLARED_METHODS)) {
-			warn("the method %s.%s".formatted(service.getName(), method.getName()),
+			collect("the method %s.%s".formatted(service.getName(), method.getName()),
 					types(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY))
-						.filter((type) -> !mapped || !type.getSimpleName().equals("ExceptionHandler")));
+						.filter((type) -> !mapped || !type.getSimpleName().equals("ExceptionHandler")),
+					places);
 		}
+		warn(service.getName(), places);
 	}
 
 	private static Stream<Class<?>> types(MergedAnnotations annotations) {
 		return annotations.stream().map((annotation) -> annotation.getType());
 	}
 
-	private static void warn(String place, Stream<Class<?>> types) {
-		types.filter(
-				(type) -> type.getName().startsWith("org.springframework.") && ADVICE.containsKey(type.getSimpleName()))
+	private static void collect(String place, Stream<Class<?>> types, Map<Class<?>, List<String>> places) {
+		types
+			.filter((type) -> type.getName().startsWith("org.springframework.")
+					&& (ADVICE.containsKey(type.getSimpleName()) || HEADERS.contains(type.getSimpleName())))
 			.findFirst()
-			.ifPresent((type) -> logger.warn("{}{} has no effect on RPC calls at {}. {}",
-					type.isAnnotation() ? "@" : "The type ", type.getSimpleName(), place,
-					ADVICE.get(type.getSimpleName())));
+			.ifPresent((type) -> places.computeIfAbsent(type, (key) -> new ArrayList<>()).add(place));
+	}
+
+	private static void warn(String subject, Map<Class<?>, List<String>> places) {
+		places.forEach((type, found) -> {
+			String name = type.getSimpleName();
+			StartupWarning warning = HEADERS.contains(name) ? StartupWarning.CALLER_CHOSEN_PARAMETER
+					: StartupWarning.CONTROLLER_FEATURE;
+			warning.reportFor(subject, logger, "{}{} has no effect on RPC calls at {}. {}",
+					type.isAnnotation() ? "@" : "The type ", name, String.join(", ", found),
+					ADVICE.getOrDefault(name, CHOSEN));
+		});
 	}
 
 }

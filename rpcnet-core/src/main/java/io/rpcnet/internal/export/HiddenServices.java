@@ -12,6 +12,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Warns about services that are not exported: the return type of their {@code @Bean}
@@ -42,13 +43,17 @@ public record HiddenServices(ConfigurableListableBeanFactory beans, BooleanSuppl
 
 	private static void warn(String name, Class<?> type, @Nullable String factoryMethod) {
 		if (factoryMethod == null) {
-			logger.warn("The service '{}' cannot be called: the application has no RPC listener. "
-					+ "If a post-processor registers the bean, set 'rpcnet.server.enabled=true'", name);
+			StartupWarning.HIDDEN_SERVICE.reportFor(type.getName(), logger,
+					"The service '{}' cannot be called: the application has no RPC listener. "
+							+ "If a post-processor registers the bean, set 'rpcnet.server.enabled=true'",
+					name);
 			return;
 		}
-		logger.warn("The service '{}' cannot be called: {} has @RpcService, but the method '{}' "
-				+ "that creates it returns another type. Also put @RpcService on that method, "
-				+ "or declare the class as its return type", name, type.getName(), factoryMethod);
+		StartupWarning.HIDDEN_SERVICE.reportFor(type.getName(), logger,
+				"The service '{}' cannot be called: {} has @RpcService, but the method '{}' "
+						+ "that creates it returns another type. Also put @RpcService on that method, "
+						+ "or declare the class as its return type",
+				name, type.getName(), factoryMethod);
 	}
 
 	// Checking Boot's beans, which are nearly all, would add 3 ms to each startup

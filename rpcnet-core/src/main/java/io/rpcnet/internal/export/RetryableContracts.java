@@ -13,6 +13,7 @@ import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Warns about {@code @Retryable} in an exported contract. Spring applies it to the
@@ -37,26 +38,25 @@ public record RetryableContracts(List<Contract> contracts,
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		APPLIED_BY.forEach((annotation, processor) -> {
-			List<String> routes = routesWith(annotation);
-			if (!routes.isEmpty() && hasBean(processor)) {
-				logger.warn("@Retryable in the contract of {} applies to the service as well as to its clients, so "
-						+ "the handler is retried within each retry of a caller. Move @Retryable to the method that "
-						+ "makes the call, or to the service class", routes);
-			}
-		});
+		// On a contract that is a class, the annotation applies to the service alone
+		this.contracts.stream().filter((contract) -> contract.type().isInterface()).forEach(this::check);
 	}
 
-	// On a contract that is a class, the annotation applies to the service alone
-	private List<String> routesWith(String annotation) {
-		return this.contracts.stream()
-			.filter((contract) -> contract.type().isInterface())
-			.flatMap((contract) -> contract.methods()
+	private void check(Contract contract) {
+		APPLIED_BY.forEach((annotation, processor) -> {
+			List<String> routes = contract.methods()
 				.stream()
-				.filter((method) -> has(contract.type(), annotation) || has(method.javaMethod(), annotation)))
-			.map(ContractMethod::route)
-			.distinct()
-			.toList();
+				.filter((method) -> has(contract.type(), annotation) || has(method.javaMethod(), annotation))
+				.map(ContractMethod::route)
+				.toList();
+			if (!routes.isEmpty() && hasBean(processor)) {
+				StartupWarning.MULTIPLIED_RETRIES.reportFor(contract.name(), logger,
+						"@Retryable in the contract of {} applies to the service as well as to its clients, so "
+								+ "the handler is retried within each retry of a caller. Move @Retryable to the method that "
+								+ "makes the call, or to the service class",
+						routes);
+			}
+		});
 	}
 
 	private static boolean has(AnnotatedElement element, String annotation) {

@@ -12,6 +12,7 @@ import org.springframework.aop.support.AopUtils;
 import io.rpcnet.RpcContract;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * A service bean.
@@ -37,7 +38,8 @@ public record ServiceBean(String name, Object bean, Supplier<Class<?>> type, @Nu
 	public void warnIfUnannotated(List<Contract> contracts) {
 		Class<?> first = contracts.get(0).type();
 		if (!first.isAnnotationPresent(RpcContract.class) && (contracts.size() > 1 || !first.isInterface())) {
-			logger.warn("The service '{}' has no @RpcContract, so other applications can call all of {}. Annotate {}",
+			StartupWarning.IMPLICIT_CONTRACT.reportFor(AopUtils.getTargetClass(this.bean).getName(), logger,
+					"The service '{}' has no @RpcContract, so other applications can call all of {}. Annotate {}",
 					this.name,
 					contracts.stream()
 						.flatMap((contract) -> contract.methods().stream())

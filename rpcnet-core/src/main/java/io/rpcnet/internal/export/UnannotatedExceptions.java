@@ -14,6 +14,7 @@ import io.rpcnet.RpcError;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.DeclaredError;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Warns about checked exceptions that exported contracts declare without
@@ -36,9 +37,10 @@ public record UnannotatedExceptions(List<Contract> contracts) implements SmartIn
 						.add(method.route()));
 			}
 		}
-		routes.forEach((exception, declaring) -> logger
-			.warn("Callers of {} never receive the declared exception {}, but an RpcException. Annotate the exception "
-					+ "with @RpcError, or remove it from the contract", declaring, exception));
+		routes.forEach((exception, declaring) -> StartupWarning.UNANNOTATED_EXCEPTION.reportFor(exception, logger,
+				"Callers of {} never receive the declared exception {}, but an RpcException. Annotate the exception "
+						+ "with @RpcError, or remove it from the contract",
+				declaring, exception));
 	}
 
 	private static boolean isChecked(Class<?> thrown) {

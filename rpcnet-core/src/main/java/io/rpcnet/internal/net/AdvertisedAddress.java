@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.rpcnet.internal.log.StartupWarning;
+
 /**
  * The address that other nodes connect to, never a wildcard. In this order: the
  * configured address, the bound address if it is specific, a routable IPv4 address of
@@ -60,9 +62,11 @@ public final class AdvertisedAddress {
 		boolean local = network.isLoopbackAddress() || network.isAnyLocalAddress();
 		InetAddress told = ofThisMachine(advertised);
 		if (told != null && (!local || told.isAnyLocalAddress())) {
-			logger.warn("This node advertises {}, a loopback or wildcard address that other nodes "
-					+ "cannot use to reach it. Set '{}.advertised-address' to a host name or IP "
-					+ "address at which other nodes can reach this node", advertised, prefix);
+			StartupWarning.UNREACHABLE_ADDRESS.report(logger,
+					"This node advertises {}, a loopback or wildcard address that other nodes "
+							+ "cannot use to reach it. Set '{}.advertised-address' to a host name or IP "
+							+ "address at which other nodes can reach this node",
+					advertised, prefix);
 		}
 	}
 

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
@@ -53,6 +54,8 @@ import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.forward.OverflowSelector;
 import io.rpcnet.internal.forward.Regions;
+import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
@@ -78,6 +81,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	private final @Nullable Regions regions;
 
+	private final StartupWarnings warnings;
+
 	private final ContractNames names = new ContractNames();
 
 	private final Map<Class<?>, Client> clients = new ConcurrentHashMap<>();
@@ -92,10 +97,11 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	/**
 	 * Create the factory of an application whose calls may leave its region.
 	 * @param regions the other regions, or null if there is none
+	 * @param beans the beans of the application
 	 */
 	public ProxyRpcClientFactory(NodeConnections connections, List<PayloadCodec> formats, ClientSettings settings,
 			List<RpcClientInterceptor> interceptors, CallMonitor monitor, @Nullable CallTracer tracer,
-			ClientTokens tokens, @Nullable Regions regions) {
+			ClientTokens tokens, @Nullable Regions regions, ConfigurableListableBeanFactory beans) {
 		this.connections = connections;
 		this.formats = List.copyOf(formats);
 		this.settings = settings;
@@ -104,6 +110,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		this.tracer = tracer;
 		this.tokens = tokens;
 		this.regions = regions;
+		this.warnings = StartupWarnings.of(beans);
 	}
 
 	@Override
@@ -159,7 +166,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	private Client client(Class<?> contract) {
 		Assert.isTrue(contract.isInterface(), () -> "'contract' must be an interface: " + contract.getName());
-		return this.clients.computeIfAbsent(contract, this::prepare);
+		return this.clients.computeIfAbsent(contract, (type) -> this.warnings.get(() -> prepare(type)));
 	}
 
 	private static <T> T proxy(Class<T> contract, Client client) {
@@ -195,8 +202,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		Map<String, ClientMethod> methods = new HashMap<>();
 		for (ContractMethod method : contract.methods()) {
 			if (NonPublicResultCheck.isHidden(type, method.javaMethod())) {
-				logger.warn("Calls to '{}' will fail. {}", method.route(),
-						NonPublicResultCheck.rejection(type, method.javaMethod()).getMessage());
+				StartupWarning.UNUSABLE_TYPE.reportFor(contract.name(), logger, "Calls to '{}' will fail. {}",
+						method.route(), NonPublicResultCheck.rejection(type, method.javaMethod()).getMessage());
 			}
 			else {
 				methods

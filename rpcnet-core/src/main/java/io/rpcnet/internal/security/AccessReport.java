@@ -13,6 +13,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
 import io.rpcnet.internal.jwt.TokenDecoders;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.security.SecurityProperties;
 
@@ -51,7 +52,8 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 					case DENY -> "no caller";
 				}, identification(tokens));
 		if (!this.settings.enforce()) {
-			logger.warn("Access rules are not enforced, because 'rpcnet.security.enforce' is false");
+			StartupWarning.RULES_NOT_ENFORCED.report(logger,
+					"Access rules are not enforced, because 'rpcnet.security.enforce' is false");
 		}
 		if (closed == 0 && this.settings.defaultRule() == null
 				&& MethodSecurity.checked(services).findAny().isEmpty()) {
@@ -60,9 +62,11 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		warnOfSharedNames();
 		List<String> uncallable = MethodSecurity.findUncallable(services, this.beans);
 		if (!uncallable.isEmpty()) {
-			logger.warn("Spring Security rejects every call to {}: @EnableReactiveMethodSecurity "
-					+ "cannot check blocking methods. Use @EnableMethodSecurity instead, or "
-					+ "change the methods to return a Mono or Flux", uncallable);
+			StartupWarning.REACTIVE_METHOD_SECURITY.report(logger,
+					"Spring Security rejects every call to {}: @EnableReactiveMethodSecurity "
+							+ "cannot check blocking methods. Use @EnableMethodSecurity instead, or "
+							+ "change the methods to return a Mono or Flux",
+					uncallable);
 		}
 	}
 
@@ -88,8 +92,10 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 				: (tokens != null && !tokens.equals(TokenDecoders.DEVELOPMENT))
 						? "tokens from " + tokens + " are verified" : null;
 		if (reason != null) {
-			logger.warn("Any caller that can connect may call every method, although {}: no method has an access "
-					+ "rule. Add @RequiresPermission, or set 'rpcnet.security.default-rule'", reason);
+			StartupWarning.MISSING_ACCESS_RULE.report(logger,
+					"Any caller that can connect may call every method, although {}: no method has an access "
+							+ "rule. Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
+					reason);
 		}
 	}
 
@@ -103,9 +109,11 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 			.filter((name) -> own.stream().anyMatch(("DNS:" + name)::equalsIgnoreCase))
 			.toList();
 		if (!shared.isEmpty()) {
-			logger.warn("'{}' grants permissions to {}, which this node's own certificate also "
-					+ "contains. Every node with such a certificate has these permissions. Use a "
-					+ "name that only the caller's certificate contains", SecurityKeys.IDENTITIES, shared);
+			StartupWarning.SHARED_IDENTITY.report(logger,
+					"'{}' grants permissions to {}, which this node's own certificate also "
+							+ "contains. Every node with such a certificate has these permissions. Use a "
+							+ "name that only the caller's certificate contains",
+					SecurityKeys.IDENTITIES, shared);
 		}
 	}
 

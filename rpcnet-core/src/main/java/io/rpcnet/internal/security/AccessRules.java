@@ -17,6 +17,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.security.DefaultRule;
 
@@ -145,7 +146,8 @@ public final class AccessRules {
 	}
 
 	private static void warnOfOpen(ContractMethod method, ExportedContract service) {
-		logger.warn("'{}' has no access rule, although {} has a rule for the same method of another contract",
+		StartupWarning.MISSING_ACCESS_RULE.reportFor(method.service(), logger,
+				"'{}' has no access rule, although {} has a rule for the same method of another contract",
 				method.route(), service.service().getName());
 	}
 

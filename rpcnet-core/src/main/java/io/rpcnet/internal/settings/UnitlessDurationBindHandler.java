@@ -13,6 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.convert.DurationStyle;
 
+import io.rpcnet.internal.log.StartupWarning;
+
 /**
  * Warns of durations without a unit that were probably meant in seconds. Boot reads them
  * as milliseconds.
@@ -44,7 +46,8 @@ public final class UnitlessDurationBindHandler extends AbstractBindHandler {
 		if (result instanceof Duration time && isMeantInSeconds(time, target.getAnnotation(DefaultValue.class))
 				&& isUnitless(this.texts.get(name, context))) {
 			long number = time.toMillis();
-			logger.warn("'{}' has no unit, so it is interpreted as {} milliseconds. Write '{}s' for seconds, or '{}ms'",
+			StartupWarning.UNITLESS_DURATION.reportFor(name, logger,
+					"'{}' has no unit, so it is interpreted as {} milliseconds. Write '{}s' for seconds, or '{}ms'",
 					name, number, number, number);
 		}
 		return super.onSuccess(name, target, context, result);

@@ -20,6 +20,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.WrittenProperties.Written;
 
 /**
@@ -118,8 +119,8 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 	}
 
 	private static void warn(ConfigurationPropertyName name, String nearest, String origin) {
-		logger.warn("'{}' does not exist and has no effect. Did you mean '{}'? It comes from {}", name, nearest,
-				origin);
+		StartupWarning.UNKNOWN_PROPERTY.reportFor(name, logger,
+				"'{}' does not exist and has no effect. Did you mean '{}'? It comes from {}", name, nearest, origin);
 	}
 
 }

@@ -7,6 +7,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
 
+import io.rpcnet.internal.log.StartupWarning;
+
 /**
  * Finds errors in an SSL bundle at startup: those that would make every handshake fail,
  * or accept any peer.
@@ -43,7 +45,7 @@ record BundleCheck(String bundle, TlsMaterial material, BundleFiles files) {
 		if (isOfStores() && this.material.bundle().getStores().getTrustStore() == null
 				&& System.getProperty("javax.net.ssl.trustStore") == null
 				&& !this.files.settings().getProperty(verify, Boolean.class, false)) {
-			logger.warn(
+			StartupWarning.ANY_SERVER_TRUSTED.report(logger,
 					"{} trusts any server with a certificate from a public certificate authority (CA), because "
 							+ "SSL bundle '{}' has no trust store. Add one, or set '{}' to true",
 					side, this.bundle, verify);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -85,7 +86,7 @@ class RawServerTests {
 	private Contract remote(Duration waitForWorker) {
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 				new ClientSettings(CALL_TIMEOUT, waitForWorker, PayloadCodecs.CBOR, RetryPolicy.DEFAULT, Map.of()),
-				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null)
+				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Contract.class);
 	}
 

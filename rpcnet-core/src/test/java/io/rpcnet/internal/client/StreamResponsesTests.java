@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -117,7 +118,7 @@ class StreamResponsesTests {
 		ClientSettings settings = new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, RetryPolicy.DEFAULT,
 				Map.of("test.Echo", contract));
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), settings, List.of(),
-				CallMonitor.of(List.of()), null, ClientTokens.NONE, null)
+				CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Echo.class);
 	}
 

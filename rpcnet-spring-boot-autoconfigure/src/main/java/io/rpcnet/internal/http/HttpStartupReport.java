@@ -16,6 +16,7 @@ import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
 import io.rpcnet.internal.jwt.HttpTokens;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.JwtProperties;
@@ -63,7 +64,7 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 			.map(ContractMethod::route)
 			.toList();
 		if (!routes.isEmpty()) {
-			logger.warn(
+			StartupWarning.HTTP_TIMEOUT.report(logger,
 					"HTTP calls to {} time out after {} ms, because @RpcMethod(timeout) applies only to typed "
 							+ "clients. Raise 'rpcnet.client.timeout', or let callers send the Rpcnet-Timeout header",
 					routes, this.settings.timeout().toMillis());
@@ -76,10 +77,10 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 					.closedByDefault((name) -> this.settings.offers(name) && this.settings.isAnonymous(name))
 				: List.of();
 		if (!closed.isEmpty()) {
-			logger
-				.warn("Anonymous HTTP callers cannot call {}, because the default access rule applies to these methods. "
-						+ "To make all methods without a rule public, set 'rpcnet.security.default-rule' to 'permit'",
-						closed);
+			StartupWarning.HTTP_AUTHENTICATION.report(logger,
+					"Anonymous HTTP callers cannot call {}, because the default access rule applies to these methods. "
+							+ "To make all methods without a rule public, set 'rpcnet.security.default-rule' to 'permit'",
+					closed);
 		}
 	}
 
@@ -91,7 +92,8 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 			.stream()
 			.noneMatch((name) -> PatternMatchUtils.simpleMatch(pattern, name))) {
 			String similar = RelaxedName.similar(pattern, this.contracts.exportedNames());
-			logger.warn("'{}' in '{}' matches no contract that this node can offer over HTTP{}", pattern, property,
+			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(property, logger,
+					"'{}' in '{}' matches no contract that this node can offer over HTTP{}", pattern, property,
 					(similar != null && !similar.equals(pattern)) ? ". The most similar contract is '" + similar + "'"
 							: "");
 		}
@@ -103,13 +105,17 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 			.stream()
 			.anyMatch((pattern) -> !this.settings.isAnonymous(pattern) && !this.contracts.ownNames().contains(pattern));
 		if (forwarded) {
-			logger.warn("HTTP calls to forwarded contracts will be rejected with 401, because this director cannot "
-					+ "verify tokens. Set {}, or list public contracts in 'rpcnet.http.anonymous'", ISSUER);
+			StartupWarning.HTTP_AUTHENTICATION.report(logger,
+					"HTTP calls to forwarded contracts will be rejected with 401, because this director cannot "
+							+ "verify tokens. Set {}, or list public contracts in 'rpcnet.http.anonymous'",
+					ISSUER);
 		}
 		else if (!HttpTokens.hasFilterChain(this.beans)
 				&& !this.contracts.ownNames().stream().allMatch(this.settings::isAnonymous)) {
-			logger.warn("HTTP calls will be rejected with 401, because this node cannot authenticate callers. Set {}, "
-					+ "add Spring Security, or list public contracts in 'rpcnet.http.anonymous'", ISSUER);
+			StartupWarning.HTTP_AUTHENTICATION.report(logger,
+					"HTTP calls will be rejected with 401, because this node cannot authenticate callers. Set {}, "
+							+ "add Spring Security, or list public contracts in 'rpcnet.http.anonymous'",
+					ISSUER);
 		}
 	}
 

@@ -35,6 +35,7 @@ import org.springframework.util.ReflectionUtils;
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.export.FactoryMethodServices;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Registers a client bean for each contract that a bean injects with {@link RpcClient}.
@@ -125,9 +126,10 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	private static <M extends Member & AnnotatedElement> void warnIfStatic(M member) {
 		if (Modifier.isStatic(member.getModifiers()) && isAnnotated(member)
 				&& !member.isAnnotationPresent(Bean.class)) {
-			LoggerFactory.getLogger(InjectionPointScanner.class)
-				.warn("@RpcClient injects nothing into {}.{}, because it is static. Remove 'static'",
-						member.getDeclaringClass().getName(), member.getName());
+			StartupWarning.INEFFECTIVE_ANNOTATION.reportFor(member.getDeclaringClass().getName(),
+					LoggerFactory.getLogger(InjectionPointScanner.class),
+					"@RpcClient injects nothing into {}.{}, because it is static. Remove 'static'",
+					member.getDeclaringClass().getName(), member.getName());
 		}
 	}
 

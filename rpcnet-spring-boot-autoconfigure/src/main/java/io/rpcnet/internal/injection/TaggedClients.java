@@ -12,6 +12,8 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.cache.interceptor.CacheInterceptor;
 
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 
 /**
@@ -51,7 +53,7 @@ public final class TaggedClients {
 			Set<Map<String, String>> known = this.cachedTags.computeIfAbsent(contract,
 					(key) -> ConcurrentHashMap.newKeySet());
 			if (known.add(tags) && known.size() > 1) {
-				logger.warn(
+				StartupWarning.SHARED_CACHE.reportFor(Contract.nameOf(contract), logger,
 						"The clients of {} with the tags {} share cached results, because cache keys omit tags. "
 								+ "Move @Cacheable to the calling methods, or to the service class",
 						contract.getName(), known);

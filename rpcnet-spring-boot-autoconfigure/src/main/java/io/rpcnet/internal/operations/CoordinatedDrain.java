@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
@@ -94,7 +95,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 		Duration usual = (this.node.member() != null) ? USUAL_HEARING_TIME : Duration.ZERO;
 		Duration needed = longest().plus(Collections.max(List.of(this.node.hearingTime(), usual)));
 		if (this.node.server() != null && this.phaseTimeout.compareTo(needed) < 0) {
-			logger.warn(
+			StartupWarning.SHUTDOWN_TIMEOUT.report(logger,
 					"Calls may be lost at shutdown: 'spring.lifecycle.timeout-per-shutdown-phase' is {} "
 							+ "ms, but draining may take {} ms. Increase it to at least that value, or reduce "
 							+ "'rpcnet.lifecycle.drain-timeout' and 'rpcnet.lifecycle.stream-drain-timeout'",

@@ -31,6 +31,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.KotlinDefaults;
 import io.rpcnet.internal.contract.ValidatedMethod;
 import io.rpcnet.internal.contract.Validators;
+import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Validates the arguments of one method as Spring MVC does for a controller. Requires
@@ -105,8 +106,8 @@ final class ArgumentValidator {
 				.formatted(service.getName(), problem), ADVICE + ".");
 		}
 		if (problem != null) {
-			logger.warn("The constraints in {} are not applied to RPC calls. {} {}", service.getName(), problem,
-					ADVICE);
+			StartupWarning.IGNORED_CONSTRAINT.reportFor(service.getName(), logger,
+					"The constraints in {} are not applied to RPC calls. {} {}", service.getName(), problem, ADVICE);
 		}
 		return problem == null;
 	}

@@ -12,6 +12,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.service.HandlerProperties;
 
 /**
@@ -43,10 +44,11 @@ public record InterruptPolicy(boolean byDefault, HandlerSettings settings) {
 		boolean defaulted = configured == null && routes.applicationMethods()
 			.anyMatch((method) -> method.mayBlock() && policy.configured(method.contractMethod()) == null);
 		if (defaulted && database == null && virtual) {
-			logger.warn("Blocking handlers run on virtual threads, and are interrupted when their call is cancelled "
-					+ "or times out. An interrupt closes the socket that a virtual thread is using, even if other "
-					+ "calls share it. Set 'rpcnet.server.handlers.interrupt-on-cancel' to false if handlers share "
-					+ "connections, or to true to remove this warning");
+			StartupWarning.VIRTUAL_THREAD_INTERRUPTS.report(logger,
+					"Blocking handlers run on virtual threads, and are interrupted when their call is cancelled "
+							+ "or times out. An interrupt closes the socket that a virtual thread is using, even if other "
+							+ "calls share it. Set 'rpcnet.server.handlers.interrupt-on-cancel' to false if handlers share "
+							+ "connections, or to true to remove this warning");
 		}
 		else if (defaulted && database != null) {
 			logger.info("Blocking handlers are not interrupted when their call is cancelled, because the application "

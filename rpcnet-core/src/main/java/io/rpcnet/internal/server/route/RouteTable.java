@@ -87,7 +87,7 @@ public final class RouteTable {
 					exported);
 			for (Contract contract : exported) {
 				requireNotReserved(contract);
-				contract.methods().forEach((method) -> ControllerFeatures.check(method, service.type().get()));
+				ControllerFeatures.check(contract, service.type().get());
 				add(contract, service.bean(), nonBlocking);
 				this.ruled.add(new Ruled(contract,
 						() -> ExportedContract.of(contract, service.type().get(), service.factory(), exported)));

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.RelaxedName;
 
 /**
@@ -55,11 +55,17 @@ public record OfferedContract(String name, int version, SortedMap<String, Offere
 			.collect(Collectors.groupingBy((entry) -> Objects.requireNonNullElse(OfferedMethod.obstacle(entry), ""),
 					TreeMap::new, Collectors.toList()));
 		byObstacle.remove("");
-		byObstacle.forEach(
-				(obstacle, entries) -> logger.atLevel(OfferedMethod.isChannel(entries.get(0)) ? Level.INFO : Level.WARN)
-					.log("Not offering {} of '{}' (version {}) over HTTP, because {}",
-							Printable.text(entries.stream().map(Catalog.MethodEntry::name).toList()),
-							Printable.text(contract.name()), contract.version(), obstacle));
+		byObstacle.forEach((obstacle, entries) -> {
+			String message = "Not offering %s of '%s' (version %s) over HTTP, because %s".formatted(
+					Printable.text(entries.stream().map(Catalog.MethodEntry::name).toList()),
+					Printable.text(contract.name()), contract.version(), obstacle);
+			if (OfferedMethod.isChannel(entries.get(0))) {
+				logger.info("{}", message);
+			}
+			else {
+				StartupWarning.HTTP_OMITTED_METHOD.reportFor(contract.name(), logger, "{}", message);
+			}
+		});
 	}
 
 	/**

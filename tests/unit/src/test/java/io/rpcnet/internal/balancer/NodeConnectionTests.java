@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -126,7 +127,7 @@ class NodeConnectionTests {
 	private Contract remote(Duration waitForWorker) {
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 				new ClientSettings(SOON, waitForWorker, PayloadCodecs.CBOR, RetryPolicy.DEFAULT, Map.of()), List.of(),
-				CallMonitor.of(List.of()), null, ClientTokens.NONE, null)
+				CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Contract.class);
 	}
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -274,7 +275,7 @@ class RetryTests {
 		CallMonitor monitor = (side, service, method, interaction) -> new Reasons();
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 				new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, policy, Map.of()), List.of(), monitor, null,
-				ClientTokens.NONE, null)
+				ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Contract.class);
 	}
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -91,7 +92,7 @@ class ReplacedConnectionTests {
 				Map.of());
 		this.membership.join(FixedMembership.node("worker", address, Map.of(), "test.Aging"));
 		Contract remote = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), settings,
-				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null)
+				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Contract.class);
 		Awaitility.await().atMost(SOON).until(() -> this.connections.all().get(0).connected());
 		return remote;

@@ -1,0 +1,129 @@
+package io.rpcnet.internal.log;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.util.PatternMatchUtils;
+
+import io.rpcnet.lifecycle.WarningProperties;
+
+/**
+ * Logs each {@link StartupWarning} of one application once, unless
+ * {@link WarningProperties} silences it, and fails the startup if these ask for it.
+ * <p>
+ * Some warnings arise before any bean exists, so the instance is bound to the thread that
+ * starts the application. A check that can run later, or on another thread, binds it with
+ * {@link #run}.
+ */
+public final class StartupWarnings {
+
+	public static final String BEAN = "rpcStartupWarnings";
+
+	public static final WarningProperties DEFAULTS = new WarningProperties(List.of(), false);
+
+	private static final String IGNORE = "rpcnet.warnings.ignore";
+
+	private static final ThreadLocal<@Nullable StartupWarnings> current = new ThreadLocal<>();
+
+	private final WarningProperties properties;
+
+	private final Set<String> reported = new ConcurrentSkipListSet<>();
+
+	private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
+
+	public StartupWarnings(WarningProperties properties) {
+		this.properties = properties;
+		for (String ignored : properties.ignore()) {
+			List<String> ids = Stream.of(StartupWarning.values()).map(StartupWarning::id).toList();
+			if (!ids.contains(ignored.split(":", 2)[0])) {
+				throw new FailureAnalyzedException(
+						"'%s' contains '%s', which does not begin with the id of a warning.".formatted(IGNORE,
+								Printable.text(ignored)),
+						"Copy the text between the brackets at the end of the warning. The ids are %s."
+							.formatted(String.join(", ", ids)));
+			}
+		}
+	}
+
+	/** Return the instance of an application. */
+	public static StartupWarnings of(BeanFactory beans) {
+		return beans.containsBean(BEAN) ? beans.getBean(BEAN, StartupWarnings.class) : new StartupWarnings(DEFAULTS);
+	}
+
+	/** Return the instance that is bound to this thread, or else one that only logs. */
+	public static StartupWarnings current() {
+		StartupWarnings bound = current.get();
+		return (bound != null) ? bound : new StartupWarnings(DEFAULTS);
+	}
+
+	/** Bind this instance to the thread, and return the action that undoes it. */
+	public Runnable bind() {
+		StartupWarnings outer = current.get();
+		current.set(this);
+		return () -> current.set(outer);
+	}
+
+	/** Run a check whose warnings are about this application. */
+	public void run(Runnable check) {
+		get(() -> {
+			check.run();
+			return this;
+		});
+	}
+
+	/** Create an object whose warnings are about this application. */
+	public <T> T get(Supplier<T> factory) {
+		Runnable unbind = bind();
+		try {
+			return factory.get();
+		}
+		finally {
+			unbind.run();
+		}
+	}
+
+	/**
+	 * Register a check that usually runs after startup, so that it runs earlier if
+	 * warnings fail the startup.
+	 */
+	public void expect(Runnable check) {
+		if (this.properties.fail()) {
+			this.deferred.add(check);
+		}
+	}
+
+	void report(StartupWarning warning, String subject, Logger logger, String message) {
+		String name = subject.isEmpty() ? warning.id() : warning.id() + ":" + subject;
+		String line = "%s [%s]".formatted(message, Printable.text(name));
+		if (this.properties.ignore()
+			.stream()
+			.noneMatch((ignored) -> ignored.equals(warning.id()) || PatternMatchUtils.simpleMatch(ignored, name))
+				&& this.reported.add(line)) {
+			logger.warn("{}", line);
+		}
+	}
+
+	/** Throw an exception if there are warnings, and they must fail the startup. */
+	public void verify() {
+		for (Runnable check = this.deferred.poll(); check != null; check = this.deferred.poll()) {
+			check.run();
+		}
+		if (this.properties.fail() && !this.reported.isEmpty()) {
+			String item = System.lineSeparator() + " - ";
+			throw new FailureAnalyzedException(
+					"'rpcnet.warnings.fail' is true, and the application has startup warnings:" + item
+							+ String.join(item, this.reported),
+					"Fix each cause, or add the text between the brackets to '%s'.".formatted(IGNORE));
+		}
+	}
+
+}
