@@ -1,6 +1,7 @@
 package io.rpcnet.client;
 
 import java.lang.reflect.Method;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -55,6 +56,16 @@ public interface RpcClientInterceptor {
 		 * @return the method
 		 */
 		Method method();
+
+		/**
+		 * Return the arguments, for example to derive a cache key or an affinity key. Do
+		 * not modify them, and do not subscribe to a stream among them.
+		 * @return an unmodifiable list, in the order of the parameters of
+		 * {@link #method()}
+		 */
+		default List<@Nullable Object> arguments() {
+			return List.of();
+		}
 
 		/**
 		 * Return the request ID, the deadline, the required tags and the metadata of the

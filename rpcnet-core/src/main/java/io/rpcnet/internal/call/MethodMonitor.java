@@ -58,6 +58,14 @@ public interface MethodMonitor {
 	}
 
 	/**
+	 * Record that a fallback responds to a failed call. Does nothing by default.
+	 * @param reason the status in lower case, or {@code rejected} if an interceptor has
+	 * rejected the call
+	 */
+	default void fellBack(String reason) {
+	}
+
+	/**
 	 * Record the end of a call.
 	 * @param call the call
 	 * @param failure the status of a failed call, or null if it succeeded

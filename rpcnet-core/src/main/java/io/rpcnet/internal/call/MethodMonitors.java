@@ -53,6 +53,13 @@ final class MethodMonitors implements MethodMonitor {
 	}
 
 	@Override
+	public void fellBack(String reason) {
+		for (MethodMonitor monitor : this.monitors) {
+			monitor.fellBack(reason);
+		}
+	}
+
+	@Override
 	public void dropped(RpcStatus reason) {
 		for (MethodMonitor monitor : this.monitors) {
 			monitor.dropped(reason);

@@ -1,8 +1,12 @@
 package io.rpcnet.internal.client;
 
 import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.util.context.ContextView;
@@ -165,8 +169,14 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		return context.build();
 	}
 
-	@Nullable Object[] arguments() {
-		return this.arguments;
+	@Override
+	public List<@Nullable Object> arguments() {
+		return Collections.<@Nullable Object>unmodifiableList(Arrays.<@Nullable Object>asList(this.arguments));
+	}
+
+	/** Return the payload with the plain arguments, for one attempt. */
+	ByteBuf encodeArguments() {
+		return clientMethod().codec().encodeArguments(this.arguments);
 	}
 
 	/** Return the tags that the node must have. */

@@ -7,6 +7,7 @@ import io.micrometer.context.ContextSnapshot;
 import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ReactiveAdapter;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
@@ -32,18 +33,20 @@ public final class ClientInvoker {
 
 	/**
 	 * Call a method.
+	 * @param fallback the fallback of its contract, or null
 	 * @return the return value of the Java method
 	 * @throws Throwable the failure of a blocking call, which may be a declared checked
 	 * exception
 	 */
 	@SuppressWarnings("try")
-	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments) throws Throwable {
+	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable ClientFallback fallback) throws Throwable {
 		try (ContextSnapshot.Scope hidden = StageContext.hideFromOtherCallers()) {
 			ResultStyle style = method.contractMethod().result().style();
 			if (style == ResultStyle.PLAIN || style == ResultStyle.FUTURE) {
 				checkThread(method, ClientCall.given(method, arguments));
 			}
-			return call(method, arguments);
+			return call(method, arguments, method.selector().hasChoice() ? fallback : null);
 		}
 	}
 
@@ -58,19 +61,22 @@ public final class ClientInvoker {
 		method.sharedResults().check(method.contractMethod().route());
 	}
 
-	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments) throws Throwable {
+	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable ClientFallback fallback) throws Throwable {
 		ReactiveAdapter adapter = method.contractMethod().result().adapter();
 		if (adapter == null) {
-			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(method, arguments)
-					: await(method, single(method, arguments));
+			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING)
+					? suspend(method, arguments, fallback) : await(method, arguments, fallback);
 		}
 		String route = method.contractMethod().route();
 		boolean named = method.callers().isNamedBy(ClientCall.given(method, arguments));
 		if (method.contractMethod().result().many()) {
-			Flux<Object> results = withDeclaredErrors(method, many(method, arguments));
+			Flux<Object> remote = many(method, arguments);
+			Flux<Object> results = withDeclaredErrors(method,
+					(fallback != null) ? fallback.apply(method, arguments, remote) : remote);
 			return adapter.fromPublisher(named ? results : HiddenContext.check(route, results));
 		}
-		Mono<Object> result = withDeclaredErrors(method, single(method, arguments));
+		Mono<Object> result = single(method, arguments, fallback);
 		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? ContextualFuture.of(withCallersContext(result), method.tracer())
 				: adapter.fromPublisher(named ? result : HiddenContext.check(route, result));
@@ -95,11 +101,18 @@ public final class ClientInvoker {
 		return !method.contractMethod().errors().isEmpty() && method.selector().hasChoice();
 	}
 
-	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments) {
+	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable ClientFallback fallback) {
 		Object continuation = arguments[arguments.length - 1];
-		Mono<Object> result = withDeclaredErrors(method, single(method, arguments));
+		Mono<Object> result = single(method, arguments, fallback);
 		return (method.contractMethod().resultType() != null) ? Coroutines.await(result, continuation)
 				: Coroutines.awaitCompletion(result, continuation);
+	}
+
+	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable ClientFallback fallback) {
+		Mono<Object> remote = single(method, arguments);
+		return withDeclaredErrors(method, (fallback != null) ? fallback.apply(method, arguments, remote) : remote);
 	}
 
 	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments) {
@@ -119,7 +132,8 @@ public final class ClientInvoker {
 		return ClientMethodFlux.of(method, arguments);
 	}
 
-	private static @Nullable Object await(ClientMethod method, Mono<Object> result) throws Throwable {
+	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable ClientFallback fallback) throws Throwable {
 		if (Schedulers.isInNonBlockingThread()) {
 			throw new IllegalStateException(
 					("'%s' returns a plain value, so calling it blocks, but the thread %s must not block. "
@@ -127,8 +141,16 @@ public final class ClientInvoker {
 							+ "If the caller has @RpcNonBlocking, you can also remove that annotation.")
 						.formatted(method.contractMethod().route(), Thread.currentThread().getName()));
 		}
-		Object value = block(method, result);
-		return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
+		try {
+			Object value = block(method, single(method, arguments));
+			return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
+		}
+		catch (RuntimeException ex) {
+			if (fallback == null || !ClientFallback.appliesTo(ex)) {
+				throw ex;
+			}
+			return fallback.invoke(method, arguments, Exceptions.unwrap(ex));
+		}
 	}
 
 	private static @Nullable Object block(ClientMethod method, Mono<Object> result) throws Throwable {

@@ -79,7 +79,7 @@ final class ClientPayloads {
 
 	private static ByteBuf encodeArguments(ClientCall call) {
 		try {
-			return call.recordRequest(call.clientMethod().codec().encodeArguments(call.arguments()));
+			return call.recordRequest(call.encodeArguments());
 		}
 		catch (Error ex) {
 			// Reactor would rethrow it

@@ -42,14 +42,16 @@ record JacksonFailures(String mimeType, String type) {
 
 	RpcException unwritable(JacksonException cause) {
 		if (isTooDeep(cause)) {
-			return tooDeep(RpcStatus.INTERNAL, cause);
+			return new UnwritableValueException(tooDeep(RpcStatus.INTERNAL, cause));
 		}
 		// Other messages, such as that of a getter, may quote the value
 		boolean quotesNothing = cause instanceof InvalidDefinitionException
 				|| cause instanceof StreamConstraintsException;
-		return new RpcException(RpcStatus.INTERNAL, "A value of type %s cannot be written as %s%s%s"
-			.formatted(this.type, this.mimeType, where(cause), quotesNothing ? ": " + cause.getOriginalMessage() : "."),
-				cause);
+		return new UnwritableValueException(
+				new RpcException(
+						RpcStatus.INTERNAL, "A value of type %s cannot be written as %s%s%s".formatted(this.type,
+								this.mimeType, where(cause), quotesNothing ? ": " + cause.getOriginalMessage() : "."),
+						cause));
 	}
 
 	RpcException unreadable(JacksonCodec codec, RuntimeException cause) {

@@ -37,6 +37,7 @@ import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.client.CallSettings;
+import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientInvoker;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.ClientSettings;
@@ -81,7 +82,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	private final @Nullable Regions regions;
 
-	private final StartupWarnings warnings;
+	private final ConfigurableListableBeanFactory beans;
 
 	private final ContractNames names = new ContractNames();
 
@@ -110,7 +111,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		this.tracer = tracer;
 		this.tokens = tokens;
 		this.regions = regions;
-		this.warnings = StartupWarnings.of(beans);
+		this.beans = beans;
 	}
 
 	@Override
@@ -166,7 +167,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	private Client client(Class<?> contract) {
 		Assert.isTrue(contract.isInterface(), () -> "'contract' must be an interface: " + contract.getName());
-		return this.clients.computeIfAbsent(contract, (type) -> this.warnings.get(() -> prepare(type)));
+		return this.clients.computeIfAbsent(contract,
+				(type) -> StartupWarnings.of(this.beans).get(() -> prepare(type)));
 	}
 
 	private static <T> T proxy(Class<T> contract, Client client) {
@@ -218,7 +220,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		if (this.ready) {
 			PayloadCodecs.prepareAside(this.formats);
 		}
-		return new Client(type, contract.name(), balancer, methods);
+		return new Client(type, contract.name(), balancer, methods, ClientFallback.find(type, this.beans));
 	}
 
 	private ClientMethod method(ContractMethod method, int version, NodeSelector selector, ContractSettings own,
@@ -273,9 +275,10 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 * @param name the contract's name
 	 * @param balancer chooses its nodes
 	 * @param methods the methods by name, without those that cannot be called
+	 * @param fallback responds to failed calls, or null
 	 */
-	private record Client(Class<?> type, String name, LoadBalancingSelector balancer,
-			Map<String, ClientMethod> methods) implements InvocationHandler {
+	private record Client(Class<?> type, String name, LoadBalancingSelector balancer, Map<String, ClientMethod> methods,
+			@Nullable ClientFallback fallback) implements InvocationHandler {
 
 		private static final Object[] NO_ARGUMENTS = {};
 
@@ -286,7 +289,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		private Client with(UnaryOperator<ClientMethod> change) {
 			Map<String, ClientMethod> changed = new HashMap<>(this.methods);
 			changed.replaceAll((name, method) -> change.apply(method));
-			return new Client(this.type, this.name, this.balancer, changed);
+			return new Client(this.type, this.name, this.balancer, changed, this.fallback);
 		}
 
 		@Override
@@ -310,7 +313,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			if (called == null) {
 				throw new UnsupportedOperationException("Not a remote method: " + method.toGenericString());
 			}
-			return ClientInvoker.invoke(called, given);
+			return ClientInvoker.invoke(called, given, this.fallback);
 		}
 
 	}

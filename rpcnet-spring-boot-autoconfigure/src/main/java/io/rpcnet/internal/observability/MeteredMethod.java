@@ -158,6 +158,11 @@ final class MeteredMethod implements MethodMonitor {
 	}
 
 	@Override
+	public void fellBack(String reason) {
+		counter("rpc.fallbacks", "Failed calls that a fallback has responded to", "reason", reason).increment();
+	}
+
+	@Override
 	public void dropped(RpcStatus reason) {
 		counter("rpc.oneway.dropped", "One-way calls that did not reach their handler", "reason",
 				reason.name().toLowerCase(Locale.ROOT))

@@ -43,8 +43,8 @@ final class PublishedNames {
 	private static final Pattern ENDPOINT = Pattern.compile("/actuator((?:/[A-Za-z]+)+)");
 
 	/** These appear with the first retry, loss or failover, which the demo may lack. */
-	private static final Set<String> OCCASIONAL = Set.of("rpc_retries_total", "rpc_oneway_dropped_total",
-			"rpc_overflow_total");
+	private static final Set<String> OCCASIONAL = Set.of("rpc_retries_total", "rpc_fallbacks_total",
+			"rpc_oneway_dropped_total", "rpc_overflow_total");
 
 	private final HttpClient http = HttpClient.newHttpClient();
 

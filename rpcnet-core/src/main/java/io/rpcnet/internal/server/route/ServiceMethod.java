@@ -1,8 +1,6 @@
 package io.rpcnet.internal.server.route;
 
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +24,7 @@ import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.call.SpreadHandles;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.codec.MethodCodec;
@@ -97,17 +96,8 @@ public final class ServiceMethod {
 	}
 
 	private static MethodHandle handle(Method method, Object service) {
-		Method invocable = AopUtils.selectInvocableMethod(method, service.getClass());
-		// Services and their interfaces may be package-private
-		invocable.setAccessible(true);
 		try {
-			MethodHandle direct = MethodHandles.lookup()
-				.unreflect(invocable)
-				.bindTo(service)
-				.asFixedArity()
-				.asSpreader(Object[].class, invocable.getParameterCount())
-				.asType(MethodType.methodType(Object.class, Object[].class));
-			return OmittedArguments.accept(direct, method, service);
+			return OmittedArguments.accept(SpreadHandles.of(method, service), method, service);
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException("Method %s is not accessible".formatted(method), ex);

@@ -1,0 +1,41 @@
+package io.rpcnet.client;
+
+/**
+ * Responds in place of a service that cannot. Declare at most one bean for each contract.
+ *
+ * <pre class="code">
+ * &#064;Bean
+ * RpcFallback&lt;Stock&gt; stockFallback() {
+ *     return (cause) -&gt; (article) -&gt; 0;
+ * }
+ * </pre>
+ *
+ * A fallback applies after all retries and interceptors, if a call has failed with:
+ * <ul>
+ * <li>{@code UNAVAILABLE}, {@code UNIMPLEMENTED}, {@code RESOURCE_EXHAUSTED},
+ * {@code DEADLINE_EXCEEDED}, {@code ABORTED} or {@code INTERNAL}, unless its arguments
+ * are too large or cannot be serialized</li>
+ * <li>an exception with which Resilience4j or Sentinel rejects a call in an interceptor,
+ * as an open circuit breaker does, or a {@code TimeoutException}</li>
+ * </ul>
+ * It never applies to business errors, other statuses, broadcasts, or a stream that has
+ * emitted an item. The failed call may have been executed.
+ * <p>
+ * The fallback of a blocking or future method has the context of the caller's thread, and
+ * may block. That of a reactive method runs like an {@code onErrorResume} operator, and
+ * must not block. The caller receives any exception that a fallback throws.
+ *
+ * @param <T> the contract
+ * @since 0.1.0
+ */
+@FunctionalInterface
+public interface RpcFallback<T> {
+
+	/**
+	 * Return the object on which the failed call is repeated, with the same arguments.
+	 * @param cause the exception that the caller would otherwise receive
+	 * @return an implementation of the contract
+	 */
+	T create(Throwable cause);
+
+}

@@ -1,0 +1,161 @@
+package io.rpcnet.internal.client;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.PatternMatchUtils;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.client.RpcFallback;
+import io.rpcnet.internal.call.Coroutines;
+import io.rpcnet.internal.call.Publishers;
+import io.rpcnet.internal.call.SpreadHandles;
+import io.rpcnet.internal.codec.UnwritableValueException;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.frame.FrameLimits;
+import io.rpcnet.internal.log.Causes;
+
+/**
+ * Applies the {@link RpcFallback} of a contract to its failed calls.
+ *
+ * @param bean supplies the fallback on use, because it may depend on clients
+ */
+public record ClientFallback(Supplier<RpcFallback<?>> bean) {
+
+	private static final String[] REJECTIONS = { "io.github.resilience4j.*.CallNotPermittedException",
+			"io.github.resilience4j.*.BulkheadFullException", "io.github.resilience4j.*.RequestNotPermitted",
+			"com.alibaba.csp.sentinel.slots.*Exception" };
+
+	/**
+	 * Find the fallback of a contract, without creating it. It may also be declared for
+	 * the interface of an HTTP client that extends the contract.
+	 * @return the fallback, or null if there is none
+	 */
+	public static @Nullable ClientFallback find(Class<?> contract, ConfigurableListableBeanFactory beans) {
+		Map<String, Class<?>> found = new TreeMap<>();
+		for (String name : beans.getBeanNamesForType(RpcFallback.class, true, false)) {
+			Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? Object.class : contractOf(name, beans);
+			if (type == contract || (contract.isAssignableFrom(type) && !type.isAnnotationPresent(RpcContract.class))) {
+				found.put(name, type);
+			}
+		}
+		if (found.containsValue(contract)) {
+			found.values().retainAll(Set.of(contract));
+		}
+		if (found.size() > 1) {
+			throw new FailureAnalyzedException(
+					"The beans %s are all an RpcFallback of %s.".formatted(found.keySet(), contract.getName()),
+					"Keep one fallback for each contract.");
+		}
+		return found.keySet()
+			.stream()
+			.findFirst()
+			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class)))
+			.orElse(null);
+	}
+
+	private static Class<?> contractOf(String name, ConfigurableListableBeanFactory beans) {
+		return Stream
+			.concat(Stream.of(name, ScopedProxyUtils.getTargetBeanName(name))
+				.filter(beans::containsBeanDefinition)
+				.map((defined) -> beans.getMergedBeanDefinition(defined).getResolvableType()),
+					Stream.of(ResolvableType.forClass(beans.getType(name, false))))
+			.map((type) -> type.as(RpcFallback.class).getGeneric().toClass())
+			.filter((type) -> type != Object.class)
+			.findFirst()
+			.orElseThrow(() -> new FailureAnalyzedException(
+					"The RpcFallback bean '%s' does not name its contract.".formatted(name),
+					"Declare its type with the contract, as in RpcFallback<Stock>."));
+	}
+
+	/** Return why a failure causes a fallback, for metrics, or null if it causes none. */
+	private static @Nullable String reason(Throwable failure) {
+		for (Throwable cause : Causes.of(failure).toList()) {
+			if (cause instanceof RpcException known) {
+				return isOfService(known) ? known.status().name().toLowerCase(Locale.ROOT) : null;
+			}
+			if (cause instanceof TimeoutException) {
+				return "deadline_exceeded";
+			}
+			if (PatternMatchUtils.simpleMatch(REJECTIONS, cause.getClass().getName())) {
+				return "rejected";
+			}
+		}
+		return null;
+	}
+
+	private static boolean isOfService(RpcException failure) {
+		return switch (failure.status()) {
+			case UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED, ABORTED -> true;
+			case RESOURCE_EXHAUSTED -> !FrameLimits.isExcess(failure, FrameLimits.SERVER);
+			case INTERNAL -> !Causes.include(failure, UnwritableValueException.class);
+			default -> false;
+		};
+	}
+
+	static boolean appliesTo(Throwable failure) {
+		return reason(failure) != null;
+	}
+
+	/** Invoke the fallback of a blocking or reactive method, and return its result. */
+	@Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments, Throwable failure) throws Throwable {
+		return AopUtils.invokeJoinpointUsingReflection(create(method, failure), method.contractMethod().javaMethod(),
+				arguments);
+	}
+
+	private Object create(ClientMethod method, Throwable failure) {
+		method.monitor().fellBack(String.valueOf(reason(failure)));
+		return Objects.requireNonNull(this.bean.get().create(failure), "An RpcFallback must not return null");
+	}
+
+	Mono<Object> apply(ClientMethod method, @Nullable Object[] arguments, Mono<Object> result) {
+		Function<Throwable, Mono<Object>> fallback = (failure) -> Mono.from(results(method, arguments, failure));
+		return result.onErrorResume(ClientFallback::appliesTo,
+				(method.contractMethod().result().style() == ResultStyle.FUTURE)
+						? StageContext.capture(method.tracer()).function(fallback) : fallback);
+	}
+
+	Flux<Object> apply(ClientMethod method, @Nullable Object[] arguments, Flux<Object> results) {
+		return Flux.defer(() -> {
+			AtomicBoolean emitted = new AtomicBoolean();
+			return results.doOnNext((item) -> emitted.setRelease(true))
+				.onErrorResume((failure) -> !emitted.get() && appliesTo(failure),
+						(failure) -> results(method, arguments, failure));
+		});
+	}
+
+	private Publisher<Object> results(ClientMethod method, @Nullable Object[] arguments, Throwable failure) {
+		ContractMethod called = method.contractMethod();
+		ReactiveAdapter adapter = called.result().adapter();
+		try {
+			Mono<Object> returned = (called.result().style() == ResultStyle.SUSPENDING)
+					? Coroutines.call(SpreadHandles.of(called.javaMethod(), create(method, failure)), arguments.clone())
+					: Mono.justOrEmpty(invoke(method, arguments, failure));
+			return (adapter != null) ? returned.flatMapMany((value) -> Publishers.of(adapter, value)) : returned;
+		}
+		catch (Throwable ex) {
+			return Mono.error(ex);
+		}
+	}
+
+}
