@@ -36,7 +36,8 @@ import org.springframework.util.unit.DataSize;
  * selects nodes by 'tags.*' or by 'addresses' ('host:port' or 'dns:host:port'), and
  * restricts their certificates with 'peer-identities'. With Spring Cloud, 'service-id'
  * names the service, and 'port' (7945 by default) applies to instances without
- * 'rpcnet.port' metadata. Under 'methods', each method supports 'timeout' (for a whole
+ * 'rpcnet.port' metadata. 'protocol' switches its Feign or HTTP service clients to 'rpc'
+ * or back to 'http'. Under 'methods', each method supports 'timeout' (for a whole
  * stream), 'tags.*', 'attempt-timeout', 'retry.max-attempts' and 'retry.backoff'. Case,
  * dashes and dots in names are ignored.
  * @param token Source of the token that authenticates this application to members of the
@@ -111,6 +112,21 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 			Map<String, Contract> contracts, @Nullable Token token, Discovery discovery) {
 		this(ssl, timeout, waitForWorker, keepaliveInterval, keepaliveMaxLifetime, maxPayloadSize, dataMimeType,
 				contracts, token, discovery, Retry.DEFAULT, null, LoadBalancing.DEFAULT, List.of());
+	}
+
+	/**
+	 * Protocol of the beans that OpenFeign or Spring's HTTP service clients create for a
+	 * contract. Setting it also imports the contract, but registers no further client
+	 * bean.
+	 */
+	public enum Protocol {
+
+		/** Keep calling over HTTP. */
+		HTTP,
+
+		/** Send the calls of these beans through the typed client. */
+		RPC
+
 	}
 
 	/**
@@ -280,18 +296,45 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * @param peerIdentities DNS names or SPIFFE IDs, one of which must be in the
 	 * certificate of a node that serves this contract. In a name, '*' matches one label
 	 * or path segment. By default, any node that exports the contract is called.
+	 * @param protocol Protocol of the application's OpenFeign and HTTP service clients of
+	 * this contract. By default, they use HTTP.
 	 */
 	public record Contract(@Nullable Duration timeout, @Nullable Duration waitForWorker, @Nullable String dataMimeType,
 			@DefaultValue Map<String, String> tags, @DefaultValue List<String> addresses,
 			@DefaultValue Map<String, Method> methods, @Nullable Token token, @Nullable String serviceId,
 			@DefaultValue("7945") int port, @Nullable ContractRetry retry, @Nullable Duration attemptTimeout,
-			@DefaultValue List<String> peerIdentities) {
+			@DefaultValue List<String> peerIdentities, @Nullable Protocol protocol) {
 
 		/**
 		 * Create an instance.
 		 */
 		@ConstructorBinding
 		public Contract {
+		}
+
+		/**
+		 * Create an instance that does not set the protocol.
+		 * @param timeout the timeout for a call, or null for the default
+		 * @param waitForWorker the maximum time to wait for an eligible node, or null for
+		 * the default
+		 * @param dataMimeType the MIME type of the payload format, or null for the
+		 * default
+		 * @param tags the tags that a called node must have
+		 * @param addresses the fixed server addresses, as host:port
+		 * @param methods the client properties by method name
+		 * @param token the token source, or null
+		 * @param serviceId the Spring Cloud service ID, or null
+		 * @param port the RPC port of service instances that do not publish one
+		 * @param retry the retry configuration, or null for the client's
+		 * @param attemptTimeout the timeout of one attempt, or null for the client's
+		 * @param peerIdentities the names of the certificates that may serve the contract
+		 */
+		public Contract(@Nullable Duration timeout, @Nullable Duration waitForWorker, @Nullable String dataMimeType,
+				Map<String, String> tags, List<String> addresses, Map<String, Method> methods, @Nullable Token token,
+				@Nullable String serviceId, int port, @Nullable ContractRetry retry, @Nullable Duration attemptTimeout,
+				List<String> peerIdentities) {
+			this(timeout, waitForWorker, dataMimeType, tags, addresses, methods, token, serviceId, port, retry,
+					attemptTimeout, peerIdentities, null);
 		}
 
 		/**

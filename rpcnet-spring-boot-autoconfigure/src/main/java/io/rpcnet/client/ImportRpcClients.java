@@ -12,8 +12,8 @@ import org.springframework.context.annotation.Import;
  * Creates a typed client bean for each specified contract.
  * <p>
  * If a local bean also implements the contract, injection by type selects the local bean,
- * and {@link RpcClient} selects the client. Configure individual contracts under
- * {@code rpcnet.client.contracts}.
+ * and {@link RpcClient} selects the client. Injected collections then contain only the
+ * local beans. Configure individual contracts under {@code rpcnet.client.contracts}.
  *
  * @since 0.1.0
  */

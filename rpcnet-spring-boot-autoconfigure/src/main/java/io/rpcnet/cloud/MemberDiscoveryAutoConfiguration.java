@@ -7,6 +7,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.cache.Cache;
@@ -39,12 +40,13 @@ import io.rpcnet.internal.cloud.OwnRegistration;
 @AutoConfiguration(after = ClusterAutoConfiguration.class)
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnDiscoveryEnabled
+@ConditionalOnBooleanProperty(name = "rpcnet.cluster.discovery-client.enabled", matchIfMissing = true)
 @ConditionalOnBean(ClusterMembership.class)
 public final class MemberDiscoveryAutoConfiguration {
 
 	@Bean
-	MemberDiscoveryClient rpcDiscoveryClient(ClusterMembership membership) {
-		return new MemberDiscoveryClient(membership.nodes());
+	MemberDiscoveryClient rpcDiscoveryClient(ClusterMembership membership, BeanFactory beans) {
+		return new MemberDiscoveryClient(membership.nodes(), beans);
 	}
 
 	@Bean

@@ -10,7 +10,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
@@ -60,8 +59,7 @@ public final class NodeDiscoveryAutoConfiguration {
 
 		private List<ServiceInstance> instances(String service) {
 			return this.clients.orderedStream()
-				.filter((client) -> !(client instanceof CompositeDiscoveryClient)
-						&& !(client instanceof MemberDiscoveryClient))
+				.filter(MemberDiscoveryClient::isRegistry)
 				.map((client) -> client.getInstances(service))
 				.filter((found) -> found != null && !found.isEmpty())
 				.findFirst()

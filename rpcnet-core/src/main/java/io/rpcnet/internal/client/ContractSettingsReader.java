@@ -65,7 +65,8 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 			contract.methods().forEach((method) -> known.put(method.javaMethod().getName(), method));
 		}
 		ConfigurableNames names = new ConfigurableNames(CONTRACTS, "imported contracts", methods.keySet(),
-				"Import a contract with @ImportRpcClients. In YAML, write a name with dots as "
+				"Import a contract with @ImportRpcClients. For an HTTP client, set 'protocol' under the name in the @RpcContract of its interface, or else under its simple name. "
+						+ "In YAML, write a name with dots as "
 						+ "\"[text.WordCount]\". In an environment variable, write it as TEXTWORDCOUNT.");
 		Map<String, ContractSettings> contracts = new HashMap<>();
 		names.namesByKey(keys.keySet())

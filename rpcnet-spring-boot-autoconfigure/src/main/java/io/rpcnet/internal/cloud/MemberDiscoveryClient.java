@@ -4,18 +4,36 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.cluster.NodeState;
 
 /**
- * Finds members of the cluster by the names of their applications, if they are up.
+ * Finds members of the cluster by the names of their applications, if they are up. It
+ * comes last, and finds none for a name that a registry lists, even if that registry has
+ * no instance in service.
  *
  * @param nodes the members
+ * @param beans contains the other registries
  */
-public record MemberDiscoveryClient(NodeRegistry nodes) implements DiscoveryClient {
+public record MemberDiscoveryClient(NodeRegistry nodes, BeanFactory beans) implements DiscoveryClient {
+
+	private static final String EUREKA = "com.netflix.discovery.EurekaClient";
+
+	private static final @Nullable Class<?> eureka = ClassUtils.isPresent(EUREKA, null)
+			? ClassUtils.resolveClassName(EUREKA, null) : null;
+
+	@Override
+	public int getOrder() {
+		return LOWEST_PRECEDENCE;
+	}
 
 	@Override
 	public String description() {
@@ -24,7 +42,33 @@ public record MemberDiscoveryClient(NodeRegistry nodes) implements DiscoveryClie
 
 	@Override
 	public List<ServiceInstance> getInstances(String serviceId) {
-		return instances().filter((instance) -> instance.getServiceId().equalsIgnoreCase(serviceId))
+		List<ServiceInstance> members = members(serviceId);
+		boolean listed = !members.isEmpty() && this.beans.getBeanProvider(DiscoveryClient.class)
+			.stream()
+			.filter(MemberDiscoveryClient::isRegistry)
+			.flatMap((registry) -> registry.getServices().stream())
+			.anyMatch(serviceId::equalsIgnoreCase);
+		return listed ? List.of() : members;
+	}
+
+	/** Return whether a client has a source of instances other than this cluster. */
+	public static boolean isRegistry(DiscoveryClient client) {
+		return !(client instanceof CompositeDiscoveryClient) && !(client instanceof MemberDiscoveryClient);
+	}
+
+	// Eureka's discovery clients omit a name if all its instances are out of service
+	private boolean isInEureka(String serviceId) {
+		Class<?> type = eureka;
+		return type != null && this.beans.getBeanProvider(type)
+			.stream()
+			.anyMatch((client) -> ReflectionUtils
+				.invokeMethod(ClassUtils.getMethod(type, "getApplication", String.class), client, serviceId) != null);
+	}
+
+	/** Return the members with a name, without asking a remote registry. */
+	List<ServiceInstance> members(String serviceId) {
+		boolean listed = isInEureka(serviceId);
+		return instances().filter((instance) -> !listed && instance.getServiceId().equalsIgnoreCase(serviceId))
 			.<ServiceInstance>map((instance) -> instance)
 			.toList();
 	}

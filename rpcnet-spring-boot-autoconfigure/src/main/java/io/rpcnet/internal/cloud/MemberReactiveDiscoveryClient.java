@@ -2,7 +2,9 @@ package io.rpcnet.internal.cloud;
 
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /**
  * The reactive variant of {@link MemberDiscoveryClient}, which never blocks.
@@ -18,7 +20,22 @@ public record MemberReactiveDiscoveryClient(MemberDiscoveryClient members) imple
 
 	@Override
 	public Flux<ServiceInstance> getInstances(String serviceId) {
-		return Flux.defer(() -> Flux.fromIterable(this.members.getInstances(serviceId)));
+		return Mono.fromSupplier(() -> this.members.members(serviceId))
+			.filter((found) -> !found.isEmpty())
+			.filterWhen((found) -> registeredServices().all((name) -> !name.equalsIgnoreCase(serviceId)))
+			.flatMapIterable((found) -> found);
+	}
+
+	private Flux<String> registeredServices() {
+		return Flux.fromStream(this.members.beans().getBeanProvider(ReactiveDiscoveryClient.class).stream())
+			.filter((client) -> !(client instanceof ReactiveCompositeDiscoveryClient)
+					&& !(client instanceof MemberReactiveDiscoveryClient))
+			.concatMap(ReactiveDiscoveryClient::getServices);
+	}
+
+	@Override
+	public int getOrder() {
+		return this.members.getOrder();
 	}
 
 	@Override

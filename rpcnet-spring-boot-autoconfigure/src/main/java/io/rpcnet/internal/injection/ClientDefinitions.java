@@ -29,7 +29,8 @@ public final class ClientDefinitions {
 		registered(registry).forEach(new ContractNames()::add);
 	}
 
-	private static Stream<Class<?>> registered(BeanDefinitionRegistry registry) {
+	/** Return the contracts that have a client bean. */
+	static Stream<Class<?>> registered(BeanDefinitionRegistry registry) {
 		return Arrays.stream(registry.getBeanDefinitionNames())
 			.map(registry::getBeanDefinition)
 			.filter((definition) -> RpcClientFactoryBean.class.getName().equals(definition.getBeanClassName()))
@@ -50,6 +51,14 @@ public final class ClientDefinitions {
 		definition.setAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE, contract);
 		definition.setFallback(true);
 		registry.registerBeanDefinition(name, definition);
+		importContract(contract, registry);
+	}
+
+	/** Make a contract known, so that properties can name it. */
+	static void importContract(Class<?> contract, BeanDefinitionRegistry registry) {
+		if (registry.containsBeanDefinition(ImportedContract.beanName(contract))) {
+			return;
+		}
 		RootBeanDefinition imported = new RootBeanDefinition(ImportedContract.class);
 		imported.getConstructorArgumentValues().addIndexedArgumentValue(0, contract);
 		registry.registerBeanDefinition(ImportedContract.beanName(contract), imported);

@@ -1,22 +1,35 @@
 package io.rpcnet.internal.injection;
 
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.util.ClassUtils;
+
 import io.rpcnet.internal.contract.Contract;
 
 /**
- * A contract that {@code @ImportRpcClients} or {@code @RpcClient} names. This bean stays
- * when a test replaces the client bean. Public for the code that is generated ahead of
- * time in the package of the contract.
+ * A contract that {@code @ImportRpcClients}, {@code @RpcClient} or a {@code protocol}
+ * property names. This bean stays when a test replaces the client bean. Public for the
+ * code that is generated ahead of time in the package of the contract.
  *
  * @param type the contract's interface
  */
 public record ImportedContract(Class<?> type) {
+
+	private static final String CLIENT = "rpcClient:";
 
 	public static String beanName(Class<?> type) {
 		return "rpcContract:" + type.getName();
 	}
 
 	public static String clientBeanName(Class<?> type) {
-		return "rpcClient:" + type.getName();
+		return CLIENT + type.getName();
+	}
+
+	static boolean isClientBean(String name) {
+		return name.startsWith(CLIENT);
+	}
+
+	static Class<?> ofClientBean(String name, ConfigurableBeanFactory beans) {
+		return ClassUtils.resolveClassName(name.substring(CLIENT.length()), beans.getBeanClassLoader());
 	}
 
 	public Contract read() {

@@ -58,8 +58,12 @@ public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans
 		boolean bean = registered && (tags.isEmpty() || !this.beans.isFactoryBean(name));
 		Object client = bean ? this.beans.getBean(name) : create(contract, tags);
 		// Post-processing has created a second spy, but the test stubs that of the bean
-		boolean spied = registered && AopProxyUtils.ultimateTargetClass(client).getName().contains(MOCKITO_CLASS);
+		boolean spied = registered && isMock(client);
 		return spied ? this.beans.getBean(name) : this.taggedClients.checkCaching(client, contract, tags);
+	}
+
+	static boolean isMock(Object bean) {
+		return AopProxyUtils.ultimateTargetClass(bean).getName().contains(MOCKITO_CLASS);
 	}
 
 	static boolean mayBeContract(Class<?> type) {

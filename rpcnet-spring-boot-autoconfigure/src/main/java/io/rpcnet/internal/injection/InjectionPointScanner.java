@@ -7,8 +7,10 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ import org.springframework.beans.factory.aot.BeanFactoryInitializationAotContrib
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcessor;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionBuilder;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -38,7 +42,8 @@ import io.rpcnet.internal.export.FactoryMethodServices;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
- * Registers a client bean for each contract that a bean injects with {@link RpcClient}.
+ * Registers a client bean for each contract that a bean injects with {@link RpcClient},
+ * and the beans that decide between a client and other beans of its type.
  * <p>
  * It is also an initializer, because test slices have none of RpcNet's
  * auto-configurations.
@@ -61,6 +66,7 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	@Override
 	public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
 		if (registry instanceof ConfigurableListableBeanFactory beans) {
+			List<Class<?>> imported = ClientDefinitions.registered(registry).toList();
 			List<Class<?>> contracts = Arrays.stream(beans.getBeanDefinitionNames())
 				.flatMap((name) -> injectedBy(name, beans).stream())
 				.filter(InjectedClient::mayBeContract)
@@ -70,7 +76,36 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 				ClientDefinitions.register(contracts, registry);
 				registerResolver(registry);
 			}
+			registerCompetition(imported, registry, beans);
 		}
+	}
+
+	// Most applications need neither of these beans
+	private static void registerCompetition(List<Class<?>> imported, BeanDefinitionRegistry registry,
+			ConfigurableListableBeanFactory beans) {
+		ContractProtocols protocols = ContractProtocols.read(beans);
+		Set<Class<?>> byType = new LinkedHashSet<>(imported);
+		if (protocols.areSet()) {
+			Stream.of(beans.getBeanNamesForType(Object.class, true, false))
+				.flatMap((name) -> Stream.ofNullable(beans.getType(name, false)))
+				.filter(Class::isInterface)
+				.flatMap(protocols::contractsOf)
+				.forEach(byType::add);
+			byType.forEach((contract) -> ClientDefinitions.importContract(contract, registry));
+		}
+		if (protocols.areSet() || ClientDefinitions.registered(registry)
+			.anyMatch((contract) -> !CompetingBeans.of(contract, beans).isEmpty())) {
+			registerIfMissing(ProtocolSwitch.NAME, autowired(ProtocolSwitch.class).getBeanDefinition(), registry);
+			registerIfMissing("rpcCompetingBeans",
+					autowired(CompetingBeans.class).addConstructorArgValue(byType.stream().map(Class::getName).toList())
+						.getBeanDefinition(),
+					registry);
+		}
+	}
+
+	private static BeanDefinitionBuilder autowired(Class<?> type) {
+		return BeanDefinitionBuilder.rootBeanDefinition(type)
+			.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
 	}
 
 	private static void registerResolver(BeanDefinitionRegistry registry) {
@@ -88,7 +123,8 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 		}
 	}
 
-	private static List<Class<?>> injectedBy(String name, ConfigurableListableBeanFactory beans) {
+	/** Return the contracts that a bean injects with {@link RpcClient}. */
+	static List<Class<?>> injectedBy(String name, ConfigurableListableBeanFactory beans) {
 		List<Class<?>> found = new ArrayList<>();
 		BeanDefinition definition = beans.getBeanDefinition(name);
 		if (definition.isAbstract() || FactoryMethodServices.isOfLibrary(beans, name)
