@@ -44,7 +44,7 @@ public final class PayloadModule extends SimpleModule {
 		context.addDeserializerModifier(new LegacyTimeDeserializers());
 		context.addDeserializerModifier(new Projections());
 		if (SPRING_DATA_PRESENT) {
-			SpringDataTypes.addTo(context);
+			new SpringDataTypes().addTo(context);
 		}
 	}
 
