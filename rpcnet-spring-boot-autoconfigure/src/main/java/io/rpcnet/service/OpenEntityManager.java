@@ -8,7 +8,6 @@ import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.internal.server.HandlerScope;
 
 /**
@@ -25,18 +24,15 @@ record OpenEntityManager(EntityManagerFactory factory) implements HandlerScope {
 	}
 
 	@Override
-	public RpcContext.Scope open() {
+	public Resource open() {
 		// A servlet filter may have opened one for a call over HTTP
 		if (TransactionSynchronizationManager.hasResource(this.factory)) {
-			return () -> {
-			};
+			return Resource.NONE;
 		}
 		EntityManager entities = this.factory.createEntityManager();
 		TransactionSynchronizationManager.bindResource(this.factory, new EntityManagerHolder(entities));
-		return () -> {
-			TransactionSynchronizationManager.unbindResource(this.factory);
-			EntityManagerFactoryUtils.closeEntityManager(entities);
-		};
+		return new Resource(() -> TransactionSynchronizationManager.unbindResource(this.factory),
+				() -> EntityManagerFactoryUtils.closeEntityManager(entities));
 	}
 
 }

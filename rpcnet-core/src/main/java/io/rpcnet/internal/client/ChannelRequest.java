@@ -59,7 +59,8 @@ final class ChannelRequest extends CallFlux<Object, ByteBuf> {
 
 	@Override
 	protected ByteBuf item(Object item) {
-		return this.call.recordRequest(this.codec.encode(item));
+		return this.call.recordRequest((item instanceof StreamArgument.EncodedItem file)
+				? file.data().retainedDuplicate() : this.codec.encode(item));
 	}
 
 	@Override

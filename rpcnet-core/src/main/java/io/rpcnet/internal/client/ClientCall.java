@@ -45,6 +45,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	private final @Nullable CallToken tokens;
 
+	private final @Nullable FileArguments files;
+
 	/** The route of a forwarded request, whose method stands for a whole contract. */
 	private @Nullable String forwardedRoute;
 
@@ -62,6 +64,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		this.deadline = deadline;
 		this.handled = handled;
 		this.tokens = tokens;
+		this.files = (original != null) ? original.files
+				: method.codec().hasFileArguments() ? new FileArguments(method.codec(), arguments) : null;
 	}
 
 	/**
@@ -176,7 +180,15 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	/** Return the payload with the plain arguments, for one attempt. */
 	ByteBuf encodeArguments() {
-		return clientMethod().codec().encodeArguments(this.arguments);
+		return (this.files != null) ? this.files.payload() : clientMethod().codec().encodeArguments(this.arguments);
+	}
+
+	/**
+	 * Return the arguments to read before the call is sent, or null if they have no
+	 * files.
+	 */
+	@Nullable FileArguments files() {
+		return this.files;
 	}
 
 	/** Return the tags that the node must have. */
@@ -223,7 +235,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	StreamArgument stream() {
 		StreamArgument existing = this.stream;
 		StreamArgument used = (existing != null) ? existing
-				: new StreamArgument(clientMethod().contractMethod(), this.arguments);
+				: new StreamArgument(clientMethod().contractMethod(), clientMethod().codec().item(), this.arguments);
 		this.stream = used;
 		return used;
 	}

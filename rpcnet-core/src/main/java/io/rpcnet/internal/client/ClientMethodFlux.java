@@ -44,8 +44,13 @@ final class ClientMethodFlux extends Flux<Object> {
 
 	private Flux<Object> results(ClientCall call) {
 		List<RpcClientInterceptor> interceptors = this.method.interceptors();
-		return interceptors.isEmpty() ? ClientCallFlux.of(call)
-				: new InterceptedCall(call, interceptors, ClientCallFlux::of).results();
+		return interceptors.isEmpty() ? send(call)
+				: new InterceptedCall(call, interceptors, ClientMethodFlux::send).results();
+	}
+
+	private static Flux<Object> send(ClientCall call) {
+		FileArguments files = call.files();
+		return (files != null) ? files.read().thenMany(ClientCallFlux.of(call)) : ClientCallFlux.of(call);
 	}
 
 }

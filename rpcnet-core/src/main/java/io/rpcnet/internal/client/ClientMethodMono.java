@@ -46,10 +46,15 @@ final class ClientMethodMono extends Mono<Object> {
 
 	private CorePublisher<Object> result(ClientCall call) {
 		List<RpcClientInterceptor> interceptors = this.method.interceptors();
-		CorePublisher<Object> result = interceptors.isEmpty() ? new ClientCallMono(call)
-				: new InterceptedCall(call, interceptors, (last) -> new ClientCallMono(last).flux()).result();
+		CorePublisher<Object> result = interceptors.isEmpty() ? send(call)
+				: new InterceptedCall(call, interceptors, (last) -> send(last).flux()).result();
 		return (this.method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? Mono.from(result).publishOn(FutureThreads.scheduler()) : result;
+	}
+
+	private static Mono<Object> send(ClientCall call) {
+		FileArguments files = call.files();
+		return (files != null) ? files.read().then(new ClientCallMono(call)) : new ClientCallMono(call);
 	}
 
 }

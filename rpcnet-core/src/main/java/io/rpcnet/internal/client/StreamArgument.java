@@ -2,13 +2,17 @@ package io.rpcnet.internal.client;
 
 import java.util.Objects;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 
+import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.FatalErrors;
 import io.rpcnet.internal.call.Publishers;
+import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The argument of a channel that is a stream. All attempts of the call share it.
@@ -17,14 +21,17 @@ final class StreamArgument {
 
 	private final ContractMethod method;
 
+	private final ValueCodec codec;
+
 	private final @Nullable Object[] arguments;
 
 	private @Nullable SentStream stream;
 
 	private volatile @Nullable Throwable failure;
 
-	StreamArgument(ContractMethod method, @Nullable Object[] arguments) {
+	StreamArgument(ContractMethod method, ValueCodec codec, @Nullable Object[] arguments) {
 		this.method = method;
+		this.codec = codec;
 		this.arguments = arguments;
 	}
 
@@ -49,7 +56,10 @@ final class StreamArgument {
 			this.failure = missing;
 			throw missing;
 		}
-		return FatalErrors.signalling(Publishers.of(parameter.adapter(), argument));
+		Publisher<Object> items = Publishers.of(parameter.adapter(), argument);
+		return FatalErrors.signalling(MethodCodec.readsFiles(this.codec) ? Flux.from(items)
+			.publishOn(RpcScheduler.PAYLOADS.get(), 1)
+			.<Object>map((item) -> new EncodedItem(this.codec.encode(item))) : items);
 	}
 
 	boolean isSettled() {
@@ -75,6 +85,10 @@ final class StreamArgument {
 			this.failure = null;
 		}
 		return taken;
+	}
+
+	/** An item with files, encoded early for the reasons at {@link FileArguments}. */
+	record EncodedItem(ByteBuf data) {
 	}
 
 }

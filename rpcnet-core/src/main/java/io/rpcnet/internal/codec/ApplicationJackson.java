@@ -2,6 +2,7 @@ package io.rpcnet.internal.codec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -15,10 +16,12 @@ import tools.jackson.databind.cfg.MapperBuilder;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
+import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.log.StartupWarnings;
+import io.rpcnet.transport.ServerProperties;
 
 /**
  * What an application contributes to the CBOR and JSON formats.
@@ -40,6 +43,8 @@ public final class ApplicationJackson {
 
 	private final PageSizes pageSizes;
 
+	private final int maxFileBytes;
+
 	private final StartupWarnings warnings;
 
 	private final HiddenFields hidden = new HiddenFields(this);
@@ -50,6 +55,7 @@ public final class ApplicationJackson {
 		this.properties = beans.getBeanProvider(SerializationProperties.class)
 			.getIfAvailable(() -> new SerializationProperties(null, null));
 		this.pageSizes = PageSizes.of(this.properties.maxPageSize(), beans);
+		this.maxFileBytes = largestPayload(beans);
 		if (appliesViews()) {
 			List<JacksonModule> modules = moduleBeans();
 			ObjectMapper http = httpMapper();
@@ -60,6 +66,16 @@ public final class ApplicationJackson {
 		beans.getBeanProvider(RpcMapperCustomizer.class).orderedStream().forEach(this.customizers::add);
 	}
 
+	// The receiver's limit is unknown, but applications usually share their limits
+	private static int largestPayload(BeanFactory beans) {
+		return Stream
+			.concat(beans.getBeanProvider(ServerProperties.class).stream().map(ServerProperties::maxPayloadSize),
+					beans.getBeanProvider(RpcClientProperties.class).stream().map(RpcClientProperties::maxPayloadSize))
+			.mapToInt((size) -> (int) Math.min(Integer.MAX_VALUE, size.toBytes()))
+			.max()
+			.orElse(Integer.MAX_VALUE);
+	}
+
 	PageSizes pageSizes() {
 		return this.pageSizes;
 	}
@@ -67,6 +83,11 @@ public final class ApplicationJackson {
 	/** Run a check of payload types, on any thread. */
 	void check(Runnable check) {
 		((this != NONE) ? this.warnings : StartupWarnings.current()).run(check);
+	}
+
+	/** Return the most bytes that are read from the files of one payload. */
+	int maxFileBytes() {
+		return this.maxFileBytes;
 	}
 
 	HiddenFields hidden() {

@@ -16,6 +16,7 @@ import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.util.ClassUtils;
 
+import io.rpcnet.internal.codec.jackson.FileContent;
 import io.rpcnet.internal.codec.jackson.PayloadModule;
 import io.rpcnet.internal.codec.jackson.Projections;
 import io.rpcnet.internal.codec.jackson.SpringDataTypes;
@@ -63,11 +64,15 @@ public final class ContractHints {
 		bind(bound, hints);
 	}
 
-	/** Register the proxies of a contract's projections, and the models of its pages. */
+	/**
+	 * Register the proxies of a contract's projections, and the models of its pages and
+	 * files.
+	 */
 	public static void registerSpringData(Contract contract, RuntimeHints hints) {
 		PayloadCodecs.classesIn(contract.methods().stream().flatMap((method) -> method.payloadTypes().stream()))
 			.filter(Projections::isProjection)
 			.forEach(hints.proxies()::registerJdkProxy);
+		bind(List.of(FileContent.class), hints.reflection());
 		if (PayloadModule.SPRING_DATA_PRESENT) {
 			bind(List.copyOf(SpringDataTypes.models()), hints.reflection());
 		}

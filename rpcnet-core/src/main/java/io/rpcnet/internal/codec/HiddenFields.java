@@ -34,6 +34,7 @@ import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
 import io.rpcnet.internal.codec.jackson.DeclaredType;
+import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
@@ -144,7 +145,7 @@ final class HiddenFields {
 			.add(Arrays.asList(type, payload.view(), payload.input(), (inRpc != null) ? inRpc.getMember() : null))) {
 			return;
 		}
-		if (Libraries.contain(type.getRawClass())
+		if (Libraries.contain(type.getRawClass()) || FileTypes.isFile(type.getRawClass())
 				|| type.getRawClass().getName().startsWith("org.springframework.data.")) {
 			type.getBindings()
 				.getTypeParameters()

@@ -19,6 +19,9 @@ abstract class JacksonCodec implements ValueCodec {
 
 	final JacksonFailures failures;
 
+	/** Whether encoding may read files, and therefore block. Set on creation. */
+	boolean readsFiles;
+
 	JacksonCodec(JacksonFormat format, List<JavaType> types, String displayName) {
 		this.format = format;
 		this.types = types;

@@ -15,7 +15,9 @@ import tools.jackson.databind.exc.ValueInstantiationException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
+import io.rpcnet.internal.log.Causes;
 
 /**
  * Turns exceptions of Jackson into {@link RpcException}s. Their messages reach logs and
@@ -41,6 +43,11 @@ record JacksonFailures(String mimeType, String type) {
 	}
 
 	RpcException unwritable(JacksonException cause) {
+		if (Causes.include(cause, FileTypes.TooLargeException.class)) {
+			return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
+					"The files in a value of type %s exceed the payload limit: send them as a stream of bytes, or raise 'rpcnet.server.max-payload-size' and 'rpcnet.client.max-payload-size' on both sides."
+						.formatted(this.type));
+		}
 		if (isTooDeep(cause)) {
 			return new UnwritableValueException(tooDeep(RpcStatus.INTERNAL, cause));
 		}

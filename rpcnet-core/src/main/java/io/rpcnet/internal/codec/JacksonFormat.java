@@ -20,6 +20,7 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 
 import io.rpcnet.internal.codec.jackson.DeclaredType;
+import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
 import io.rpcnet.internal.codec.jackson.UnknownFields;
@@ -47,7 +48,8 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	ObjectWriter writer(JavaType type) {
 		ObjectWriter writer = this.application.hidden()
 			.observe(this.mapper.writer(), this.names)
-			.withView(this.names.result() ? view(0) : null);
+			.withView(this.names.result() ? view(0) : null)
+			.withAttribute(FileTypes.BUDGET, this.application.maxFileBytes());
 		// For a polymorphic type, Jackson drops a serializer that it has fetched early
 		return DeclaredType.writer(
 				SealedSerializers.handles(type) ? writer.without(SerializationFeature.EAGER_SERIALIZER_FETCH) : writer,

@@ -1,7 +1,9 @@
 package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Type;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import io.netty.buffer.ByteBuf;
@@ -15,6 +17,7 @@ import io.rpcnet.internal.cbor.CborArrayCodec;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.CborValueCodec;
 import io.rpcnet.internal.codec.jackson.CborTags;
+import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.StrictValues;
 
@@ -85,11 +88,12 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 
 	@Override
 	public ValueCodec value(Type type) {
-		JavaType inspected = inspected(type);
+		Set<JavaType> content = new HashSet<>();
+		JavaType inspected = inspected(type, content);
 		CborShape shape = shape(inspected);
 		return (shape != null)
 				? new CborValueCodec(shape, new Lazy<>(() -> new JacksonValueCodec(this.format, inspected)))
-				: new JacksonValueCodec(this.format, inspected);
+				: withContent(new JacksonValueCodec(this.format, inspected), content);
 	}
 
 	/**
@@ -110,20 +114,28 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 
 	@Override
 	public ValueCodec array(List<Type> types) {
-		List<JavaType> inspected = types.stream().map(this::inspected).toList();
+		Set<JavaType> content = new HashSet<>();
+		List<JavaType> inspected = types.stream().map((type) -> inspected(type, content)).toList();
 		ValueCodec simple = CborArrayCodec.of(inspected, this::shape,
 				new Lazy<>(() -> new JacksonArrayCodec(this.format, inspected)));
-		return (simple != null) ? simple : new JacksonArrayCodec(this.format, inspected);
+		return (simple != null) ? simple : withContent(new JacksonArrayCodec(this.format, inspected), content);
+	}
+
+	private static ValueCodec withContent(JacksonCodec codec, Set<JavaType> content) {
+		codec.readsFiles = content.stream().map(JavaType::getRawClass).anyMatch(FileTypes::isFile);
+		return codec;
 	}
 
 	private @Nullable CborShape shape(JavaType type) {
 		return mimeType().equals(PayloadCodecs.CBOR) ? JacksonShapeFinder.find(mapper(), type) : null;
 	}
 
-	private JavaType inspected(Type type) {
+	private JavaType inspected(Type type, Set<JavaType> content) {
 		JavaType constructed = this.format.mapper().constructType(type);
 		if (!this.format.names().isBuiltIn()) {
-			this.lostContent.add(this.inspector.inspect(constructed), this.format.names());
+			Set<JavaType> found = this.inspector.inspect(constructed);
+			content.addAll(found);
+			this.lostContent.add(found, this.format.names());
 		}
 		return constructed;
 	}

@@ -121,6 +121,17 @@ public final class MethodCodec {
 		return this.arguments.encode(arguments);
 	}
 
+	/** Return whether {@link #encodeArguments} may read files, and therefore block. */
+	public boolean hasFileArguments() {
+		return readsFiles(this.arguments.declared());
+	}
+
+	/** Return whether encoding with the codec of items or results may read files. */
+	public static boolean readsFiles(@Nullable ValueCodec codec) {
+		return ((codec instanceof ResultCodec result) ? result.values() : codec) instanceof JacksonCodec jackson
+				&& jackson.readsFiles;
+	}
+
 	/** Return how {@link #encodeArguments} carries the arguments. */
 	public ArgumentForm argumentForm() {
 		return this.arguments.form();

@@ -19,6 +19,7 @@ import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.ClassIntrospector;
 
+import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.SealedTypes;
 
@@ -73,7 +74,7 @@ record TypeInspector(ObjectMapper mapper) {
 		inspect(type.getKeyType(), seen);
 		inspect(type.getContentType(), seen);
 		type.getBindings().getTypeParameters().forEach((parameter) -> inspect(parameter, seen));
-		if (!raw.isPrimitive() && !raw.isEnum() && !Libraries.contain(raw)) {
+		if (!raw.isPrimitive() && !raw.isEnum() && !Libraries.contain(raw) && !FileTypes.isFile(raw)) {
 			inspectClass(type, seen);
 		}
 	}

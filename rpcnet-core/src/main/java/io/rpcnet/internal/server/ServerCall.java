@@ -68,6 +68,8 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	private @Nullable MethodCodec codec;
 
+	private @Nullable ScopedHandler scoped;
+
 	private boolean oneWay;
 
 	/** Changes after the call is opened only if the deadline limits just the start. */
@@ -427,15 +429,28 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/** Invoke the Java method on this thread. */
 	@Nullable Object invoke(@Nullable Object[] arguments) {
 		ServiceMethod called = serviceMethod();
-		HandlerScope scope = this.runtime.scope();
-		Object result = (scope != null && called.mayBlock() && !Contract.isBuiltIn(route()))
-				? ScopedHandler.invoke(this, arguments, scope) : called.invoke(arguments);
+		ScopedHandler scoped = scopedHandler();
+		Object result = (scoped != null) ? scoped.invoke(arguments) : called.invoke(arguments);
 		if (called.contractMethod().result().style() == ResultStyle.FUTURE
 				&& result instanceof CompletionStage<?> future) {
 			track(future);
 			reserveLentThread(false);
 		}
 		return result;
+	}
+
+	/** Return what runs the handler within its scope, or null if it has none. */
+	@Nullable ScopedHandler scopedHandler() {
+		HandlerScope scope = this.runtime.scope();
+		if (scope != null && this.scoped == null && serviceMethod().mayBlock() && !Contract.isBuiltIn(route())) {
+			this.scoped = new ScopedHandler(this, scope);
+		}
+		return this.scoped;
+	}
+
+	/** Return whether serializing a result may read files, which event loops must not. */
+	boolean hasFileResults() {
+		return MethodCodec.readsFiles(codec().result());
 	}
 
 	private Payload encode(ValueCodec codec, Object value) {

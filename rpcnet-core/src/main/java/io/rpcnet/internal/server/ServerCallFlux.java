@@ -10,6 +10,7 @@ import reactor.util.context.Context;
 
 import io.rpcnet.internal.call.CallFlux;
 import io.rpcnet.internal.call.Deadlines;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The response to a call with many results.
@@ -19,7 +20,7 @@ final class ServerCallFlux extends CallFlux<Object, Payload> {
 	private final ServerCall call;
 
 	private ServerCallFlux(ServerCall call, Flux<Object> results) {
-		super(results);
+		super(call.hasFileResults() ? results.publishOn(RpcScheduler.PAYLOADS.get(), 1) : results);
 		this.call = call;
 	}
 

@@ -138,14 +138,23 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected void begin(long now) {
-			if (call().isIntercepted()) {
-				ServerInterceptors.apply(call(), () -> new InterceptedHandler(call(), payload()).flux())
-					.singleOrEmpty()
+			if (call().hasFileResults()) {
+				intercepted().flatMap((file) -> Mono.just(file).subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
 					.subscribe(this);
+			}
+			else if (call().isIntercepted()) {
+				intercepted().subscribe(this);
 			}
 			else {
 				super.begin(now);
 			}
+		}
+
+		private Mono<Object> intercepted() {
+			return call().isIntercepted()
+					? ServerInterceptors.apply(call(), () -> new InterceptedHandler(call(), payload()).flux())
+						.singleOrEmpty()
+					: new InterceptedHandler(call(), payload());
 		}
 
 		@Override

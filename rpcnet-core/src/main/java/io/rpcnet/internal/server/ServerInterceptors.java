@@ -27,7 +27,9 @@ final class ServerInterceptors {
 	 * @param handler supplies the results of the handler
 	 */
 	static Flux<Object> apply(ServerCall call, Supplier<Flux<Object>> handler) {
-		return apply(call, 0, handler);
+		ScopedHandler scoped = call.scopedHandler();
+		Flux<Object> results = apply(call, 0, handler);
+		return (scoped != null) ? scoped.encode(results) : results;
 	}
 
 	private static Flux<Object> apply(ServerCall call, int index, Supplier<Flux<Object>> handler) {

@@ -33,6 +33,9 @@ public enum RpcScheduler {
 	 */
 	BACKGROUND(() -> blocking("rpcnet-background", 1000)),
 
+	/** Serialization that reads files or lazy entities, and would block an event loop. */
+	PAYLOADS(() -> blocking("rpcnet-payload", 64)),
+
 	/** Requests for tokens, whose providers may block without a time limit. */
 	CREDENTIALS(() -> blocking("rpcnet-credentials", 64)),
 
@@ -69,6 +72,14 @@ public enum RpcScheduler {
 		Scheduler shared = Schedulers.parallel();
 		Instance known = this.current;
 		return (known != null && known.shared() == shared) ? known.own() : switchTo(shared);
+	}
+
+	/**
+	 * Return this scheduler if the current thread must not block, or else one that stays
+	 * on it.
+	 */
+	public Scheduler ifNonBlocking() {
+		return Schedulers.isInNonBlockingThread() ? get() : Schedulers.immediate();
 	}
 
 	private synchronized Scheduler switchTo(Scheduler shared) {

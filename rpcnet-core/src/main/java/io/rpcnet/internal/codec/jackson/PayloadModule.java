@@ -43,6 +43,7 @@ public final class PayloadModule extends SimpleModule {
 		LegacyTimeSerializers.addTo(context);
 		context.addDeserializerModifier(new LegacyTimeDeserializers());
 		context.addDeserializerModifier(new Projections());
+		new FileTypes().addTo(context);
 		if (SPRING_DATA_PRESENT) {
 			new SpringDataTypes().addTo(context);
 		}
