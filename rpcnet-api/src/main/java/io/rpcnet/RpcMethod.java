@@ -68,6 +68,10 @@ public @interface RpcMethod {
 	 * <p>
 	 * The timeout of a stream starts at the subscription, even if the subscriber has not
 	 * requested an item yet.
+	 * <p>
+	 * With {@code none}, the method has no timeout, as a quiet subscription needs. The
+	 * timeouts of the client and the contract then do not apply. The method's own
+	 * property, the deadline of a call and an inherited deadline still do.
 	 * @return the timeout, or empty for {@code rpcnet.client.timeout}, which for a stream
 	 * covers only the time until the first item
 	 */

@@ -2,11 +2,13 @@ package io.rpcnet.internal.client;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -22,9 +24,11 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param firstItem the time limit for the first item of a stream, or null for none
  * @param onlyToStart whether it limits only the wait of a one-way call for its handler,
  * because no timeout was set for the call
+ * @param progress when the caller last sent an item, if that restarts the time for the
+ * first item
  */
 record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boolean configured, long begun,
-		@Nullable Duration firstItem, boolean onlyToStart) {
+		@Nullable Duration firstItem, boolean onlyToStart, @Nullable AtomicLong progress) {
 
 	/**
 	 * Return the deadline that the caller chose, or else the configured one. It is never
@@ -39,23 +43,24 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 		boolean whole = single || explicit != null || method.settings().wholeStream();
 		Duration timeout = (explicit != null) ? explicit : method.settings().timeout();
 		Duration inherited = (handled != null) ? handled.remaining() : null;
-		Duration own = whole ? timeout : null;
+		Duration own = (whole && !timeout.equals(ContractMethod.NO_TIMEOUT)) ? timeout : null;
+		boolean byDefault = explicit == null && method.settings().hasDefaultTimeout();
 		Duration limit = earlier(own, inherited);
 		return in(limit, explicit == null && limit == own, whole ? null : timeout,
-				interaction == Interaction.FIRE_AND_FORGET && explicit == null
-						&& method.settings().hasDefaultTimeout());
+				interaction == Interaction.FIRE_AND_FORGET && byDefault,
+				interaction == Interaction.REQUEST_CHANNEL && byDefault);
 	}
 
 	/** Return the deadline of a request that is passed on. */
 	static CallDeadline of(CallMetadata received) {
-		return in(received.remaining(), false, null, received.defaultTimeout());
+		return in(received.remaining(), false, null, received.defaultTimeout(), false);
 	}
 
 	private static CallDeadline in(@Nullable Duration limit, boolean configured, @Nullable Duration firstItem,
-			boolean onlyToStart) {
+			boolean onlyToStart, boolean upload) {
 		long now = System.nanoTime();
 		return new CallDeadline(limit != null, (limit != null) ? now + limit.toNanos() : 0, limit, configured, now,
-				firstItem, onlyToStart);
+				firstItem, onlyToStart, upload ? new AtomicLong(now) : null);
 	}
 
 	private static @Nullable Duration earlier(@Nullable Duration one, @Nullable Duration other) {
@@ -74,8 +79,16 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 		if (this.limited ? InternalRpcContext.hasDeadline(context, this.nanos) : remaining == null) {
 			return this;
 		}
-		CallDeadline chosen = in(remaining, false, this.limited ? this.firstItem : null, false);
-		return new CallDeadline(chosen.limited, chosen.nanos, remaining, false, this.begun, chosen.firstItem, false);
+		CallDeadline chosen = in(remaining, false, this.limited ? this.firstItem : null, false, false);
+		return new CallDeadline(chosen.limited, chosen.nanos, remaining, false, this.begun, chosen.firstItem, false,
+				this.progress);
+	}
+
+	/** Record that the caller has sent an item of its stream. */
+	void recordProgress() {
+		if (this.progress != null) {
+			this.progress.setRelease(System.nanoTime());
+		}
 	}
 
 	/** Return the later one of two deadlines. */
@@ -92,12 +105,13 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 			return this.configured ? "%s ('%s')".formatted(text(this.limit), settings.timeoutKey())
 					: "%s, the deadline of the call".formatted(text(this.limit));
 		}
-		return "%s ('%s')".formatted(text(settings.timeout()), settings.timeoutKey());
+		return "%s%s ('%s')".formatted(text(settings.timeout()),
+				(this.progress != null) ? " after the last item was sent" : "", settings.timeoutKey());
 	}
 
 	static String text(@Nullable Duration time) {
 		// The time that a caller has chosen is a little shorter when the call begins
-		long micros = (time != null) ? time.toNanos() / 1000 : 0;
+		long micros = (time != null && !time.equals(ContractMethod.NO_TIMEOUT)) ? time.toNanos() / 1000 : 0;
 		long millis = (micros + 500) / 1000;
 		return (millis % 1000 == 0) ? millis / 1000 + " s" : millis + " ms";
 	}
@@ -119,7 +133,8 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 	@Nullable Duration left(boolean responded) {
 		long now = System.nanoTime();
 		Duration whole = this.limited ? Duration.ofNanos(this.nanos - now) : null;
-		Duration first = (this.firstItem != null && !responded) ? this.firstItem.minusNanos(now - this.begun) : null;
+		Duration first = (this.firstItem != null && !responded)
+				? this.firstItem.minusNanos(now - ((this.progress != null) ? this.progress.get() : this.begun)) : null;
 		return earlier(whole, first);
 	}
 

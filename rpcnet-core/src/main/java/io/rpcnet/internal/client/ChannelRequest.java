@@ -59,6 +59,7 @@ final class ChannelRequest extends CallFlux<Object, ByteBuf> {
 
 	@Override
 	protected ByteBuf item(Object item) {
+		this.call.deadline().recordProgress();
 		return this.call.recordRequest((item instanceof StreamArgument.EncodedItem file)
 				? file.data().retainedDuplicate() : this.codec.encode(item));
 	}

@@ -44,8 +44,9 @@ public final class ClientCallFlux extends CallFlux<Payload, Object> {
 		Duration remaining = call.deadline().remaining();
 		Duration first = call.deadline().left(false);
 		Flux<Payload> responses = new StreamResponses(call);
-		Flux<Payload> begun = (call.deadline().firstItem() != null && first != null)
-				? new FirstItemFlux(responses, first, RpcScheduler.TIMERS.get()) : responses;
+		Flux<Payload> begun = (call.deadline().firstItem() != null && first != null) ? new FirstItemFlux(responses,
+				first, () -> (call.deadline().progress() != null) ? call.deadline().left(false) : null,
+				RpcScheduler.TIMERS.get()) : responses;
 		if (remaining == null) {
 			return begun;
 		}

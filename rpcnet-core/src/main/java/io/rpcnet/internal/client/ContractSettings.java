@@ -54,7 +54,7 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		if (own != null && own.timeout() != null) {
 			return new CallSettings(own.timeout(), path + ".timeout", true, used, policy);
 		}
-		if (this.timeout != null) {
+		if (this.timeout != null && !ContractMethod.NO_TIMEOUT.equals(method.timeout())) {
 			return new CallSettings(this.timeout, key(method) + ".timeout", false, used, policy);
 		}
 		Duration annotated = method.timeout();

@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +30,15 @@ final class FirstItemFlux extends FluxOperator<Payload, Payload> {
 
 	private final Duration limit;
 
+	/** Returns how much longer to wait when the time has passed, or null. */
+	private final Supplier<@Nullable Duration> extension;
+
 	private final Scheduler scheduler;
 
-	FirstItemFlux(Flux<Payload> source, Duration limit, Scheduler scheduler) {
+	FirstItemFlux(Flux<Payload> source, Duration limit, Supplier<@Nullable Duration> extension, Scheduler scheduler) {
 		super(source);
 		this.limit = limit;
+		this.extension = extension;
 		this.scheduler = scheduler;
 	}
 
@@ -65,15 +70,28 @@ final class FirstItemFlux extends FluxOperator<Payload, Payload> {
 		public void onSubscribe(Subscription subscription) {
 			this.upstream = subscription;
 			actual().onSubscribe(this);
-			Duration limit = FirstItemFlux.this.limit;
+
 			// Started afterwards, so that its error cannot overtake onSubscribe
+			startTimer(FirstItemFlux.this.limit);
+		}
+
+		private void startTimer(Duration limit) {
 			try {
-				this.timer.update(FirstItemFlux.this.scheduler.schedule(
-						() -> fail(new TimeoutException("The first item has not arrived within " + limit)),
-						limit.toNanos(), TimeUnit.NANOSECONDS));
+				this.timer.replace(
+						FirstItemFlux.this.scheduler.schedule(this::expire, limit.toNanos(), TimeUnit.NANOSECONDS));
 			}
 			catch (RejectedExecutionException ex) {
 				fail(ex);
+			}
+		}
+
+		private void expire() {
+			Duration more = FirstItemFlux.this.extension.get();
+			if (more != null && more.compareTo(Duration.ZERO) > 0) {
+				startTimer(more);
+			}
+			else {
+				fail(new TimeoutException("The first item has not arrived within " + FirstItemFlux.this.limit));
 			}
 		}
 

@@ -3,6 +3,7 @@ package io.rpcnet.internal.contract;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +30,9 @@ import org.springframework.core.ReactiveAdapter;
 public record ContractMethod(String route, Method javaMethod, Interaction interaction, Result result,
 		List<Parameter> values, @Nullable Stream stream, int contextPosition, int callerPosition, boolean idempotent,
 		@Nullable Duration timeout, List<DeclaredError> errors) {
+
+	/** Stands for {@code @RpcMethod(timeout = "none")}, and exceeds any other timeout. */
+	public static final Duration NO_TIMEOUT = ChronoUnit.FOREVER.getDuration();
 
 	/**
 	 * Return the name of the contract.

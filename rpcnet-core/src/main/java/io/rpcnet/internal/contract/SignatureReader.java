@@ -319,6 +319,9 @@ final class SignatureReader {
 		if (annotation == null || annotation.timeout().isEmpty()) {
 			return null;
 		}
+		if (annotation.timeout().equals("none")) {
+			return ContractMethod.NO_TIMEOUT;
+		}
 		try {
 			Duration timeout = DurationFormatterUtils.detectAndParse(annotation.timeout());
 			if (timeout.isNegative() || timeout.isZero()) {
@@ -328,7 +331,7 @@ final class SignatureReader {
 		}
 		catch (IllegalArgumentException ex) {
 			throw rejected("its timeout is '%s'".formatted(annotation.timeout()),
-					"Use a positive duration, such as 500ms, 5s or PT1M.");
+					"Use a positive duration, such as 500ms, 5s or PT1M, or 'none'.");
 		}
 	}
 

@@ -27,12 +27,12 @@ class CallDeadlineTests {
 
 	@Test
 	void whenTheFirstItemIsLateThenItsLimitCounts() {
-		CallDeadline endless = new CallDeadline(false, 0, null, true, 0, settings.timeout(), false);
+		CallDeadline endless = new CallDeadline(false, 0, null, true, 0, settings.timeout(), false, null);
 		assertThat(endless.describe(settings)).contains("10 s", "'rpcnet.client.timeout'");
 	}
 
 	private static CallDeadline deadline(boolean configured, Duration firstItem) {
-		return new CallDeadline(true, System.nanoTime(), Duration.ofMillis(350), configured, 0, firstItem, false);
+		return new CallDeadline(true, System.nanoTime(), Duration.ofMillis(350), configured, 0, firstItem, false, null);
 	}
 
 }

@@ -116,7 +116,7 @@ class FirstItemFluxTests {
 
 	private Disposable subscribe(TestPublisher<Payload> publisher) {
 		Consumer<Throwable> dropped = (failure) -> this.signals.add("dropped");
-		return new FirstItemFlux(publisher.flux(), LIMIT, this.timer).subscribe((item) -> {
+		return new FirstItemFlux(publisher.flux(), LIMIT, () -> null, this.timer).subscribe((item) -> {
 			item.release();
 			this.signals.add("item");
 		}, (failure) -> this.signals.add(failure.getClass().getSimpleName()), () -> this.signals.add("completed"),
