@@ -23,12 +23,13 @@ import org.jspecify.annotations.Nullable;
  * {@code StackOverflowError}, even if an operator throws them on another thread. These
  * cases are special:
  * <ul>
- * <li>A {@code ResponseStatusException}, an {@code ErrorResponseException} or an
- * exception with {@code @ResponseStatus} keeps a 4xx status, also as a cause. The caller
- * receives only the declared reason, which may be a {@code MessageSource} key, and a type
- * such as {@code rpcnet/http_409}. The failure is not retryable, and does not count
- * against the node in load balancing or alerts. This does not apply to a 5xx status or to
- * the exceptions of HTTP clients.</li>
+ * <li>A {@code ResponseStatusException}, any other {@code ErrorResponse} or an exception
+ * with {@code @ResponseStatus} keeps a 4xx status, also as a cause. The caller receives
+ * only the declared reason, which may be a {@code MessageSource} key, and a type such as
+ * {@code rpcnet/http_409}. The failure is not retryable, and does not count against the
+ * node in load balancing or alerts. This does not apply to a 5xx status or to the
+ * exceptions of HTTP clients. A {@code Retry-After} header becomes {@link #retryAfter()},
+ * and turns a 503 into {@link RpcStatus#UNAVAILABLE}.</li>
  * <li>A {@code RejectedExecutionException} becomes a retryable
  * {@link RpcStatus#RESOURCE_EXHAUSTED}. Because the handler has run, the client retries
  * only idempotent methods.</li>

@@ -286,7 +286,8 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * dashes in names are ignored.
 	 * @param token Source of the token that authenticates calls to this contract.
 	 * @param serviceId ID of the service that exports the contract, if
-	 * 'rpcnet.client.discovery' is 'spring-cloud'.
+	 * 'rpcnet.client.discovery' is 'spring-cloud'. Defaults to the name in its
+	 * '@FeignClient'.
 	 * @param port RPC port of service instances that do not have 'rpcnet.port' in their
 	 * metadata.
 	 * @param retry Retry configuration for this contract.

@@ -1,7 +1,10 @@
 package io.rpcnet.codec;
 
+import java.time.ZoneId;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 
 /**
  * Configuration properties for CBOR and JSON payloads, bound to
@@ -12,9 +15,29 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * to false, with a warning about each field that they hide over HTTP.
  * @param maxPageSize Size to which a larger or unpaged Spring Data 'Pageable' is reduced
  * for a handler. Defaults to 'spring.data.web.pageable.max-page-size', or 2000.
+ * @param timeZone Time zone of '@JsonFormat' patterns that name none, on 'Date',
+ * 'Calendar' and 'Instant' properties. Set it on both sides at once. Defaults to UTC.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.serialization")
-public record SerializationProperties(@Nullable Boolean applyModulesAndViews, @Nullable Integer maxPageSize) {
+public record SerializationProperties(@Nullable Boolean applyModulesAndViews, @Nullable Integer maxPageSize,
+		@Nullable ZoneId timeZone) {
+
+	/**
+	 * Create an instance.
+	 */
+	@ConstructorBinding
+	public SerializationProperties {
+	}
+
+	/**
+	 * Create an instance that applies date patterns in UTC.
+	 * @param applyModulesAndViews whether to apply modules and views, or null for the
+	 * default
+	 * @param maxPageSize the maximum page size, or null for the default
+	 */
+	public SerializationProperties(@Nullable Boolean applyModulesAndViews, @Nullable Integer maxPageSize) {
+		this(applyModulesAndViews, maxPageSize, null);
+	}
 
 }

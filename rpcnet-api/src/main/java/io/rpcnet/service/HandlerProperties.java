@@ -32,19 +32,39 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param openEntityManager Whether to keep a JPA 'EntityManager' open while a blocking
  * handler runs and its result is serialized. Defaults to false, with a warning if
  * 'spring.jpa.open-in-view' is active and a contract uses an entity.
+ * @param enforceRequestParameters Whether handlers apply 'required' and 'defaultValue' of
+ * '@RequestParam', '@PathVariable' and similar annotations, as controllers do.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.server.handlers")
 public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("10000") int queueCapacity,
 		@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Contract> contracts,
 		@DefaultValue("true") boolean earlyRejection, @DefaultValue("true") boolean validateArguments,
-		@Nullable Boolean openEntityManager) {
+		@Nullable Boolean openEntityManager, boolean enforceRequestParameters) {
 
 	/**
 	 * Create an instance.
 	 */
 	@ConstructorBinding
 	public HandlerProperties {
+	}
+
+	/**
+	 * Create an instance that does not enforce request parameters.
+	 * @param maxThreads the maximum number of threads, or null for 10 per processor
+	 * @param queueCapacity the maximum number of queued calls per thread
+	 * @param interruptOnCancel whether to interrupt handlers, or null for the default
+	 * @param contracts the properties of individual contracts
+	 * @param earlyRejection whether to reject calls that would miss their deadline
+	 * @param validateArguments whether to apply the constraints of parameters
+	 * @param openEntityManager whether to keep an entity manager open, or null for the
+	 * default
+	 */
+	public HandlerProperties(@Nullable Integer maxThreads, int queueCapacity, @Nullable Boolean interruptOnCancel,
+			Map<String, Contract> contracts, boolean earlyRejection, boolean validateArguments,
+			@Nullable Boolean openEntityManager) {
+		this(maxThreads, queueCapacity, interruptOnCancel, contracts, earlyRejection, validateArguments,
+				openEntityManager, false);
 	}
 
 	/**

@@ -16,6 +16,7 @@ import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.injection.FeignFeatures;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.ConfigurableNames;
@@ -77,14 +78,16 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 
 	private NodeDiscovery.ServedContract served(Contract contract) {
 		ContractSettings own = this.settings.contract(contract.name());
-		if (own.serviceId() == null) {
+		String service = (own.serviceId() != null) ? own.serviceId()
+				: FeignFeatures.serviceId(contract.type(), this.environment);
+		if (service == null) {
 			throw new FailureAnalyzedException(
 					"No service is configured for '%s', but 'rpcnet.client.discovery' is 'spring-cloud'."
 						.formatted(contract.name()),
 					"Set '%s.service-id', or 'addresses' under the same prefix."
 						.formatted(ConfigurableNames.key(ContractSettingsReader.CONTRACTS, contract.name())));
 		}
-		return new NodeDiscovery.ServedContract(contract.name(), contract.version(), own.serviceId(), own.port());
+		return new NodeDiscovery.ServedContract(contract.name(), contract.version(), service, own.port());
 	}
 
 }

@@ -38,6 +38,7 @@ record RoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate>
 	/** Apply the access rules, argument validation, interrupts and limits. */
 	void applyTo(RouteTable routes) {
 		this.rules.ifAvailable(routes::protect);
+		routes.checkRequestParameters(this.handlers.enforceRequestParameters(), this.beans);
 		routes.validateArguments(this.beans);
 		HandlerSettings settings = HandlerSettings.read(this.environment, routes);
 		routes.apply(InterruptPolicy.read(this.handlers, settings, this.beans, routes, this.virtual),

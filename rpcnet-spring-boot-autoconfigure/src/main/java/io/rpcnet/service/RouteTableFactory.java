@@ -7,6 +7,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.codec.PayloadCodec;
@@ -54,6 +55,9 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 				CallObservers.monitor(beans));
 		boolean mapped = beans.getBeanNamesForType(RpcExceptionMapper.class, true, false).length > 0;
 		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
+		if (ClassUtils.isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource", null)) {
+			CommittedErrors.check(routes, beans);
+		}
 		addBuiltInServices(routes, beans);
 		return routes;
 	}

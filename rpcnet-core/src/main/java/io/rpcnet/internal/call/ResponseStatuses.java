@@ -1,14 +1,17 @@
 package io.rpcnet.internal.call;
 
+import java.time.Duration;
 import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
+import org.springframework.web.ErrorResponse;
 import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.server.ResponseStatusException;
@@ -20,7 +23,8 @@ import io.rpcnet.internal.log.Causes;
 /**
  * Maps the exceptions with which Spring's controllers respond with a 4xx status. The
  * error type contains that status, and tells every node on the way that the failure is
- * the caller's fault.
+ * the caller's fault. A 503 is mapped only if its {@code Retry-After} shows that it is
+ * deliberate.
  */
 public final class ResponseStatuses {
 
@@ -32,7 +36,7 @@ public final class ResponseStatuses {
 	private ResponseStatuses() {
 	}
 
-	/** Return the failure for the caller, or null if the exception has no 4xx status. */
+	/** Return the failure for the caller, or null if the exception has no such status. */
 	public static @Nullable RpcException map(Throwable failure, MessageSource messages) {
 		return WEB_PRESENT ? new Web(messages).map(failure) : null;
 	}
@@ -53,17 +57,44 @@ public final class ResponseStatuses {
 		private @Nullable RpcException map(Throwable failure) {
 			Throwable cause = failure;
 			for (int i = 0; i < Causes.MAX_DEPTH && cause != null; i++, cause = cause.getCause()) {
-				if (cause instanceof ErrorResponseException response) {
-					return map(response.getStatusCode(), (response instanceof ResponseStatusException status)
-							? status.getReason() : response.getBody().getDetail(), failure);
-				}
 				ResponseStatus annotation = AnnotatedElementUtils.findMergedAnnotation(cause.getClass(),
 						ResponseStatus.class);
+				if (cause instanceof ErrorResponse response
+						&& (annotation == null || cause instanceof ErrorResponseException)) {
+					return map(response, failure);
+				}
 				if (annotation != null) {
 					return map(annotation.code(), annotation.reason(), failure);
 				}
 			}
 			return null;
+		}
+
+		private @Nullable RpcException map(ErrorResponse response, Throwable failure) {
+			Duration delay = retryAfter(response.getHeaders());
+			if (delay != null && response.getStatusCode().isSameCodeAs(HttpStatus.SERVICE_UNAVAILABLE)) {
+				return new RpcException(RpcStatus.UNAVAILABLE, HttpStatus.SERVICE_UNAVAILABLE.getReasonPhrase(),
+						failure)
+					.withRetryable(false)
+					.withRetryAfter(delay);
+			}
+			RpcException mapped = map(response.getStatusCode(), (response instanceof ResponseStatusException status)
+					? status.getReason() : response.getBody().getDetail(), failure);
+			return (mapped != null && delay != null) ? mapped.withRetryAfter(delay) : mapped;
+		}
+
+		// RFC 9110 allows seconds or a date
+		private static @Nullable Duration retryAfter(HttpHeaders headers) {
+			String value = headers.getFirst(HttpHeaders.RETRY_AFTER);
+			try {
+				return (value == null) ? null
+						: value.strip().matches("\\d+") ? Duration.ofSeconds(Long.parseLong(value.strip()))
+								: Duration.ofMillis(Math.max(0,
+										headers.getFirstDate(HttpHeaders.RETRY_AFTER) - System.currentTimeMillis()));
+			}
+			catch (IllegalArgumentException ex) {
+				return null;
+			}
 		}
 
 		private @Nullable RpcException map(HttpStatusCode code, @Nullable String reason, Throwable failure) {

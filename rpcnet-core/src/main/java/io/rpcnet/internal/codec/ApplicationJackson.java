@@ -1,7 +1,9 @@
 package io.rpcnet.internal.codec;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -9,6 +11,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.PatternMatchUtils;
+import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
@@ -20,6 +23,7 @@ import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.codec.jackson.PageSizes;
+import io.rpcnet.internal.codec.jackson.PatternZone;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.transport.ServerProperties;
 
@@ -62,6 +66,11 @@ public final class ApplicationJackson {
 			boolean inclusion = http != null && http.isEnabled(MapperFeature.DEFAULT_VIEW_INCLUSION);
 			this.customizers.add((builder) -> builder.addModules(modules)
 				.configure(MapperFeature.DEFAULT_VIEW_INCLUSION, inclusion));
+		}
+		ZoneId zone = this.properties.timeZone();
+		if (zone != null) {
+			this.customizers.add((builder) -> builder.annotationIntrospector(
+					AnnotationIntrospector.pair(builder.annotationIntrospector(), new PatternZone(zone))));
 		}
 		beans.getBeanProvider(RpcMapperCustomizer.class).orderedStream().forEach(this.customizers::add);
 	}
@@ -122,6 +131,13 @@ public final class ApplicationJackson {
 					"Use sealed types, or @JsonTypeInfo(use = Id.NAME) with @JsonSubTypes.");
 		}
 		return mapper;
+	}
+
+	/** Return the time zone of the application's controllers, or else that of the JVM. */
+	TimeZone timeZone() {
+		ObjectMapper http = httpMapper();
+		return (http != null && http.serializationConfig().hasExplicitTimeZone())
+				? http.serializationConfig().getTimeZone() : TimeZone.getDefault();
 	}
 
 	/** Return the mapper of the application's controllers, or null. */

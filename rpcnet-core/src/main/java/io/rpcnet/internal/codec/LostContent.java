@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 
 import com.fasterxml.jackson.annotation.JsonFilter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -43,6 +45,7 @@ import io.rpcnet.internal.codec.jackson.FieldNames;
 import io.rpcnet.internal.codec.jackson.GetterOnlyCollections;
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.LostProperties;
+import io.rpcnet.internal.codec.jackson.PatternZone;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
@@ -60,13 +63,16 @@ final class LostContent {
 
 	private final ObjectMapper mapper;
 
+	private final Supplier<TimeZone> zone;
+
 	private final Queue<Use> waiting = new ConcurrentLinkedQueue<>();
 
 	private final Set<List<?>> checked = new HashSet<>();
 
 	private final Set<Class<?>> compared = new HashSet<>();
 
-	LostContent(ObjectMapper mapper) {
+	LostContent(ObjectMapper mapper, Supplier<TimeZone> zone) {
+		this.zone = zone;
 		this.mapper = mapper;
 	}
 
@@ -109,6 +115,9 @@ final class LostContent {
 			}
 			ValueSerializer<?> writer = this.mapper._serializationContext().findContentValueSerializer(type, null);
 			boolean bean = writer instanceof BeanSerializerBase;
+			if (first && bean) {
+				checkDays(type, writer);
+			}
 			if (names.isSent() && bean && lacksFilter(type, writer)) {
 				warnOfFailure(names, type,
 						"RpcNet's mapper has no filter for its @JsonFilter. Set a filter provider with an RpcMapperCustomizer");
@@ -124,6 +133,23 @@ final class LostContent {
 		}
 		catch (RuntimeException ex) {
 			// Cannot be written or read at all, which is reported at startup
+		}
+	}
+
+	private void checkDays(JavaType type, ValueSerializer<?> writer) {
+		SerializationConfig config = this.mapper.serializationConfig();
+		List<String> days = properties(writer).values()
+			.stream()
+			.filter((property) -> PatternZone.isUtcDay(property.getType(),
+					property.findPropertyFormat(config, property.getType().getRawClass())))
+			.map(PropertyWriter::getName)
+			.toList();
+		TimeZone local = (days.isEmpty() || config.hasExplicitTimeZone()) ? null : this.zone.get();
+		if (local != null && (local.getRawOffset() != 0 || local.observesDaylightTime())) {
+			StartupWarning.DATE_TIME_ZONE.reportFor(type.getRawClass().getName(), logger,
+					"Values of {} can arrive with another day in '{}', because the @JsonFormat pattern is applied in UTC. "
+							+ "Set 'rpcnet.serialization.time-zone={}' on both sides, or use LocalDate",
+					type.getRawClass().getName(), String.join("', '", days), local.getID());
 		}
 	}
 

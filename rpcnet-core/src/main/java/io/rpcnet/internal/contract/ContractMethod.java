@@ -10,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
+import org.springframework.util.ClassUtils;
 
 /**
  * A method of a contract, with everything that is needed to serve and call it.
@@ -84,6 +85,19 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	}
 
 	/**
+	 * Return this method as if some parameters allowed null, so that a codec reveals
+	 * missing arguments.
+	 * @param positions their positions in the signature
+	 */
+	public ContractMethod withNullable(List<Integer> positions) {
+		return new ContractMethod(this.route, this.javaMethod, this.interaction, this.result,
+				this.values.stream()
+					.map((value) -> positions.contains(value.position) ? value.nullable() : value)
+					.toList(),
+				this.stream, this.contextPosition, this.callerPosition, this.idempotent, this.timeout, this.errors);
+	}
+
+	/**
 	 * A parameter that is sent.
 	 *
 	 * @param position its position in the signature, from 0
@@ -94,6 +108,12 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 * the caller sends no argument for it
 	 */
 	public record Parameter(int position, Type type, @Nullable String name, boolean required, boolean omissible) {
+
+		private Parameter nullable() {
+			return new Parameter(this.position,
+					(this.type instanceof Class<?> raw) ? ClassUtils.resolvePrimitiveIfNecessary(raw) : this.type,
+					this.name, false, this.omissible);
+		}
 
 	}
 

@@ -245,7 +245,7 @@ final class SignatureReader {
 		Type type = known(candidate);
 		if (type == null) {
 			throw rejected("the type of %s is not known: %s".formatted(what, candidate),
-					"Use a concrete type instead of type variables, raw types and wildcards with 'super'.");
+					"Use a concrete type instead of type variables, raw publishers and wildcards with 'super'.");
 		}
 		if (isUnsupported(candidate.toClass()) || adapters.getAdapter(candidate.toClass()) != null) {
 			throw rejected("%s is itself a %s".formatted(what, candidate.toClass().getSimpleName()),
@@ -281,7 +281,7 @@ final class SignatureReader {
 		ResolvableType[] generics = candidate.getGenerics();
 		ResolvableType[] arguments = new ResolvableType[generics.length];
 		for (int i = 0; i < generics.length; i++) {
-			Type argument = isOfRawType(candidate, generics[i], raw) ? null
+			Type argument = isOfRawType(candidate, generics[i], raw) ? bound(raw.getTypeParameters()[i], depth + 1)
 					: argument(generics[i], raw.getTypeParameters()[i], depth + 1);
 			if (argument == null) {
 				return null;
@@ -292,9 +292,10 @@ final class SignatureReader {
 	}
 
 	private static @Nullable Type argument(ResolvableType argument, TypeVariable<?> variable, int depth) {
-		if (!isUnbounded(argument.getType())) {
-			return known(argument, depth);
-		}
+		return isUnbounded(argument.getType()) ? bound(variable, depth) : known(argument, depth);
+	}
+
+	private static @Nullable Type bound(TypeVariable<?> variable, int depth) {
 		// A Class<?> would let callers load any class
 		return (variable.getGenericDeclaration() != Class.class)
 				? known(ResolvableType.forType(variable.getBounds()[0]), depth) : null;

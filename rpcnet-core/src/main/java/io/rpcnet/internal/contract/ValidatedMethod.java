@@ -1,6 +1,8 @@
 package io.rpcnet.internal.contract;
 
 import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.annotation.Validated;
+import org.springframework.validation.annotation.ValidationAnnotationUtils;
 
 import io.rpcnet.service.HandlerProperties;
 
@@ -55,8 +58,25 @@ public record ValidatedMethod(Method handler, Class<?>[] groups, Class<?> @Nulla
 	}
 
 	private static Class<?> @Nullable [] itemGroups(MethodParameter stream, Class<?>[] ofMethod) {
-		Validated validated = stream.getParameterAnnotation(Validated.class);
-		return (validated != null) ? validated.value() : stream.hasParameterAnnotation(Valid.class) ? ofMethod : null;
+		Class<?>[] own = groupsOf(stream);
+		return (own != null) ? own : stream.hasParameterAnnotation(Valid.class) ? ofMethod : null;
+	}
+
+	/**
+	 * Return the groups of {@code @Validated} on a parameter, or of another annotation
+	 * that Spring's data binding treats like it.
+	 * @return the groups, or null if the parameter has no such annotation
+	 */
+	public static Class<?> @Nullable [] groupsOf(MethodParameter parameter) {
+		return Stream.of(parameter.getParameterAnnotations())
+			.filter((annotation) -> !(annotation instanceof Valid))
+			.map(ValidationAnnotationUtils::determineValidationHints)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.map((hints) -> Stream.of(hints)
+				.filter((hint) -> hint instanceof Class<?> group && group.isInterface())
+				.toArray(Class<?>[]::new))
+			.orElse(null);
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 
 import jakarta.validation.ValidationException;
 import jakarta.validation.Validator;
+import jakarta.validation.ValidatorFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -24,6 +25,14 @@ public final class Validators {
 			.filter(Validators::hasProvider)
 			.findFirst()
 			.orElse(null);
+	}
+
+	/**
+	 * Return a validator for a class, which supports {@link StreamItem} if that may help.
+	 */
+	public static Validator withStreams(Validator validator, Class<?> type) {
+		return (problem(validator, type) != null && validator instanceof ValidatorFactory factory)
+				? factory.usingContext().addValueExtractor(StreamItem.Extractor.INSTANCE).getValidator() : validator;
 	}
 
 	// @EnableWebMvc declares a validator even if no provider is on the classpath

@@ -51,9 +51,6 @@ record MethodSchemas(SchemaWriter writer, ContractMethod method, @Nullable Valid
 
 	private ObjectNode argument(ContractMethod.Parameter value) {
 		UseSite site = site(value.position());
-		if (this.validated != null) {
-			site = site.with(this.writer.constraints().ofParameter(this.validated.handler(), value.position()));
-		}
 		boolean alone = this.method.values().size() == 1 && this.method.stream() == null;
 		ObjectNode schema = alone ? payload(value.type(), site) : value(value.type(), site);
 		if (value.name() != null) {
@@ -73,7 +70,9 @@ record MethodSchemas(SchemaWriter writer, ContractMethod method, @Nullable Valid
 	}
 
 	private UseSite site(int position) {
-		return UseSite.of(this.method.javaMethod().getParameters()[position]);
+		UseSite site = UseSite.of(this.method.javaMethod().getParameters()[position]);
+		return (this.validated != null)
+				? site.with(this.writer.constraints().ofParameter(this.validated.handler(), position)) : site;
 	}
 
 	private ObjectNode item(ContractMethod.Stream stream) {

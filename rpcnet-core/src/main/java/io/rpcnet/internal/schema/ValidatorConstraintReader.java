@@ -51,7 +51,8 @@ record ValidatorConstraintReader(Validator validator, Class<?> service) implemen
 	private static final String COMPOSITION = "org.hibernate.validator.constraints.ConstraintComposition";
 
 	static ConstraintReader of(Class<?> contract, Class<?> service, BeanFactory beans) {
-		Validator validator = Validators.find(beans);
+		Validator found = Validators.find(beans);
+		Validator validator = (found != null) ? Validators.withStreams(found, service) : null;
 		return (validator != null) ? new ValidatorConstraintReader(validator,
 				(Validators.problem(validator, service) != null) ? contract : service) : NONE;
 	}

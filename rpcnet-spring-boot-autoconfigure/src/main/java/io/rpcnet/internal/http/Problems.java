@@ -46,7 +46,8 @@ final class Problems {
 				reply.header(HttpHeaders.WWW_AUTHENTICATE, withToken ? "Bearer error=\"invalid_token\"" : "Bearer");
 			case TOO_MANY_REQUESTS, SERVICE_UNAVAILABLE ->
 				reply.header(HttpHeaders.RETRY_AFTER, HttpFailures.seconds(failure.retryAfter()));
-			default -> reply;
+			default -> (failure.retryAfter() != null && status.is4xxClientError())
+					? reply.header(HttpHeaders.RETRY_AFTER, HttpFailures.seconds(failure.retryAfter())) : reply;
 		};
 	}
 

@@ -4,11 +4,13 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcCallLocal;
@@ -21,18 +23,26 @@ import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.token.RpcTokenProvider;
 
 /**
- * Warns about features that a Feign client loses when it calls over RPC, unless the
- * application has a replacement. OpenFeign is not a dependency.
+ * Reads {@code @FeignClient}, and warns about features that such a client loses when it
+ * calls over RPC, unless the application has a replacement. OpenFeign is not a
+ * dependency.
  *
  * @param beans the beans of the application
  */
-record FeignFeatures(ConfigurableListableBeanFactory beans) {
+public record FeignFeatures(ConfigurableListableBeanFactory beans) {
 
 	private static final Logger logger = LoggerFactory.getLogger(FeignFeatures.class);
 
 	static MergedAnnotation<?> annotation(Class<?> type) {
 		return MergedAnnotations.from(type, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
 			.get("org.springframework.cloud.openfeign.FeignClient");
+	}
+
+	/** Return the service that a Feign client calls, or null for any other interface. */
+	public static @Nullable String serviceId(Class<?> contract, Environment environment) {
+		MergedAnnotation<?> feign = annotation(contract);
+		return feign.isPresent()
+				? environment.resolvePlaceholders(feign.getString("name")).replaceFirst("^https?://", "") : null;
 	}
 
 	void check(Class<?> client, Class<?> contract) {

@@ -112,7 +112,8 @@ public record HttpFailures(boolean relaying) {
 		return switch (status) {
 			case UNAUTHORIZED -> Map.of(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
 			case SERVICE_UNAVAILABLE -> Map.of(HttpHeaders.RETRY_AFTER, seconds(failure.retryAfter()));
-			default -> Map.of();
+			default -> (failure.retryAfter() != null && status.is4xxClientError())
+					? Map.of(HttpHeaders.RETRY_AFTER, seconds(failure.retryAfter())) : Map.of();
 		};
 	}
 

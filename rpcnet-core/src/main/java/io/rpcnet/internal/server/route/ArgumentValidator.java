@@ -1,12 +1,15 @@
 package io.rpcnet.internal.server.route;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.StreamSupport;
 
 import jakarta.validation.ConstraintViolation;
@@ -15,7 +18,6 @@ import jakarta.validation.ElementKind;
 import jakarta.validation.Path;
 import jakarta.validation.Valid;
 import jakarta.validation.Validator;
-import jakarta.validation.metadata.MethodDescriptor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,12 +25,13 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedMethod;
-import org.springframework.validation.annotation.Validated;
+import org.springframework.validation.beanvalidation.MethodValidationAdapter;
 import reactor.core.publisher.Flux;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.KotlinDefaults;
+import io.rpcnet.internal.contract.StreamItem;
 import io.rpcnet.internal.contract.ValidatedMethod;
 import io.rpcnet.internal.contract.Validators;
 import io.rpcnet.internal.log.StartupWarning;
@@ -46,31 +49,34 @@ final class ArgumentValidator {
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.server.ArgumentValidator");
 
-	private static final String ADVICE = "Declare constraints and @Valid on the parameters of the contract, and remove them from the service class";
+	private static final String ADVICE = "Declare constraints on the parameters of the contract, and remove them from the service class";
 
-	private final Validator validator;
-
-	private final ContractMethod method;
+	private final MethodValidationAdapter validator;
 
 	private final Class<?>[] groups;
 
-	/** The object whose class has the constraints, or null if there are none to apply. */
-	private final @Nullable Object constrained;
+	/** Null if the method has no constraints to apply. */
+	private final @Nullable MethodConstraints constraints;
 
-	private final Map<Integer, ItemValidator> grouped = new LinkedHashMap<>();
+	/** The parameters that a controller validates during data binding, by position. */
+	private final Map<Integer, ItemValidator> bound = new LinkedHashMap<>();
 
-	private final @Nullable ItemValidator items;
+	private final List<Consumer<Object>> items = new ArrayList<>();
 
 	private ArgumentValidator(Validator validator, ContractMethod method, ValidatedMethod validated,
-			@Nullable Object service) {
-		this.validator = validator;
-		this.method = method;
+			@Nullable MethodConstraints declared) {
+		this.validator = new MethodValidationAdapter(validator);
 		this.groups = validated.groups();
-		this.constrained = (service != null && !validated.bySpring()
-				&& isConstrained(validator, service, method.javaMethod())) ? service : null;
+		this.constraints = (declared != null && declared.hasAny() && !validated.bySpring()) ? declared : null;
 		ContractMethod.Stream stream = method.stream();
-		this.items = (stream != null && validated.itemGroups() != null) ? new ItemValidator(validator,
-				validated.handler().getParameters()[stream.position()].getName(), validated.itemGroups()) : null;
+		if (stream != null && validated.itemGroups() != null) {
+			this.items
+				.add(new ItemValidator(validator, validated.handler().getParameters()[stream.position()].getName(),
+						validated.itemGroups())::validate);
+		}
+		if (stream != null && declared != null && declared.constrainsElements(stream.position())) {
+			this.items.add((item) -> validateItem(declared, stream.position(), item));
+		}
 	}
 
 	/**
@@ -80,61 +86,60 @@ final class ArgumentValidator {
 	static void install(Contract contract, RouteTable routes, BeanFactory beans) {
 		Class<?> type = routes.serviceType(contract);
 		ValidatedMethod first = ValidatedMethod.of(contract.methods().get(0), type, beans);
-		Validator validator = (first != null) ? Validators.find(beans) : null;
-		if (first == null || validator == null) {
+		Validator found = (first != null) ? Validators.find(beans) : null;
+		if (first == null || found == null) {
 			return;
 		}
-		Object service = hasValidConstraints(validator, type, first.bySpring()) ? routes.service(contract)
-				: standIn(validator, contract.type());
+		Validator validator = first.bySpring() ? found : Validators.withStreams(found, type);
+		String problem = Validators.problem(validator, type);
+		boolean misplaced = problem != null && Validators.problem(validator, contract.type()) == null;
+		if (problem != null && first.bySpring()) {
+			throw new FailureAnalyzedException(
+					"Every call to %s would fail, because its constraints are invalid. %s".formatted(type.getName(),
+							problem),
+					misplaced ? ADVICE + "."
+							: "Remove @Validated from the service class: RpcNet validates its arguments without it.");
+		}
+		List<String> incomplete = new ArrayList<>();
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();
 			ValidatedMethod validated = Objects.requireNonNull(ValidatedMethod.of(method, type, beans));
-			ArgumentValidator created = new ArgumentValidator(validator, method, validated, service);
-			if (ValidatedMethod.isEnabled(beans)) {
-				created.addGroupedParameters(new AnnotatedMethod(validated.handler()));
+			MethodConstraints declared = (problem != null)
+					? MethodConstraints.ofContract(validator, contract.type(), method.javaMethod())
+					: MethodConstraints.of(validator, routes.service(contract), method.javaMethod());
+			if (problem != null
+					&& !(isCovered(validated.handler(), declared) && isCovered(method.javaMethod(), declared))) {
+				incomplete.add(method.name());
 			}
-			if (created.constrained != null || created.items != null || !created.grouped.isEmpty()) {
+			ArgumentValidator created = new ArgumentValidator(validator, method, validated, declared);
+			if (ValidatedMethod.isEnabled(beans)) {
+				MethodParameter[] parameters = new AnnotatedMethod(validated.handler()).getMethodParameters();
+				method.values()
+					.forEach((value) -> created.bind(found, parameters[value.position()],
+							declared != null && declared.cascades(value.position())));
+			}
+			if (created.constraints != null || !created.items.isEmpty() || !created.bound.isEmpty()) {
 				target.validate(created);
 			}
 		});
-	}
-
-	private static boolean hasValidConstraints(Validator validator, Class<?> service, boolean bySpring) {
-		String problem = Validators.problem(validator, service);
-		if (problem != null && bySpring) {
-			throw new FailureAnalyzedException("Every call to %s would fail, because its constraints are invalid. %s"
-				.formatted(service.getName(), problem), ADVICE + ".");
+		if (!incomplete.isEmpty()) {
+			StartupWarning.IGNORED_CONSTRAINT.reportFor(contract.name(), logger,
+					"Some constraints of the methods {} in {} are not applied to RPC calls. {} {}", incomplete,
+					type.getName(), problem,
+					misplaced ? ADVICE : "Correct the constraint, or register a ValueExtractor for its container");
 		}
-		if (problem != null) {
-			StartupWarning.IGNORED_CONSTRAINT.reportFor(service.getName(), logger,
-					"The constraints in {} are not applied to RPC calls. {} {}", service.getName(), problem, ADVICE);
-		}
-		return problem == null;
 	}
 
-	// One misplaced constraint makes the validator reject the whole class
-	private static @Nullable Object standIn(Validator validator, Class<?> contract) {
-		if (!contract.isInterface() || contract.isSealed() || Validators.problem(validator, contract) != null) {
-			return null;
-		}
-		return Proxy.newProxyInstance(contract.getClassLoader(), new Class<?>[] { contract },
-				(proxy, method, arguments) -> method.invoke(contract, arguments));
+	private static boolean isCovered(Method method, @Nullable MethodConstraints applied) {
+		return ((applied != null) ? MethodConstraints.annotations(applied.method()) : Set.of())
+			.containsAll(MethodConstraints.annotations(method));
 	}
 
-	private static boolean isConstrained(Validator validator, Object service, Method method) {
-		MethodDescriptor constraints = validator.getConstraintsForClass(service.getClass())
-			.getConstraintsForMethod(method.getName(), method.getParameterTypes());
-		return constraints != null && constraints.hasConstrainedParameters();
-	}
-
-	private void addGroupedParameters(AnnotatedMethod handler) {
-		for (ContractMethod.Parameter value : this.method.values()) {
-			MethodParameter parameter = handler.getMethodParameters()[value.position()];
-			Validated validated = parameter.getParameterAnnotation(Validated.class);
-			if (validated != null && (validated.value().length > 0 || !parameter.hasParameterAnnotation(Valid.class))) {
-				this.grouped.put(value.position(),
-						new ItemValidator(this.validator, parameter.getParameter().getName(), validated.value()));
-			}
+	private void bind(Validator validator, MethodParameter parameter, boolean cascaded) {
+		Class<?>[] own = ValidatedMethod.groupsOf(parameter);
+		if ((own != null) ? own.length > 0 || !cascaded : !cascaded && parameter.hasParameterAnnotation(Valid.class)) {
+			this.bound.put(parameter.getParameterIndex(), new ItemValidator(validator,
+					parameter.getParameter().getName(), (own != null) ? own : this.groups));
 		}
 	}
 
@@ -143,30 +148,44 @@ final class ArgumentValidator {
 	 * @throws ConstraintViolationException if one is invalid
 	 */
 	void validate(@Nullable Object[] arguments) {
-		if (this.constrained != null) {
+		if (this.constraints != null) {
 			@Nullable Object[] sent = arguments.clone();
 			for (int i = 0; i < sent.length; i++) {
 				sent[i] = (sent[i] != KotlinDefaults.OMITTED) ? sent[i] : null;
 			}
-			Set<ConstraintViolation<?>> violations = new HashSet<>(this.validator.forExecutables()
-				.validateParameters(this.constrained, this.method.javaMethod(), sent, this.groups));
-			violations.removeIf((violation) -> isOfOmitted(violation, arguments));
-			if (!violations.isEmpty()) {
-				throw new InvalidArgumentException(null, violations);
-			}
+			validate(this.constraints, sent,
+					(position) -> position < 0 || arguments[position] != KotlinDefaults.OMITTED);
 		}
-		this.grouped.forEach((position, parameter) -> parameter.validate(arguments[position]));
+		this.bound.forEach((position, parameter) -> parameter.validate(arguments[position]));
 	}
 
-	private static boolean isOfOmitted(ConstraintViolation<?> violation, @Nullable Object[] arguments) {
+	private void validateItem(MethodConstraints declared, int stream, Object item) {
+		@Nullable Object[] arguments = new Object[declared.method().getParameterCount()];
+		arguments[stream] = new StreamItem<>(item);
+		validate(declared, arguments, (position) -> position == stream);
+	}
+
+	private void validate(MethodConstraints declared, @Nullable Object[] arguments, IntPredicate relevant) {
+		Set<ConstraintViolation<?>> violations = new HashSet<>(this.validator
+			.invokeValidatorForArguments(declared.target(), declared.method(), arguments, this.groups));
+		violations.removeIf((violation) -> !relevant.test(position(violation)));
+		if (!violations.isEmpty()) {
+			throw new InvalidArgumentException(null, violations);
+		}
+	}
+
+	/** Return the position of the invalid parameter, or -1 if there is no single one. */
+	private static int position(ConstraintViolation<?> violation) {
 		return StreamSupport.stream(violation.getPropertyPath().spliterator(), false)
-			.anyMatch((node) -> node.getKind() == ElementKind.PARAMETER
-					&& arguments[node.as(Path.ParameterNode.class).getParameterIndex()] == KotlinDefaults.OMITTED);
+			.filter((node) -> node.getKind() == ElementKind.PARAMETER)
+			.mapToInt((node) -> node.as(Path.ParameterNode.class).getParameterIndex())
+			.findFirst()
+			.orElse(-1);
 	}
 
 	/** Return the stream for the handler, which fails at the first invalid item. */
 	Flux<Object> validate(Flux<Object> stream) {
-		return (this.items != null) ? stream.doOnNext(this.items::validate) : stream;
+		return this.items.stream().reduce(Consumer::andThen).map(stream::doOnNext).orElse(stream);
 	}
 
 }

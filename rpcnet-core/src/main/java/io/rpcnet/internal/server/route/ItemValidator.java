@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 import jakarta.validation.ConstraintViolation;
@@ -32,6 +33,9 @@ record ItemValidator(Validator validator, String parameter, Class<?>[] groups) {
 		violations.addAll(this.validator.validate(value, this.groups));
 		if (value instanceof Collection<?> elements) {
 			elements.forEach((element) -> collect(element, violations));
+		}
+		else if (value instanceof Optional<?> optional) {
+			collect(optional.orElse(null), violations);
 		}
 		else if (value instanceof Map<?, ?> map) {
 			collect(map.values(), violations);

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import reactor.core.scheduler.Scheduler;
 
@@ -240,6 +241,11 @@ public final class RouteTable {
 		if (ValidatedMethod.VALIDATION_PRESENT) {
 			contracts().forEach((contract) -> ArgumentValidator.install(contract, this, beans));
 		}
+	}
+
+	/** Enforce the request parameters of handlers, or else warn about them. */
+	public void checkRequestParameters(boolean enforced, ConfigurableBeanFactory beans) {
+		contracts().forEach((contract) -> RequestParameter.install(contract, this, enforced, beans));
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,11 @@ public final class ServiceMethod {
 
 	private final MethodHandle handle;
 
-	private final MethodCodecs codecs;
+	private final Function<ContractMethod, MethodCodecs> codecFactory;
+
+	private volatile MethodCodecs codecs;
+
+	private volatile RequestParameter[] requestParameters = {};
 
 	private final Lazy<HandlerExecutor> executor;
 
@@ -82,7 +87,9 @@ public final class ServiceMethod {
 		this.service = service;
 		this.mayBlock = !nonBlocking && !method.result().style().isReactive();
 		this.handle = handle(method.javaMethod(), service);
-		this.codecs = new MethodCodecs(method, formats, new JsonViews(method, AopUtils.getTargetClass(service)));
+		this.codecFactory = (read) -> new MethodCodecs(read, formats,
+				new JsonViews(method, AopUtils.getTargetClass(service)));
+		this.codecs = this.codecFactory.apply(method);
 		this.codecs.check(method);
 		// Only methods that use the pool get a place in its queue
 		this.executor = new Lazy<>(() -> HandlerExecutor.of(handlers, method.service()));
@@ -163,6 +170,12 @@ public final class ServiceMethod {
 		return this.limit;
 	}
 
+	void enforce(List<RequestParameter> parameters) {
+		this.requestParameters = parameters.toArray(RequestParameter[]::new);
+		this.codecs = this.codecFactory.apply(this.method
+			.withNullable(parameters.stream().map((parameter) -> parameter.declared().getParameterIndex()).toList()));
+	}
+
 	void validate(ArgumentValidator validator) {
 		this.validator = validator;
 	}
@@ -174,6 +187,9 @@ public final class ServiceMethod {
 	}
 
 	private @Nullable Object[] validated(@Nullable Object[] arguments) {
+		for (RequestParameter parameter : this.requestParameters) {
+			parameter.apply(arguments);
+		}
 		ArgumentValidator present = this.validator;
 		if (present != null) {
 			present.validate(arguments);

@@ -1,0 +1,151 @@
+package io.rpcnet.internal.server.route;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanExpressionContext;
+import org.springframework.beans.factory.config.BeanExpressionResolver;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.context.expression.StandardBeanExpressionResolver;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotatedMethod;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.format.support.DefaultFormattingConversionService;
+import org.springframework.util.ObjectUtils;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.codec.Lazy;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.log.StartupWarning;
+
+/**
+ * A parameter that an annotation of Spring Web makes required, or gives a default value.
+ * Spring Web is optional, so its annotations are found by name.
+ *
+ * @param declared the parameter of the handler
+ * @param path whether it is a path variable, which cannot be empty
+ * @param defaultValue creates the default value, or null if the parameter is required
+ */
+record RequestParameter(MethodParameter declared, boolean path, @Nullable Supplier<@Nullable Object> defaultValue) {
+
+	private static final String PROPERTY = "rpcnet.server.handlers.enforce-request-parameters";
+
+	private static final List<String> ANNOTATIONS = List.of("RequestParam", "PathVariable", "RequestHeader",
+			"CookieValue", "RequestPart", "RequestBody");
+
+	/** Enforce the request parameters of a contract, or else warn about them. */
+	static void install(Contract contract, RouteTable routes, boolean enforced, ConfigurableBeanFactory beans) {
+		List<String> ignored = new ArrayList<>();
+		routes.methods(contract).forEach((target) -> {
+			ContractMethod method = target.contractMethod();
+			MethodParameter[] declared = new AnnotatedMethod(method.handler(routes.serviceType(contract)))
+				.getMethodParameters();
+			List<RequestParameter> found = method.values()
+				.stream()
+				.map((value) -> read(declared[value.position()], value.required() && !enforced, beans))
+				.filter(Objects::nonNull)
+				.toList();
+			if (enforced && !found.isEmpty()) {
+				found.forEach((parameter) -> parameter.checkDefault(method));
+				target.enforce(found);
+			}
+			// A typed client always sends a primitive
+			else if (found.stream()
+				.anyMatch((parameter) -> parameter.defaultValue != null
+						|| !parameter.declared.getParameterType().isPrimitive())) {
+				ignored.add(method.name());
+			}
+		});
+		if (!ignored.isEmpty()) {
+			StartupWarning.REQUEST_PARAMETER.reportFor(contract.name(), LoggerFactory.getLogger(RequestParameter.class),
+					"Over RPC, the required request parameters of the methods {} of '{}' may be null, and 'defaultValue' is ignored. Set '{}' to true for the behavior of controllers",
+					ignored, contract.name(), PROPERTY);
+		}
+	}
+
+	private static @Nullable RequestParameter read(MethodParameter parameter, boolean neverNull,
+			ConfigurableBeanFactory beans) {
+		MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
+		for (String name : ANNOTATIONS) {
+			MergedAnnotation<?> annotation = annotations.get("org.springframework.web.bind.annotation." + name);
+			if (annotation.isPresent() && annotation.getValue("defaultValue").isPresent()
+					&& annotation.hasNonDefaultValue("defaultValue")) {
+				return new RequestParameter(parameter, false,
+						converting(annotation.getString("defaultValue"), parameter, beans));
+			}
+			// An unnamed map receives all parameters or headers, of which there may be
+			// none
+			if (annotation.isPresent() && annotation.getBoolean("required") && !neverNull && !parameter.isOptional()
+					&& !(Map.class.isAssignableFrom(parameter.getParameterType())
+							&& annotation.getValue("name").filter(""::equals).isPresent())) {
+				return new RequestParameter(parameter, name.equals("PathVariable"), null);
+			}
+		}
+		return null;
+	}
+
+	// Each call gets its own value, which may be mutable or depend on the time
+	private static Supplier<@Nullable Object> converting(String text, MethodParameter parameter,
+			ConfigurableBeanFactory beans) {
+		Lazy<ConversionService> conversions = new Lazy<>(
+				() -> Stream.of("mvcConversionService", "webFluxConversionService")
+					.filter(beans::containsBean)
+					.findFirst()
+					.map((name) -> beans.getBean(name, ConversionService.class))
+					.orElseGet(DefaultFormattingConversionService::new));
+		BeanExpressionResolver expressions = Objects.requireNonNullElseGet(beans.getBeanExpressionResolver(),
+				StandardBeanExpressionResolver::new);
+		TypeDescriptor type = new TypeDescriptor(parameter);
+		return () -> conversions.get()
+			.convert(expressions.evaluate(beans.resolveEmbeddedValue(text), new BeanExpressionContext(beans, null)),
+					type);
+	}
+
+	private void checkDefault(ContractMethod method) {
+		try {
+			if (this.defaultValue != null) {
+				this.defaultValue.get();
+			}
+		}
+		catch (RuntimeException ex) {
+			throw new FailureAnalyzedException(
+					"The default value of the parameter '%s' of '%s' cannot be used: %s".formatted(name(),
+							method.route(), ex.getMessage()),
+					"Correct its 'defaultValue', or remove '%s'.".formatted(PROPERTY), ex);
+		}
+	}
+
+	private String name() {
+		return this.declared.getParameter().getName();
+	}
+
+	/**
+	 * Replace a missing argument by its default value.
+	 * @throws RpcException if it has none
+	 */
+	void apply(@Nullable Object[] arguments) {
+		int position = this.declared.getParameterIndex();
+		Object sent = arguments[position];
+		if (this.defaultValue != null) {
+			arguments[position] = ObjectUtils.isEmpty(ObjectUtils.unwrapOptional(sent)) ? this.defaultValue.get()
+					: sent;
+		}
+		else if (sent == null || (this.path && "".equals(sent))) {
+			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
+					"The parameter '%s' must not be null or missing.".formatted(name()));
+		}
+	}
+
+}
