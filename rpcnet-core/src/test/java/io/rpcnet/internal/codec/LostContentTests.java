@@ -46,7 +46,7 @@ class LostContentTests {
 	@Test
 	void classThatJacksonDoesNotKnowIsNamedWithTheWayOut(CapturedOutput output) {
 		check(Days.class);
-		assertThat(output).containsOnlyOnce("java.util.BitSet").contains("Use an array");
+		assertThat(output).containsOnlyOnce("Values of java.util.BitSet").contains("Use an array");
 	}
 
 	@Test

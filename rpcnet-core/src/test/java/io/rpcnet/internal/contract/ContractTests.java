@@ -118,7 +118,12 @@ class ContractTests {
 	@Test
 	void boundThatContainsItselfIsNotKnown() {
 		assertRefused(Endless.class, "parameter 0", "concrete type");
-		assertRefused(Raw.class, "parameter 0", "concrete type");
+	}
+
+	@Test
+	void rawTypeHasTheBoundsOfItsVariables() {
+		assertThat(Contract.of(Raw.class).methods().get(0).values().get(0).type().getTypeName())
+			.matches(".*Savable<[\\w.$]+>");
 	}
 
 	@Test

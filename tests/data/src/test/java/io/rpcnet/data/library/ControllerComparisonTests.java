@@ -80,6 +80,7 @@ class ControllerComparisonTests {
 	void pagesAreEqual(int number, int size) throws Exception {
 		assertThat(List.of(tree(library.page(PageRequest.of(number, size))),
 				json(RPC + "page", "{'request':{'page':%d,'size':%d}}".formatted(number, size))))
+			.<JsonNode>extracting((page) -> ((ObjectNode) page).retain("content", "page"))
 			.containsOnly(json("/page?page=%d&size=%d".formatted(number, size), ""));
 	}
 

@@ -1,0 +1,11 @@
+rpcnet:
+  server:
+    port: 7945
+    handlers:
+      enforce-request-parameters: true
+  cluster:
+    enabled: false # keep the registry
+eureka:
+  instance:
+    metadata-map:
+      rpcnet.port: ${rpcnet.server.port}

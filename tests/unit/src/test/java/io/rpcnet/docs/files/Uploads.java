@@ -1,0 +1,29 @@
+package io.rpcnet.docs.files;
+
+import java.nio.file.Path;
+import java.util.UUID;
+
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.core.io.buffer.DefaultDataBufferFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.RpcContract;
+
+// tag::contract[]
+@RpcContract(name = "shop.Uploads")
+public interface Uploads {
+
+	Mono<UUID> store(Flux<byte[]> chunks);
+
+	default Mono<UUID> upload(Path file) {
+		return store(DataBufferUtils.read(file, DefaultDataBufferFactory.sharedInstance, 65_536).map((buffer) -> {
+			byte[] chunk = new byte[buffer.readableByteCount()];
+			buffer.read(chunk);
+			return chunk;
+		}).subscribeOn(Schedulers.boundedElastic()));
+	}
+
+}
+// end::contract[]
