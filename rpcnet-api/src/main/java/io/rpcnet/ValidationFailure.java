@@ -12,12 +12,15 @@ import java.util.List;
  * caller is not at fault. An {@link io.rpcnet.service.RpcExceptionMapper} can override
  * both statuses.
  * <p>
- * If a stream parameter has {@code @Valid}, the handler receives the items up to the
- * first invalid one. Its stream then fails with a {@code ConstraintViolationException},
- * which reaches the caller as {@link RpcStatus#INVALID_ARGUMENT}. Items are validated on
- * an event loop, so their validators must not block. Hibernate Validator reports HV000197
- * for {@code Flux<@Valid Wish>} without {@code @Valid} on the parameter, and for
- * constraints such as {@code Flux<@NotBlank String>}.
+ * If a stream parameter has {@code @Valid}, or is a {@code Flux} or {@code Publisher}
+ * with constraints on its items, the handler receives the items up to the first invalid
+ * one. Its stream then fails with a {@code ConstraintViolationException}, which reaches
+ * the caller as {@link RpcStatus#INVALID_ARGUMENT}. Items are validated on an event loop,
+ * so their validators must not block.
+ * <p>
+ * Unlike Spring MVC, a service also validates the elements of nested containers, of a
+ * {@code @Valid Set} and of a {@code @Validated} collection, and always applies the
+ * groups of a method to its {@code @Valid} parameters.
  *
  * @param violations the violations, sorted by field. A long list is truncated to fit the
  * size limit of details

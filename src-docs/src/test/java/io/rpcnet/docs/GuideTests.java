@@ -175,7 +175,8 @@ class GuideTests {
 	@MethodSource("settings")
 	void eachSettingExists(String file) throws IOException {
 		for (String key : keys(SETTINGS.resolve(file))) {
-			assertThat(isKnown(key)).as("'%s' in %s", key, file).isTrue();
+			// Only tests/feign has Eureka, and runs the files that configure it
+			assertThat(key.startsWith("eureka.") || isKnown(key)).as("'%s' in %s", key, file).isTrue();
 		}
 	}
 
