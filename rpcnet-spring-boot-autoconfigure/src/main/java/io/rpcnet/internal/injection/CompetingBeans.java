@@ -91,9 +91,10 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 
 	// A local service, a mock, a switched client, or a decorator of a client
 	private boolean isIntended(String name, Class<?> contract) {
-		// Creating a bean switches it, and reveals its dependencies
-		boolean mock = this.beans.isSingleton(name) && InjectedClient.isMock(this.beans.getBean(name));
-		return mock || this.beans.getBean(ProtocolSwitch.NAME, ProtocolSwitch.class).hasSwitched(name)
+		// A lazy bean has no dependencies yet. Getting the object of a factory bean
+		// switches it
+		return !this.beans.containsSingleton(name) || InjectedClient.isMock(this.beans.getBean(name))
+				|| this.beans.getBean(ProtocolSwitch.NAME, ProtocolSwitch.class).hasSwitched(name)
 				|| this.beans.findAnnotationOnBean(name, RpcService.class) != null
 
 				|| InjectionPointScanner.injectedBy(name, this.beans).contains(contract)

@@ -116,7 +116,7 @@ record RequestParameter(MethodParameter declared, boolean path, @Nullable Suppli
 	private void checkDefault(ContractMethod method) {
 		try {
 			if (this.defaultValue != null) {
-				this.defaultValue.get();
+				apply(new Object[method.javaMethod().getParameterCount()]);
 			}
 		}
 		catch (RuntimeException ex) {
