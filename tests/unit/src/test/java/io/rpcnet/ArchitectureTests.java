@@ -51,8 +51,8 @@ class ArchitectureTests {
 			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
 			Set.of("readiness", "schema"), Set.of("connection", "cluster"),
 			Set.of("frame", "gossip", "credentials", "dev"), Set.of("codec", "net", "security"),
-			Set.of("codec.jackson", "call", "tls", "jwt"), Set.of("settings", "wire", "contract", "cbor", "thread"),
-			Set.of("log"));
+			Set.of("codec.jackson", "call", "tls", "jwt"),
+			Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"), Set.of("log"));
 
 	/**
 	 * The packages of the CLI below {@code io.rpcnet}, in the same order. They are below

@@ -16,10 +16,10 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.cbor.CborArrayCodec;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.CborValueCodec;
-import io.rpcnet.internal.codec.jackson.CborTags;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.StrictValues;
+import io.rpcnet.internal.codec.stream.CborTags;
 
 /**
  * CBOR or JSON, written and read by Jackson. Unknown fields are ignored, and missing ones

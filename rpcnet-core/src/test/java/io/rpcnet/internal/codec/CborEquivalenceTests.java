@@ -41,7 +41,7 @@ import io.rpcnet.internal.cbor.CborOutput;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.CborValueCodec;
 import io.rpcnet.internal.cbor.PlainShapeFinder;
-import io.rpcnet.internal.codec.jackson.CborTags;
+import io.rpcnet.internal.codec.stream.CborTags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -26,6 +26,10 @@ import tools.jackson.dataformat.cbor.CBORMapper;
 import tools.jackson.dataformat.cbor.CBORReadFeature;
 import tools.jackson.dataformat.cbor.CBORWriteFeature;
 
+import io.rpcnet.internal.codec.stream.BoundedNamesJsonFactory;
+import io.rpcnet.internal.codec.stream.JacksonBuffers;
+import io.rpcnet.internal.codec.stream.WellFormedText;
+
 /**
  * Creates the mappers of CBOR and JSON. Their settings define how values are sent, and do
  * not depend on the application's own mapper, which is for HTTP.

@@ -6,6 +6,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
 
+import io.rpcnet.internal.codec.stream.WellFormedText;
+
 /**
  * Writes each CBOR string in one piece. Jackson writes a string of more than 3996
  * characters in chunks, without its total length. That is valid CBOR, but many other

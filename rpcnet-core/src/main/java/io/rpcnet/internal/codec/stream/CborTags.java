@@ -1,4 +1,4 @@
-package io.rpcnet.internal.codec.jackson;
+package io.rpcnet.internal.codec.stream;
 
 import io.netty.buffer.ByteBuf;
 import tools.jackson.core.exc.StreamReadException;

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.codec.jackson;
+package io.rpcnet.internal.codec.stream;
 
 import tools.jackson.core.util.BufferRecycler;
 import tools.jackson.core.util.RecyclerPool;
@@ -8,9 +8,9 @@ import tools.jackson.core.util.RecyclerPool;
  * at the largest size it ever had, so that a single string of 50 MB would occupy 100 MB
  * for good.
  */
-final class JacksonBuffers extends RecyclerPool.ConcurrentDequePoolBase<BufferRecycler> {
+public final class JacksonBuffers extends RecyclerPool.ConcurrentDequePoolBase<BufferRecycler> {
 
-	static final JacksonBuffers SHARED = new JacksonBuffers();
+	public static final JacksonBuffers SHARED = new JacksonBuffers();
 
 	// The maximum size of the segments in which Jackson collects a string
 	private static final int LONGEST_KEPT = 64 * 1024;

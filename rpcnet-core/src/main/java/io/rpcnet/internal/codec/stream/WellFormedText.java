@@ -1,4 +1,4 @@
-package io.rpcnet.internal.codec.jackson;
+package io.rpcnet.internal.codec.stream;
 
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.TokenStreamFactory;
@@ -12,7 +12,7 @@ import tools.jackson.core.util.JsonGeneratorDelegate;
  *
  * @see "RFC 8259, section 8.2"
  */
-final class WellFormedText implements JsonGeneratorDecorator {
+public final class WellFormedText implements JsonGeneratorDecorator {
 
 	private static final int REPLACEMENT = 0xFFFD;
 
@@ -25,7 +25,7 @@ final class WellFormedText implements JsonGeneratorDecorator {
 	 * Return the string with each half of a surrogate pair replaced, or the same string
 	 * if it has none.
 	 */
-	static String of(String text) {
+	public static String of(String text) {
 		for (int i = 0; i < text.length(); i++) {
 			if (Character.isSurrogate(text.charAt(i)) && isHalf(text.codePointAt(i++))) {
 				return replaced(text);

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.codec.jackson;
+package io.rpcnet.internal.codec.stream;
 
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
@@ -11,7 +11,7 @@ import tools.jackson.core.json.JsonFactoryBuilder;
  * of names of up to 50,000 characters forever, including the keys of maps that callers
  * send.
  */
-final class BoundedNamesJsonFactory extends JsonFactory {
+public final class BoundedNamesJsonFactory extends JsonFactory {
 
 	private static final int REMEMBERED_BYTES = 1024 * 1024;
 
@@ -24,7 +24,7 @@ final class BoundedNamesJsonFactory extends JsonFactory {
 	 */
 	private int readBytes;
 
-	BoundedNamesJsonFactory(JsonFactoryBuilder settings) {
+	public BoundedNamesJsonFactory(JsonFactoryBuilder settings) {
 		super(settings);
 		this.settings = settings;
 		this.names = new Names(settings);
