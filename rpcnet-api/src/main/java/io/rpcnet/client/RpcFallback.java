@@ -18,12 +18,14 @@ package io.rpcnet.client;
  * <li>an exception with which Resilience4j or Sentinel rejects a call in an interceptor,
  * as an open circuit breaker does, or a {@code TimeoutException}</li>
  * </ul>
- * It never applies to business errors, other statuses, broadcasts, or a stream that has
- * emitted an item. The failed call may have been executed.
+ * It never applies to business errors, other statuses, broadcasts, a stream that has
+ * emitted an item, or a call that has begun to send a stream argument. The failed call
+ * may have been executed. The logger of this interface warns about the cause, at most
+ * every ten seconds for each contract.
  * <p>
- * The fallback of a blocking or future method has the context of the caller's thread, and
- * may block. That of a reactive method runs like an {@code onErrorResume} operator, and
- * must not block. The caller receives any exception that a fallback throws.
+ * A fallback has the token, the trace and any deadline of its caller. It may block only
+ * for a blocking or future method. The caller receives any exception that it throws, and
+ * {@code @Cacheable} on the contract also caches its results.
  *
  * @param <T> the contract
  * @since 0.1.0

@@ -7,12 +7,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -22,7 +24,10 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.PatternMatchUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.util.context.ContextView;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.client.RpcFallback;
@@ -34,13 +39,17 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.log.Causes;
+import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Applies the {@link RpcFallback} of a contract to its failed calls.
  *
  * @param bean supplies the fallback on use, because it may depend on clients
+ * @param warnings logs the failures that the fallback hides
+ * @param consumed whether a call has begun to send its stream argument
  */
-public record ClientFallback(Supplier<RpcFallback<?>> bean) {
+public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warnings, BooleanSupplier consumed) {
 
 	private static final String[] REJECTIONS = { "io.github.resilience4j.*.CallNotPermittedException",
 			"io.github.resilience4j.*.BulkheadFullException", "io.github.resilience4j.*.RequestNotPermitted",
@@ -70,7 +79,8 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean) {
 		return found.keySet()
 			.stream()
 			.findFirst()
-			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class)))
+			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class),
+					new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)), () -> false))
 			.orElse(null);
 	}
 
@@ -113,8 +123,24 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean) {
 		};
 	}
 
-	static boolean appliesTo(Throwable failure) {
-		return reason(failure) != null;
+	/**
+	 * Return the fallback of one call. The items of a stream argument cannot be read
+	 * again, so this replaces that argument by one that records its use.
+	 */
+	ClientFallback forCall(ClientMethod method, @Nullable Object[] arguments) {
+		ContractMethod.Stream stream = method.contractMethod().stream();
+		Object items = (stream != null) ? arguments[stream.position()] : null;
+		if (stream == null || items == null) {
+			return this;
+		}
+		AtomicBoolean subscribed = new AtomicBoolean();
+		arguments[stream.position()] = stream.adapter()
+			.fromPublisher(Flux.from(Publishers.of(stream.adapter(), items)).doFirst(() -> subscribed.set(true)));
+		return new ClientFallback(this.bean, this.warnings, subscribed::get);
+	}
+
+	boolean appliesTo(Throwable failure) {
+		return reason(failure) != null && !this.consumed.getAsBoolean();
 	}
 
 	/** Invoke the fallback of a blocking or reactive method, and return its result. */
@@ -124,24 +150,42 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean) {
 	}
 
 	private Object create(ClientMethod method, Throwable failure) {
+		this.warnings.warn("The fallback of '{}' responds after {}", method.contractMethod().route(),
+				failure.toString());
 		method.monitor().fellBack(String.valueOf(reason(failure)));
 		return Objects.requireNonNull(this.bean.get().create(failure), "An RpcFallback must not return null");
 	}
 
 	Mono<Object> apply(ClientMethod method, @Nullable Object[] arguments, Mono<Object> result) {
-		Function<Throwable, Mono<Object>> fallback = (failure) -> Mono.from(results(method, arguments, failure));
-		return result.onErrorResume(ClientFallback::appliesTo,
-				(method.contractMethod().result().style() == ResultStyle.FUTURE)
-						? StageContext.capture(method.tracer()).function(fallback) : fallback);
+		return Mono.deferContextual((reactor) -> result.onErrorResume(this::appliesTo,
+				inContextOfCall(method, arguments, reactor).andThen(Flux::next)));
 	}
 
 	Flux<Object> apply(ClientMethod method, @Nullable Object[] arguments, Flux<Object> results) {
-		return Flux.defer(() -> {
+		return Flux.deferContextual((reactor) -> {
 			AtomicBoolean emitted = new AtomicBoolean();
 			return results.doOnNext((item) -> emitted.setRelease(true))
 				.onErrorResume((failure) -> !emitted.get() && appliesTo(failure),
-						(failure) -> results(method, arguments, failure));
+						inContextOfCall(method, arguments, reactor));
 		});
+	}
+
+	/**
+	 * Return the fallback with the thread-locals from which the call takes its token and
+	 * values. Its results are emitted without them, because they may be shared with other
+	 * callers.
+	 */
+	private Function<Throwable, Flux<Object>> inContextOfCall(ClientMethod method, @Nullable Object[] arguments,
+			ContextView reactor) {
+		RpcContext handled = RpcContext.handled(reactor);
+		StageContext context = (handled == null || handled == RpcContext.handled())
+				? StageContext.capture(method.tracer()) : StageContext.from(reactor);
+		Scheduler delivery = (method.contractMethod().result().style() == ResultStyle.FUTURE)
+				? FutureThreads.scheduler() : RpcScheduler.CALLS.get();
+		return (failure) -> Flux.<Object>from(
+				(subscriber) -> context.runnable(() -> results(method, arguments, failure).subscribe(subscriber)).run())
+			.hide()
+			.publishOn(delivery);
 	}
 
 	private Publisher<Object> results(ClientMethod method, @Nullable Object[] arguments, Throwable failure) {

@@ -46,7 +46,8 @@ public final class ClientInvoker {
 			if (style == ResultStyle.PLAIN || style == ResultStyle.FUTURE) {
 				checkThread(method, ClientCall.given(method, arguments));
 			}
-			return call(method, arguments, method.selector().hasChoice() ? fallback : null);
+			return call(method, arguments,
+					(fallback != null && method.selector().hasChoice()) ? fallback.forCall(method, arguments) : null);
 		}
 	}
 
@@ -146,7 +147,7 @@ public final class ClientInvoker {
 			return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
 		}
 		catch (RuntimeException ex) {
-			if (fallback == null || !ClientFallback.appliesTo(ex)) {
+			if (fallback == null || !fallback.appliesTo(ex)) {
 				throw ex;
 			}
 			return fallback.invoke(method, arguments, Exceptions.unwrap(ex));

@@ -13,6 +13,7 @@ import io.micrometer.context.ContextSnapshotFactory;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
 import io.rpcnet.RpcContext;
@@ -49,6 +50,10 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace, @Nul
 	 */
 	static ContextSnapshot.@Nullable Scope hideFromOtherCallers() {
 		return (running.get() != null && SharedResults.isOnStack()) ? NONE.threadLocals.setThreadLocals() : null;
+	}
+
+	static StageContext from(ContextView reactor) {
+		return new StageContext(snapshots.captureFrom(reactor), null, RpcContext.handled(reactor));
 	}
 
 	static StageContext capture(@Nullable CallTracer tracer) {

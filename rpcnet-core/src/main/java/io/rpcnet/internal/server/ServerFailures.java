@@ -157,8 +157,8 @@ final class ServerFailures {
 	// Not ClosedByInterruptException: the channel stays closed for later calls
 	private static boolean isCancellation(Throwable cause) {
 		return cause instanceof InterruptedException || cause instanceof CancellationException
-				|| cause.getClass() == InterruptedIOException.class
-				|| (cause instanceof RpcException known && known.status() == RpcStatus.CANCELLED);
+				|| cause.getClass() == InterruptedIOException.class || (cause instanceof RpcException known
+						&& (known.status() == RpcStatus.CANCELLED || known.status() == RpcStatus.DEADLINE_EXCEEDED));
 	}
 
 	/**

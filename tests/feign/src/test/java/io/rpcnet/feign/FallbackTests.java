@@ -3,6 +3,7 @@ package io.rpcnet.feign;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -111,6 +112,13 @@ class FallbackTests {
 	}
 
 	@Test
+	void uploadFallsBackOnlyBeforeItsItemsAreRead() {
+		assertThatExceptionOfType(RpcException.class)
+			.isThrownBy(() -> stock.count("UNAVAILABLE", Flux.just(1, 2)).block());
+		assertThat(stock.count("late", Flux.just(1, 2)).block()).startsWith("2 fallback");
+	}
+
+	@Test
 	void broadcastReportsTheFailure() {
 		assertThat(node.getBean(RpcBroadcast.class)
 			.call(Stock.class, (each) -> each.mono("UNAVAILABLE"))
@@ -120,12 +128,22 @@ class FallbackTests {
 
 	@Test
 	@SuppressWarnings("try")
-	void fallbackOfAFutureHasTheContextOfItsCaller() {
-		assertThat(Stream.of("ada", "bob").map((user) -> {
+	void fallbackHasTheContextOfItsCaller() {
+		assertThat(Stream.of("ada", "bob").flatMap((user) -> {
 			try (RpcContext.Scope scope = RpcContext.builder().requestId(user).build().makeCurrent()) {
-				return stock.future("UNAVAILABLE");
+				return Stream.of(stock.future("UNAVAILABLE"), stock.mono("UNAVAILABLE").toFuture(),
+						stock.stream("UNAVAILABLE", 0).last().toFuture());
 			}
-		}).toList()).extracting((future) -> future.join().replaceAll(".* for ", "")).containsExactly("ada", "bob");
+		}).toList()).extracting((future) -> future.join().replaceAll(".* for ", ""))
+			.containsExactly("ada", "ada", "ada", "bob", "bob", "bob");
+	}
+
+	@Test
+	@SuppressWarnings("try")
+	void resultOfAFallbackIsEmittedWithoutTheContextOfItsCaller() {
+		try (RpcContext.Scope scope = RpcContext.builder().requestId("ada").build().makeCurrent()) {
+			assertThat(stock.mono("UNAVAILABLE").mapNotNull((result) -> RpcContext.current()).block()).isNull();
+		}
 	}
 
 	@Test
@@ -162,6 +180,8 @@ class FallbackTests {
 		Flux<String> stream(String how, int items);
 
 		String upload(Resource file);
+
+		Mono<String> count(String how, Flux<Integer> items);
 
 	}
 
@@ -201,6 +221,11 @@ class FallbackTests {
 			return "stored";
 		}
 
+		@Override
+		public Mono<String> count(String how, Flux<Integer> items) {
+			return items.count().map((count) -> count + " " + plain(how));
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -221,6 +246,12 @@ class FallbackTests {
 		RpcFallback<Stock> stockFallback() {
 			return (cause) -> new Responding((how) -> "fallback of %s after %s for %s".formatted(how, cause,
 					(RpcContext.current() != null) ? RpcContext.current().requestId() : null));
+		}
+
+		@Bean
+		RpcClientInterceptor timeLimiter() {
+			return (call, chain) -> call.arguments().contains("late") ? Flux.error(new TimeoutException())
+					: chain.proceed(call.context());
 		}
 
 		@Bean
