@@ -16,7 +16,7 @@ import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.injection.FeignFeatures;
+import io.rpcnet.internal.injection.HttpClientFeatures;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.ConfigurableNames;
@@ -32,10 +32,11 @@ import io.rpcnet.internal.settings.ConfigurableNames;
  * @param discovery provides the nodes of Spring Cloud's registry
  * @param imported provides the contracts that are called
  * @param environment the environment of the application
+ * @param httpClients provides the service names of Feign clients
  */
 record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, ClientSettings settings,
 		ObjectProvider<ClusterMembership> membership, ObjectProvider<NodeDiscovery> discovery,
-		ObjectProvider<ImportedContract> imported, Environment environment) {
+		ObjectProvider<ImportedContract> imported, Environment environment, HttpClientFeatures httpClients) {
 
 	/** Return whether the nodes are the members of this node's cluster. */
 	boolean isGossip() {
@@ -78,8 +79,7 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 
 	private NodeDiscovery.ServedContract served(Contract contract) {
 		ContractSettings own = this.settings.contract(contract.name());
-		String service = (own.serviceId() != null) ? own.serviceId()
-				: FeignFeatures.serviceId(contract.type(), this.environment);
+		String service = (own.serviceId() != null) ? own.serviceId() : this.httpClients.serviceId(contract.type());
 		if (service == null) {
 			throw new FailureAnalyzedException(
 					"No service is configured for '%s', but 'rpcnet.client.discovery' is 'spring-cloud'."

@@ -62,6 +62,7 @@ import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.ForwardingRuntimeHints;
 import io.rpcnet.internal.forward.Regions;
+import io.rpcnet.internal.injection.HttpClientFeatures;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.injection.InjectedClient;
 import io.rpcnet.internal.injection.InjectionPointScanner;
@@ -158,9 +159,9 @@ public final class RpcClientAutoConfiguration {
 	@Lazy
 	NodeSource rpcNodeSource(RpcClientProperties properties, NodeProperties node, ClientSettings settings,
 			ObjectProvider<ClusterMembership> membership, ObjectProvider<NodeDiscovery> discovery,
-			ObjectProvider<ImportedContract> imported, Environment environment) {
+			ObjectProvider<ImportedContract> imported, Environment environment, ConfigurableListableBeanFactory beans) {
 		return new NodeSource(properties, new ClientPropertiesReader(properties).directors(node), settings, membership,
-				discovery, imported, environment);
+				discovery, imported, environment, new HttpClientFeatures(beans));
 	}
 
 	@Bean

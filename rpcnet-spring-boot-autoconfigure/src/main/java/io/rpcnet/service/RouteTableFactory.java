@@ -6,8 +6,10 @@ import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.unit.DataSize;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.codec.PayloadCodec;
@@ -55,6 +57,10 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 				CallObservers.monitor(beans));
 		boolean mapped = beans.getBeanNamesForType(RpcExceptionMapper.class, true, false).length > 0;
 		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
+		routes.contracts()
+			.forEach((contract) -> ControllerFeatures.checkFileSize(contract,
+					(name) -> Binder.get(this.application.getEnvironment()).bind(name, DataSize.class).orElse(null),
+					server.maxPayloadSize()));
 		if (ClassUtils.isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource", null)) {
 			CommittedErrors.check(routes, beans);
 		}

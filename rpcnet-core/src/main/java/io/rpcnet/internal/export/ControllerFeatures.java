@@ -6,8 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.MethodParameter;
@@ -15,6 +17,7 @@ import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.unit.DataSize;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -76,6 +79,22 @@ public final class ControllerFeatures {
 					places);
 		}
 		warn(service.getName(), places);
+	}
+
+	/** Warn if RPC calls can send larger files than the application allows over HTTP. */
+	public static void checkFileSize(Contract contract, Function<String, @Nullable DataSize> properties,
+			DataSize payloadLimit) {
+		String property = "spring.servlet.multipart.max-file-size";
+		boolean files = contract.methods()
+			.stream()
+			.flatMap((method) -> method.values().stream())
+			.anyMatch((value) -> value.type().getTypeName().contains(".MultipartFile"));
+		DataSize limit = files ? properties.apply(property) : null;
+		if (limit != null && !limit.isNegative() && limit.compareTo(payloadLimit) < 0) {
+			StartupWarning.MULTIPART_LIMIT.reportFor(contract.name(), logger,
+					"'{}' does not limit the files of RPC calls to '{}'. Lower 'rpcnet.server.max-payload-size', or check their size in the handler",
+					property, contract.name());
+		}
 	}
 
 	private static Stream<Class<?>> types(MergedAnnotations annotations) {

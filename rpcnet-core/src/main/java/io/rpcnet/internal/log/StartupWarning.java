@@ -53,6 +53,9 @@ public enum StartupWarning {
 	/** Calls over HTTP will be rejected. */
 	HTTP_AUTHENTICATION,
 
+	/** A setting of an HTTP client does not apply to its RPC calls. */
+	HTTP_CLIENT_SETTING,
+
 	/** A method cannot be offered over HTTP. */
 	HTTP_OMITTED_METHOD,
 
@@ -80,14 +83,23 @@ public enum StartupWarning {
 	/** Values arrive without a part of their content. */
 	LOST_PROPERTY,
 
+	/** HTTP clients of different services call the same nodes over RPC. */
+	MERGED_CLIENTS,
+
 	/** Methods are open although the application restricts other access. */
 	MISSING_ACCESS_RULE,
+
+	/** A switched client has no way to find a node. */
+	MISSING_DISCOVERY,
 
 	/** Calls to fixed addresses carry no token. */
 	MISSING_TOKEN,
 
 	/** Kubernetes cannot probe the node. */
 	MISSING_WEB_SERVER,
+
+	/** The size limit of multipart files does not apply to RPC calls. */
+	MULTIPART_LIMIT,
 
 	/** Both the client and the service retry. */
 	MULTIPLIED_RETRIES,

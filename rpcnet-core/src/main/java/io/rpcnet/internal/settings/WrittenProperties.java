@@ -46,7 +46,7 @@ public final class WrittenProperties {
 	/**
 	 * Return the sources whose properties can be listed, the highest precedence first.
 	 */
-	static Stream<IterableConfigurationPropertySource> sources(Environment environment) {
+	public static Stream<IterableConfigurationPropertySource> sources(Environment environment) {
 		return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
 			.filter(IterableConfigurationPropertySource.class::isInstance)
 			.map(IterableConfigurationPropertySource.class::cast);

@@ -20,8 +20,9 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
- * Handles the other beans that have the type of a contract: collections get only these,
- * and a warning names each that hides a client by accident.
+ * Handles the other beans that have the type of a contract: HTTP clients are switched,
+ * collections get only these beans, and a warning names each that hides a client by
+ * accident.
  */
 public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInitializingSingleton {
 
@@ -31,6 +32,8 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 
 	private final List<String> injectedByType;
 
+	private final ProtocolSwitch protocolSwitch;
+
 	/**
 	 * Create an instance.
 	 * @param injectedByType the class names of the contracts that are not only injected
@@ -39,6 +42,7 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 	public CompetingBeans(List<String> injectedByType, ConfigurableListableBeanFactory beans) {
 		this.injectedByType = injectedByType;
 		this.beans = beans;
+		this.protocolSwitch = new ProtocolSwitch(beans);
 	}
 
 	/** Return the names of the beans that compete with the client bean of a contract. */
@@ -52,6 +56,8 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		// Unlike a bean, it then precedes all ordered post-processors
+		beans.addBeanPostProcessor(this.protocolSwitch);
 		if (beans instanceof DefaultListableBeanFactory factory) {
 			factory.setAutowireCandidateResolver(
 					new CollectionCandidates(factory.getAutowireCandidateResolver(), factory));
@@ -94,7 +100,7 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 		// A lazy bean has no dependencies yet. Getting the object of a factory bean
 		// switches it
 		return !this.beans.containsSingleton(name) || InjectedClient.isMock(this.beans.getBean(name))
-				|| this.beans.getBean(ProtocolSwitch.NAME, ProtocolSwitch.class).hasSwitched(name)
+				|| this.protocolSwitch.hasSwitched(name)
 				|| this.beans.findAnnotationOnBean(name, RpcService.class) != null
 
 				|| InjectionPointScanner.injectedBy(name, this.beans).contains(contract)

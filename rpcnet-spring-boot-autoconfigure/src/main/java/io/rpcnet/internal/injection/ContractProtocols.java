@@ -1,14 +1,20 @@
 package io.rpcnet.internal.injection;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
-import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.RpcContract;
 import io.rpcnet.client.RpcClientProperties.Protocol;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.contract.Contract;
@@ -16,21 +22,37 @@ import io.rpcnet.internal.contract.Supertypes;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.RelaxedName;
-import io.rpcnet.internal.settings.RelaxedNameSource;
+import io.rpcnet.internal.settings.WrittenProperties;
 
 /**
  * The {@code protocol} properties of contracts.
  *
- * @param contracts the properties, by the letters of each contract's name
+ * @param contracts the protocols, by the letters of each contract's name
  */
-record ContractProtocols(Map<String, RpcClientProperties.Contract> contracts) {
+record ContractProtocols(Map<String, Protocol> contracts) {
 
+	// Binds no other property, because their placeholders may not be resolvable yet
 	static ContractProtocols read(BeanFactory beans) {
-		Environment environment = beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME,
-				Environment.class);
-		String key = ContractSettingsReader.CONTRACTS;
-		return new ContractProtocols(BoundProperties.areSet(key, environment)
-				? RelaxedNameSource.bind(environment, key, RpcClientProperties.Contract.class) : Map.of());
+		Environment environment = environment(beans);
+		Map<String, Protocol> contracts = new HashMap<>();
+		if (BoundProperties.areSet(ContractSettingsReader.CONTRACTS, environment)) {
+			ConfigurationPropertyName parent = ConfigurationPropertyName.of(ContractSettingsReader.CONTRACTS);
+			WrittenProperties.sources(environment)
+				.flatMap(IterableConfigurationPropertySource::stream)
+				.filter((name) -> parent.isParentOf(name.getParent())
+						&& name.getLastElement(Form.UNIFORM).equals("protocol"))
+				.forEach(
+						(name) -> Binder.get(environment)
+							.bind(name, Bindable.of(Protocol.class))
+							.ifBound((protocol) -> contracts.putIfAbsent(
+									RelaxedName.of(name.getParent().getLastElement(Form.ORIGINAL)).letters(),
+									protocol)));
+		}
+		return new ContractProtocols(contracts);
+	}
+
+	static Environment environment(BeanFactory beans) {
+		return beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
 	}
 
 	static String key(Class<?> contract) {
@@ -38,18 +60,24 @@ record ContractProtocols(Map<String, RpcClientProperties.Contract> contracts) {
 	}
 
 	boolean areSet() {
-		return this.contracts.values().stream().anyMatch((contract) -> contract.protocol() != null);
+		return !this.contracts.isEmpty();
 	}
 
 	@Nullable Protocol of(Class<?> contract) {
-		RpcClientProperties.Contract own = this.contracts.get(RelaxedName.of(Contract.nameOf(contract)).letters());
-		return (own != null) ? own.protocol() : null;
+		return this.contracts.get(letters(contract));
 	}
 
 	/** Return the interfaces of a type for which a protocol is set. */
 	Stream<Class<?>> contractsOf(Class<?> type) {
 		return Supertypes.all(type)
-			.filter((each) -> each.isInterface() && !Contract.isOfFramework(each) && of(each) != null);
+			.filter((each) -> each.isInterface() && !Contract.isOfFramework(each) && of(each) != null)
+			// An HTTP interface may be named like the contract that it extends
+			.filter((each) -> each.isAnnotationPresent(RpcContract.class)
+					|| Supertypes.all(each).skip(1).noneMatch((base) -> letters(base).equals(letters(each))));
+	}
+
+	private static String letters(Class<?> contract) {
+		return RelaxedName.of(Contract.nameOf(contract)).letters();
 	}
 
 }

@@ -43,7 +43,7 @@ import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Registers a client bean for each contract that a bean injects with {@link RpcClient},
- * and the beans that decide between a client and other beans of its type.
+ * and the bean that decides between a client and other beans of its type.
  * <p>
  * It is also an initializer, because test slices have none of RpcNet's
  * auto-configurations.
@@ -80,7 +80,7 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 		}
 	}
 
-	// Most applications need neither of these beans
+	// Most applications do not need this bean
 	private static void registerCompetition(List<Class<?>> imported, BeanDefinitionRegistry registry,
 			ConfigurableListableBeanFactory beans) {
 		ContractProtocols protocols = ContractProtocols.read(beans);
@@ -95,17 +95,14 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 		}
 		if (protocols.areSet() || ClientDefinitions.registered(registry)
 			.anyMatch((contract) -> !CompetingBeans.of(contract, beans).isEmpty())) {
-			registerIfMissing(ProtocolSwitch.NAME, autowired(ProtocolSwitch.class).getBeanDefinition(), registry);
+
 			registerIfMissing("rpcCompetingBeans",
-					autowired(CompetingBeans.class).addConstructorArgValue(byType.stream().map(Class::getName).toList())
+					BeanDefinitionBuilder.rootBeanDefinition(CompetingBeans.class)
+						.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR)
+						.addConstructorArgValue(byType.stream().map(Class::getName).toList())
 						.getBeanDefinition(),
 					registry);
 		}
-	}
-
-	private static BeanDefinitionBuilder autowired(Class<?> type) {
-		return BeanDefinitionBuilder.rootBeanDefinition(type)
-			.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
 	}
 
 	private static void registerResolver(BeanDefinitionRegistry registry) {

@@ -18,7 +18,6 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.PriorityOrdered;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 
@@ -30,26 +29,22 @@ import io.rpcnet.internal.contract.DefaultMethods;
 /**
  * Replaces the HTTP clients of contracts whose protocol is {@code rpc}. The beans keep
  * their names, types and qualifiers, so that no injection point changes. It runs before
- * the post-processors that add advice, which therefore applies to both protocols.
+ * the post-processors that add advice or spies, which therefore apply to both protocols.
  */
-public final class ProtocolSwitch implements BeanPostProcessor, PriorityOrdered {
-
-	static final String NAME = "rpcProtocolSwitch";
+final class ProtocolSwitch implements BeanPostProcessor {
 
 	private final ConfigurableListableBeanFactory beans;
 
 	private final ContractProtocols protocols;
 
+	private final HttpClientFeatures features;
+
 	private final Set<String> switched = ConcurrentHashMap.newKeySet();
 
-	public ProtocolSwitch(ConfigurableListableBeanFactory beans) {
+	ProtocolSwitch(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
+		this.features = new HttpClientFeatures(beans);
 		this.protocols = ContractProtocols.read(beans);
-	}
-
-	@Override
-	public int getOrder() {
-		return LOWEST_PRECEDENCE;
 	}
 
 	/** Return whether a bean calls over RPC instead of HTTP. */
@@ -75,7 +70,7 @@ public final class ProtocolSwitch implements BeanPostProcessor, PriorityOrdered 
 			Object client = RpcClientFactoryBean.require(this.beans.getBeanProvider(RpcClientFactory.class), contract)
 				.create(contract);
 			Stream.of(interfaces).forEach((type) -> route(type, contract, client, targets));
-			new FeignFeatures(this.beans).check(interfaces[0], contract);
+			this.features.check(name, interfaces[0], contract);
 			LoggerFactory.getLogger(ProtocolSwitch.class)
 				.info("The HTTP client '{}' calls '{}' over RPC", name, Contract.nameOf(contract));
 		}
@@ -95,7 +90,7 @@ public final class ProtocolSwitch implements BeanPostProcessor, PriorityOrdered 
 		}
 		String handler = Proxy.getInvocationHandler(proxy).getClass().getName();
 		return handler.startsWith("feign.") || (!handler.startsWith("io.rpcnet.internal.")
-				&& FeignFeatures.annotation(proxy.getClass()).isPresent());
+				&& HttpClientFeatures.annotation(proxy.getClass()).isPresent());
 	}
 
 	// The HTTP interface may redeclare the methods, in order to annotate them

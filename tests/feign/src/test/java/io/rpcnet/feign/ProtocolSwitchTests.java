@@ -1,6 +1,7 @@
 package io.rpcnet.feign;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import feign.RequestInterceptor;
@@ -23,6 +24,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -90,11 +93,29 @@ class ProtocolSwitchTests {
 	@Tag("whole")
 	@ParameterizedTest
 	@ValueSource(strings = { "rpc", "http" })
-	void httpServiceClientsAreSwitched(String protocol) {
+	void httpServiceClientsAreSwitched(String protocol, CapturedOutput output) {
 		assertThat(caller(WithHttpServices.class, PROTOCOL + protocol,
 				"--spring.http.serviceclient.echo.base-url=" + url())
 			.getBeansOfType(Echo.class)
 			.values()).extracting((echo) -> echo.protocol(1)).containsExactly(protocol, protocol);
+		assertThat(output.getAll().contains("[merged-clients:shop.Echo]")).isEqualTo(protocol.equals("rpc"));
+	}
+
+	@Tag("whole")
+	@Test
+	void warningNamesTheSettingsThatNoLongerApply(CapturedOutput output) {
+		String config = "--spring.cloud.openfeign.client.config.";
+		caller(WithFeign.class, PROTOCOL + "rpc", "--rpcnet.client.discovery=spring-cloud",
+				config + "echo.url=" + url(), config + "default.dismiss404=true",
+				config + "echo.defaultRequestHeaders.Tenant=acme");
+		assertThat(output).containsPattern("'dismiss404'.*'url'.*default headers.*\\[http-client-setting:shop.Echo]");
+	}
+
+	@Tag("whole")
+	@Test
+	void clientThatCanFindNoNodeCausesAWarning(CapturedOutput output) {
+		this.callers.start(WithFeign.class, PROTOCOL + "rpc");
+		assertThat(output).contains("[missing-discovery:shop.Echo]");
 	}
 
 	@Tag("whole")
@@ -103,6 +124,21 @@ class ProtocolSwitchTests {
 		assertThat(caller(WithFeign.class).getBean(Echo.class).protocol(1)).isEqualTo("http");
 		assertThat(output).contains("FeignEcho' is injected instead", "[shop.Echo].protocol",
 				"[hidden-client:shop.Echo]");
+	}
+
+	@Tag("whole")
+	@Test
+	void environmentVariableRollsBack() {
+		StandardEnvironment environment = new StandardEnvironment();
+		environment.getPropertySources()
+			.addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment",
+					Map.of("RPCNET_CLIENT_CONTRACTS_SHOPECHO_PROTOCOL", "HTTP")));
+		assertThat(this.callers
+			.start(WithFeign.class,
+					(builder) -> builder.environment(environment).properties(PROTOCOL.substring(2) + "rpc"),
+					"--spring.cloud.openfeign.client.config.echo.url=" + url())
+			.getBean(Echo.class)
+			.protocol(1)).isEqualTo("http");
 	}
 
 	@Test

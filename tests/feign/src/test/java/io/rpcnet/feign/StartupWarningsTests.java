@@ -20,6 +20,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.multipart.MultipartFile;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
@@ -47,11 +48,14 @@ class StartupWarningsTests {
 
 	@Test
 	void eachTypeAndContractHasOneWarningThatFailsTheStart() {
-		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class, FAIL, "--rpcnet.node.lable=a"))
+		assertThatRuntimeException()
+			.isThrownBy(() -> this.nodes.start(Shop.class, FAIL, "--rpcnet.node.lable=a",
+					"--spring.servlet.multipart.max-file-size=1MB"))
 			.satisfies((failure) -> assertThat(ids(failure.getMessage())).containsExactlyInAnyOrder("plaintext",
 					"unknown-property:rpcnet.node.lable", "lost-property:com.github.pagehelper.Page",
 					"lost-property:" + Page.class.getName(), "date-time-zone:" + Customer.class.getName(),
-					"request-parameter:shop.Customers", "caller-chosen-parameter:shop.Customers"));
+					"request-parameter:shop.Customers", "multipart-limit:shop.Customers",
+					"caller-chosen-parameter:shop.Customers"));
 	}
 
 	@Test
@@ -88,7 +92,7 @@ class StartupWarningsTests {
 
 		com.github.pagehelper.Page<Customer> second(@PathVariable Long id, @RequestHeader String tenant);
 
-		PageInfo<Customer> third();
+		PageInfo<Customer> third(MultipartFile photo);
 
 	}
 
@@ -118,7 +122,7 @@ class StartupWarningsTests {
 		}
 
 		@Override
-		public PageInfo<Customer> third() {
+		public PageInfo<Customer> third(MultipartFile photo) {
 			return new PageInfo<>();
 		}
 

@@ -79,14 +79,14 @@ class RpcClientTests {
 		this.contextRunner.withUserConfiguration(Plain.class)
 			.run((context) -> assertPlain(context, REMOTE, List.of(REMOTE)));
 		this.contextRunner.withUserConfiguration(Plain.class, LocalGreeter.class)
-			.run((context) -> assertPlain(context, "local", List.of(REMOTE, "local")));
+			.run((context) -> assertPlain(context, "local", List.of("local")));
 	}
 
 	@Test
 	void annotationChangesNothingForThoseWithoutIt() {
 		this.contextRunner.withUserConfiguration(ByConstructor.class, LocalGreeter.class, Plain.class)
 			.run((context) -> {
-				assertPlain(context, "local", List.of(REMOTE, "local"));
+				assertPlain(context, "local", List.of("local"));
 				assertThat(context.getBeansOfType(Greeter.class)).hasSize(2);
 			});
 	}

@@ -14,6 +14,7 @@ import org.springframework.beans.factory.config.BeanExpressionResolver;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.expression.StandardBeanExpressionResolver;
+import org.springframework.core.CollectionFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotation;
@@ -35,10 +36,10 @@ import io.rpcnet.internal.log.StartupWarning;
  * Spring Web is optional, so its annotations are found by name.
  *
  * @param declared the parameter of the handler
- * @param path whether it is a path variable, which cannot be empty
+ * @param filled whether an empty value counts as missing
  * @param defaultValue creates the default value, or null if the parameter is required
  */
-record RequestParameter(MethodParameter declared, boolean path, @Nullable Supplier<@Nullable Object> defaultValue) {
+record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supplier<@Nullable Object> defaultValue) {
 
 	private static final String PROPERTY = "rpcnet.server.handlers.enforce-request-parameters";
 
@@ -87,10 +88,14 @@ record RequestParameter(MethodParameter declared, boolean path, @Nullable Suppli
 			}
 			// An unnamed map receives all parameters or headers, of which there may be
 			// none
-			if (annotation.isPresent() && annotation.getBoolean("required") && !neverNull && !parameter.isOptional()
-					&& !(Map.class.isAssignableFrom(parameter.getParameterType())
-							&& annotation.getValue("name").filter(""::equals).isPresent())) {
-				return new RequestParameter(parameter, name.equals("PathVariable"), null);
+			if (Map.class.isAssignableFrom(parameter.getParameterType()) && !neverNull
+					&& annotation.getValue("name").filter(""::equals).isPresent()) {
+				return new RequestParameter(parameter, false,
+						() -> CollectionFactory.createMap(parameter.getParameterType(), 0));
+			}
+			if (annotation.isPresent() && annotation.getBoolean("required") && !neverNull && !parameter.isOptional()) {
+				return new RequestParameter(parameter, name.equals("PathVariable")
+						|| (name.equals("RequestPart") && parameter.getParameterType() != String.class), null);
 			}
 		}
 		return null;
@@ -142,7 +147,7 @@ record RequestParameter(MethodParameter declared, boolean path, @Nullable Suppli
 			arguments[position] = ObjectUtils.isEmpty(ObjectUtils.unwrapOptional(sent)) ? this.defaultValue.get()
 					: sent;
 		}
-		else if (sent == null || (this.path && "".equals(sent))) {
+		else if (sent == null || (this.filled && ObjectUtils.isEmpty(sent))) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
 					"The parameter '%s' must not be null or missing.".formatted(name()));
 		}

@@ -28,8 +28,8 @@ class RetryableContractsTests {
 	@Test
 	void warningNamesTheMethodsThatAreRetriedOnBothSides(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(Retrying.class)
-			.run((context) -> assertThat(output)
-				.containsOnlyOnce("@Retryable in the contract of [Stock.reserve, Orders.place]"));
+			.run((context) -> assertThat(output).containsOnlyOnce("@Retryable in the contract of [Stock.reserve]")
+				.containsOnlyOnce("@Retryable in the contract of [Orders.place]"));
 	}
 
 	@Test
