@@ -42,6 +42,9 @@ final class CachingMetadataStore implements MetadataStore {
 	 */
 	private static final Duration SPACING = Duration.ofMillis(15);
 
+	/** Bounds the time that a network partition takes to heal in a large cluster. */
+	private static final Duration MAX_JITTER = Duration.ofSeconds(8);
+
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 
 	private final MetadataStore store;
@@ -89,7 +92,7 @@ final class CachingMetadataStore implements MetadataStore {
 
 	// When a network partition heals, each member discovers all members of the other side
 	private Duration jitter() {
-		long most = 2 * SPACING.toMillis() * this.strangers.size();
+		long most = Math.min(MAX_JITTER.toMillis(), 2 * SPACING.toMillis() * this.strangers.size());
 		return Duration.ofMillis(ThreadLocalRandom.current().nextLong(most + 1));
 	}
 

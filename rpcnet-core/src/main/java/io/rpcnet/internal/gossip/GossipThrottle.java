@@ -1,15 +1,23 @@
 package io.rpcnet.internal.gossip;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 import io.scalecube.cluster.transport.api.Message;
 
 /**
  * Limits how often this node sends each membership record, so that the gossip of one
  * change grows linearly with the cluster. The engine would send each gossip about
- * {@code 6 × log2 n} times. Runs on the thread of the engine.
+ * {@code 6 × log2 n} times.
+ * <p>
+ * In each period, the engine sends all its gossips to one member after another. Many
+ * members may have started a gossip with the same record, above all when a network
+ * partition begins or ends. A member gets only one of these, or they would use up the
+ * record's budget. Runs on the thread of the engine.
  *
  * @see "TransmitLimitedQueue in HashiCorp's memberlist"
  */
@@ -30,12 +38,21 @@ final class GossipThrottle {
 	 */
 	private static final int MEMBERS_PER_ROUND = 16;
 
+	/**
+	 * Well below the burst that {@link GossipRateLimiter} allows. A paused connection
+	 * would also delay responses to probes and metadata requests.
+	 */
+	static final int MAX_BATCH = 250;
+
 	private final Rounds rounds;
 
 	private final KnownMembers knownMembers;
 
 	// By record, the oldest first
 	private final Map<Object, Sends> records = new LinkedHashMap<>();
+
+	/** The records that each address has been sent in this period. */
+	private final Map<String, Set<Sends>> batches = new HashMap<>();
 
 	GossipThrottle(Rounds rounds, KnownMembers knownMembers) {
 		this.rounds = rounds;
@@ -65,11 +82,16 @@ final class GossipThrottle {
 	 */
 	boolean tryAcquire(String address, Message message) {
 		Sends sends = sendsOf(MembershipRecords.of(message).records().get(0));
-		if (sends.count == SENDS_PER_RECORD) {
+		Set<Sends> batch = this.batches.computeIfAbsent(address, (key) -> new HashSet<>());
+		if (sends.count == SENDS_PER_RECORD || batch.size() == MAX_BATCH || !batch.add(sends)) {
 			return false;
 		}
 		sends.count += this.knownMembers.suspicions().isSuspected(address) ? 0 : 1;
 		return true;
+	}
+
+	void endPeriod() {
+		this.batches.clear();
 	}
 
 	private Sends sendsOf(Object record) {

@@ -18,7 +18,8 @@ import reactor.core.publisher.Sinks;
 /**
  * Probes all members at once when several in a row are unresponsive. The engine probes
  * one member at a time, so an isolated node would need half a second for each member to
- * notice.
+ * notice. It does the same after many suspects have been removed, because no gossip may
+ * name the last ones of a partition.
  * <p>
  * Members that stay unresponsive are reported as DEAD, which the engine does not gossip.
  * If they were reported as SUSPECT, a short outage of one node would make all members
@@ -32,6 +33,9 @@ final class PartitionCheck implements FailureDetector {
 
 	/** How many members must be suspected without a successful probe in between. */
 	private static final int SUSPECTS = 3;
+
+	/** How many suspects must be removed in quick succession. */
+	static final int REMOVALS = 16;
 
 	/** For how many rounds an unresponsive member is probed. */
 	static final int ROUNDS = 12;
@@ -52,6 +56,10 @@ final class PartitionCheck implements FailureDetector {
 
 	// Empty unless a check is running
 	private final Set<Member> unresponsive = new HashSet<>();
+
+	private int removals;
+
+	private long lastRemoval;
 
 	/**
 	 * Create a check.
@@ -89,9 +97,21 @@ final class PartitionCheck implements FailureDetector {
 		}
 		else if (this.unresponsive.isEmpty() && this.suspects.add(event.member()) && this.suspects.size() == SUSPECTS) {
 			this.suspects.clear();
-			this.unresponsive.addAll(this.members.get());
-			probeUnresponsive(this.rounds.current());
+			probeAll();
 		}
+	}
+
+	void suspectRemoved() {
+		this.removals = (this.rounds.current() - this.lastRemoval <= ROUNDS) ? this.removals + 1 : 1;
+		this.lastRemoval = this.rounds.current();
+		if (this.removals == REMOVALS && this.unresponsive.isEmpty()) {
+			probeAll();
+		}
+	}
+
+	private void probeAll() {
+		this.unresponsive.addAll(this.members.get());
+		probeUnresponsive(this.rounds.current());
 	}
 
 	private void probeUnresponsive(long firstRound) {

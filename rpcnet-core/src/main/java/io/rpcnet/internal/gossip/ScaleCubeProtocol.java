@@ -77,7 +77,7 @@ public final class ScaleCubeProtocol {
 
 	private final Sinks.Many<MembershipEvent> events = Sinks.many().multicast().directBestEffort();
 
-	private final FailureDetector detector;
+	private final PartitionCheck detector;
 
 	private final GossipThrottle throttle;
 
@@ -139,7 +139,7 @@ public final class ScaleCubeProtocol {
 		knownMembers.begin(this.self);
 	}
 
-	private FailureDetector detector(ClusterConfig config, Scheduler scheduler) {
+	private PartitionCheck detector(ClusterConfig config, Scheduler scheduler) {
 		FailureDetector pings = new FailureDetectorImpl(this.self, new SenderTransport(this.transport, "sc/fdetector/"),
 				changes(), config.failureDetectorConfig(), scheduler);
 		return new PartitionCheck(new LifeguardFailureDetector(pings, this.rounds, this.liveness,
@@ -151,8 +151,11 @@ public final class ScaleCubeProtocol {
 		GossipTimer timer = new GossipTimer(this.engine);
 		Transport throttled = new SenderTransport(this.transport, "sc/gossip/", this.throttle::tryAcquire);
 		return new DeduplicatingGossip(
-				new GossipProtocolImpl(this.self, throttled, changes(), config.gossipConfig(),
-						new FixedDelayScheduler(this.engine, this.engine::schedule, timer)),
+				new GossipProtocolImpl(this.self, throttled, changes(), config.gossipConfig(), new FixedDelayScheduler(
+						this.engine, this.engine::schedule, (period, delay, unit) -> timer.schedule(() -> {
+							period.run();
+							this.throttle.endPeriod();
+						}, delay, unit))),
 				this.throttle, timer, this.knownMembers::hasLeft);
 	}
 
@@ -200,6 +203,9 @@ public final class ScaleCubeProtocol {
 			join();
 		}
 		else if (event.isRemoved()) {
+			if (this.knownMembers.suspicions().isSuspected(event.member().address())) {
+				this.detector.suspectRemoved();
+			}
 			this.knownMembers.gone(event.member());
 			this.incarnationCheck.gone(event.member().id());
 		}

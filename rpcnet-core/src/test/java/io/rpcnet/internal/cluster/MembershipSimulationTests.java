@@ -415,7 +415,8 @@ class MembershipSimulationTests {
 	private static void assertPartitionHeals(SimulatedCluster cluster, Direction dropped) {
 		List<SimulatedMember> minority = minority(cluster);
 		cluster.separate(minority, dropped);
-		report("Equal views on each side of a cut, " + dropped, cluster.awaitEqualViews());
+		assertThat(report("Equal views on each side of a cut, " + dropped, cluster.awaitEqualViews()))
+			.isLessThan(Duration.ofMinutes(1));
 		cluster.pass(Duration.ofSeconds(10));
 		assertThat(cluster.unready()).isEqualTo(minority);
 		cluster.heal();

@@ -50,10 +50,30 @@ class GossipThrottleTests {
 		assertThat(send(100, MemberStatus.ALIVE, 1)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
 	}
 
+	@Test
+	void memberGetsARecordOnceInAPeriod() {
+		Object record = GossipFrames.record(member, MemberStatus.ALIVE, 1);
+		assertThat(this.throttle.tryAcquire("a:1", gossip("first", record))).isTrue();
+		assertThat(this.throttle.tryAcquire("a:1", gossip("second", record))).isFalse();
+		assertThat(this.throttle.tryAcquire("b:1", gossip("second", record))).isTrue();
+	}
+
+	@Test
+	void recordsBeyondABatchKeepTheirBudget() {
+		assertThat(IntStream.range(0, 1000)
+			.filter((incarnation) -> this.throttle.tryAcquire("a:1",
+					gossip("id", GossipFrames.record(member, MemberStatus.ALIVE, incarnation)))))
+			.hasSize(GossipThrottle.MAX_BATCH);
+		assertThat(send(100, MemberStatus.ALIVE, 999)).isEqualTo(GossipThrottle.SENDS_PER_RECORD);
+	}
+
 	private long send(int times, MemberStatus status, int incarnation) {
 		return IntStream.range(0, times)
 			.mapToObj((gossiper) -> gossip("id-" + gossiper, GossipFrames.record(member, status, incarnation)))
-			.filter((message) -> this.throttle.tryAcquire(member.address(), message))
+			.filter((message) -> {
+				this.throttle.endPeriod();
+				return this.throttle.tryAcquire(member.address(), message);
+			})
 			.count();
 	}
 

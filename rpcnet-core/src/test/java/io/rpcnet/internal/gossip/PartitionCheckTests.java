@@ -31,11 +31,14 @@ class PartitionCheckTests {
 
 	private final List<Member> dead = new ArrayList<>();
 
+	private final PartitionCheck check = new PartitionCheck(this.detector, this.rounds, this.liveness, () -> members,
+			this.probed::add);
+
 	@BeforeEach
 	void listen() {
 		members.forEach(this.liveness::joined);
 		rounds(1);
-		new PartitionCheck(this.detector, this.rounds, this.liveness, () -> members, this.probed::add).listen()
+		this.check.listen()
 			.filter((event) -> event.status() == MemberStatus.DEAD)
 			.subscribe((event) -> this.dead.add(event.member()));
 	}
@@ -82,6 +85,16 @@ class PartitionCheckTests {
 		rounds(PartitionCheck.ROUNDS);
 		this.probed.clear();
 		suspect(6, 7, 8);
+		assertThat(this.probed).hasSameSizeAs(members);
+	}
+
+	@Test
+	void onlyManyRemovalsInQuickSuccessionStartACheck() {
+		IntStream.range(1, PartitionCheck.REMOVALS).forEach((removal) -> this.check.suspectRemoved());
+		rounds(PartitionCheck.ROUNDS + 1);
+		IntStream.range(1, PartitionCheck.REMOVALS).forEach((removal) -> this.check.suspectRemoved());
+		assertThat(this.probed).isEmpty();
+		this.check.suspectRemoved();
 		assertThat(this.probed).hasSameSizeAs(members);
 	}
 
