@@ -86,11 +86,12 @@ public final class ResponseStatuses {
 		// RFC 9110 allows seconds or a date
 		private static @Nullable Duration retryAfter(HttpHeaders headers) {
 			String value = headers.getFirst(HttpHeaders.RETRY_AFTER);
+			if (value == null) {
+				return null;
+			}
 			try {
-				return (value == null) ? null
-						: value.strip().matches("\\d+") ? Duration.ofSeconds(Long.parseLong(value.strip()))
-								: Duration.ofMillis(Math.max(0,
-										headers.getFirstDate(HttpHeaders.RETRY_AFTER) - System.currentTimeMillis()));
+				return value.strip().matches("\\d+") ? Duration.ofSeconds(Long.parseLong(value.strip())) : Duration
+					.ofMillis(Math.max(0, headers.getFirstDate(HttpHeaders.RETRY_AFTER) - System.currentTimeMillis()));
 			}
 			catch (IllegalArgumentException ex) {
 				return null;

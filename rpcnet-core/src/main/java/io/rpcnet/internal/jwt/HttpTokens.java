@@ -44,8 +44,18 @@ public record HttpTokens(boolean reactive, boolean decodesBySettings, boolean se
 
 	/** Return whether an application has a filter chain of Spring Security. */
 	public static boolean hasFilterChain(ListableBeanFactory beans) {
+		return hasBean(beans, CHAIN, REACTIVE_CHAIN);
+	}
+
+	/** Return whether the application verifies opaque tokens. */
+	public static boolean hasIntrospector(ListableBeanFactory beans) {
+		String prefix = "org.springframework.security.oauth2.server.resource.introspection.";
+		return hasBean(beans, prefix + "OpaqueTokenIntrospector", prefix + "ReactiveOpaqueTokenIntrospector");
+	}
+
+	private static boolean hasBean(ListableBeanFactory beans, String... types) {
 		ClassLoader loader = HttpTokens.class.getClassLoader();
-		return Stream.of(CHAIN, REACTIVE_CHAIN)
+		return Stream.of(types)
 			.filter((name) -> ClassUtils.isPresent(name, loader))
 			.anyMatch((name) -> beans.getBeanNamesForType(ClassUtils.resolveClassName(name, loader), true,
 					false).length > 0);

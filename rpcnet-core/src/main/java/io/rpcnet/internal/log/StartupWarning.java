@@ -17,6 +17,9 @@ public enum StartupWarning {
 	/** A client accepts any server with a certificate from a public CA. */
 	ANY_SERVER_TRUSTED,
 
+	/** A controller is exported without a replacement for its security filter chain. */
+	BYPASSED_FILTER_CHAIN,
+
 	/** A header or cookie parameter is an ordinary argument. */
 	CALLER_CHOSEN_PARAMETER,
 

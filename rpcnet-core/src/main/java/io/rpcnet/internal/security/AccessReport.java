@@ -11,7 +11,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.stereotype.Controller;
 
+import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.tls.ChainCertificate;
@@ -59,6 +62,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 				&& MethodSecurity.checked(services).findAny().isEmpty()) {
 			warnOfNoRule(tokens);
 		}
+		warnOfWebSecurity(services, decided, tokens);
 		warnOfSharedNames();
 		List<String> uncallable = MethodSecurity.findUncallable(services, this.beans);
 		if (!uncallable.isEmpty()) {
@@ -96,6 +100,28 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 					"Any caller that can connect may call every method, although {}: no method has an access "
 							+ "rule. Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
 					reason);
+		}
+	}
+
+	private void warnOfWebSecurity(List<ExportedContract> services, AccessRules.Decisions decided,
+			@Nullable String tokens) {
+		if (!HttpTokens.hasFilterChain(this.beans)) {
+			return;
+		}
+		List<String> open = services.stream()
+			.filter((service) -> AnnotatedElementUtils.hasAnnotation(service.service(), Controller.class)
+					&& decided.count(service.contract()) == 0)
+			.map((service) -> service.contract().name())
+			.toList();
+		if (!open.isEmpty() && this.settings.defaultRule() == null) {
+			StartupWarning.BYPASSED_FILTER_CHAIN.report(logger,
+					"RPC calls to the controllers of {} bypass the security filter chain, and have no access rule. Without a token, their user is the name in the caller's certificate, also for auditing. "
+							+ "Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
+					open);
+		}
+		if ((tokens == null || tokens.equals(TokenDecoders.DEVELOPMENT)) && HttpTokens.hasIntrospector(this.beans)) {
+			StartupWarning.UNVERIFIED_TOKENS.report(logger,
+					"The application accepts opaque tokens over HTTP, but RPC calls support only JWTs, so a relayed token identifies no user. Keep such calls on HTTP, or pass the user with an RpcCallLocal");
 		}
 	}
 

@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
@@ -46,7 +47,7 @@ final class Problems {
 				reply.header(HttpHeaders.WWW_AUTHENTICATE, withToken ? "Bearer error=\"invalid_token\"" : "Bearer");
 			case TOO_MANY_REQUESTS, SERVICE_UNAVAILABLE ->
 				reply.header(HttpHeaders.RETRY_AFTER, HttpFailures.seconds(failure.retryAfter()));
-			default -> (failure.retryAfter() != null && status.is4xxClientError())
+			default -> (failure.retryAfter() != null && ResponseStatuses.isMapped(failure))
 					? reply.header(HttpHeaders.RETRY_AFTER, HttpFailures.seconds(failure.retryAfter())) : reply;
 		};
 	}

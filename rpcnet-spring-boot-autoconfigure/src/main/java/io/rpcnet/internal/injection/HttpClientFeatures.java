@@ -123,7 +123,7 @@ public final class HttpClientFeatures {
 		if (set.test("read-timeout") && own.timeout() == null && !isSet("rpcnet.client.timeout")) {
 			lost.add("'read-timeout' (set 'rpcnet.client.timeout')");
 		}
-		if (Stream.of("default-header", "default-request-headers").anyMatch(set) && !sendsContext(contract)) {
+		if (Stream.of("default-header", "default-request-headers").anyMatch(set) && !replacesHeaders(contract, 1)) {
 			lost.add("default headers (declare an RpcClientInterceptor)");
 		}
 		if (Stream.of(contract.getMethods())
@@ -158,19 +158,22 @@ public final class HttpClientFeatures {
 						.map(Method::getName))
 			.distinct()
 			.toList();
-		if (!interceptors.isEmpty() && !sendsContext(contract)) {
+		if (!replacesHeaders(contract, interceptors.size())) {
 			StartupWarning.FEIGN_INTERCEPTOR.report(logger,
 					"Feign's request interceptors {} do not apply to RPC calls, so their headers are not sent. "
-							+ "Set 'rpcnet.client.token.relay' for the user's token, and declare an RpcCallLocal or RpcClientInterceptor bean for other values",
+							+ "Set 'rpcnet.client.token.relay' for the user's JWT, and declare an RpcCallLocal or RpcClientInterceptor bean for other values",
 					interceptors);
 		}
 	}
 
-	private boolean sendsContext(Class<?> contract) {
-		return Stream.of(RpcClientInterceptor.class, RpcCallLocal.class, RpcTokenProvider.class)
-			.anyMatch((type) -> !namesOf(type).isEmpty())
+	// A token or a call-local replaces one source of headers, and an interceptor any
+	// number
+	private boolean replacesHeaders(Class<?> contract, int sources) {
+		boolean token = !namesOf(RpcTokenProvider.class).isEmpty()
 				|| this.beans.getBean(RpcClientProperties.class).token() != null
 				|| this.beans.getBean(ClientSettings.class).contract(Contract.nameOf(contract)).token() != null;
+		return !namesOf(RpcClientInterceptor.class).isEmpty()
+				|| namesOf(RpcCallLocal.class).size() + (token ? 1 : 0) >= sources;
 	}
 
 	private List<String> namesOf(Class<?> type) {

@@ -112,7 +112,7 @@ public record HttpFailures(boolean relaying) {
 		return switch (status) {
 			case UNAUTHORIZED -> Map.of(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
 			case SERVICE_UNAVAILABLE -> Map.of(HttpHeaders.RETRY_AFTER, seconds(failure.retryAfter()));
-			default -> (failure.retryAfter() != null && status.is4xxClientError())
+			default -> (failure.retryAfter() != null && ResponseStatuses.isMapped(failure))
 					? Map.of(HttpHeaders.RETRY_AFTER, seconds(failure.retryAfter())) : Map.of();
 		};
 	}

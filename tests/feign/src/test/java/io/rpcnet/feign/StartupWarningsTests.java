@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import com.baomidou.mybatisplus.extension.plugins.pagination.Page;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.pagehelper.PageInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -99,7 +100,8 @@ class StartupWarningsTests {
 	public record Customer(String name, @JsonIgnore String password,
 			@JsonFormat(pattern = "yyyy-MM-dd") Date birthday) {
 
-		public String getGreeting() {
+		@JsonProperty
+		String getGreeting() {
 			return "Dear " + name();
 		}
 
