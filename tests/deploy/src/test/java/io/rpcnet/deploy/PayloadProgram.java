@@ -34,10 +34,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.PageImpl;
 import org.springframework.data.domain.PageRequest;
@@ -48,15 +50,19 @@ import org.springframework.data.domain.Sort;
 import org.springframework.data.web.PagedModel;
 import org.springframework.util.Assert;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.schema.ContractSchemas;
 
 /**
  * Writes a payload of each supported type to a directory, or reads and compares them. It
- * runs with the current library and with a released one.
+ * also writes the description of a contract with these types. It runs with the current
+ * library and with a released one.
  */
 public final class PayloadProgram {
 
@@ -72,6 +78,11 @@ public final class PayloadProgram {
 	}
 
 	public static void main(String[] arguments) throws Exception {
+		JsonMapper.shared()
+			.writeValue(Path.of(arguments[1], arguments[0] + "-contract.json"),
+					new ContractSchemas(PayloadCodecs.jsonMapper(), new DefaultListableBeanFactory())
+						.describe(Contract.of(Exchange.class), Exchange.class)
+						.json());
 		for (PayloadCodec format : PayloadCodecs.with(List.of()).subList(0, 2)) {
 			for (Field sample : Samples.class.getDeclaredFields()) {
 				Path file = Path.of(arguments[1], sample.getName() + format.mimeType().replace("application/", "."));
@@ -97,6 +108,13 @@ public final class PayloadProgram {
 				: (value instanceof Holder<?> holder) ? holder.getContent() : value;
 	}
 
+	interface Exchange {
+
+		Samples echo(Samples samples);
+
+	}
+
+	@JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
 	static final class Samples {
 
 		final boolean booleanValue = true;
@@ -201,7 +219,8 @@ public final class PayloadProgram {
 
 		final Page<String> pageValue = PAGE;
 
-		final PagedModel<String> pagedModelValue = new PagedModel<>(PAGE);
+		final PagedModel<String> pagedModelValue = new PagedModel<>(
+				new PageImpl<>(List.of("tea"), PageRequest.of(2, 20), 41));
 
 		final Slice<String> sliceValue = new SliceImpl<>(List.of("tea"), REQUEST, true);
 

@@ -2,12 +2,17 @@ package io.rpcnet.deploy;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.data.domain.Page;
+import org.springframework.test.util.ReflectionTestUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +34,16 @@ class ReleasedPayloadsIT {
 		run(reader, "read");
 		assertThat(this.directory).isDirectoryContaining("glob:**/pageValue.cbor")
 			.isDirectoryContaining("glob:**/pageValue.json");
+		if (writer.equals("old")) {
+			// The test module is a dependency only in the profile of this suite
+			Object result = ReflectionTestUtils.invokeMethod(Class.forName("io.rpcnet.test.ContractComparison"),
+					"compare", contract("write"), contract("read"));
+			assertThat(result).as("the contract check").hasFieldOrPropertyWithValue("breaking", List.of());
+		}
+	}
+
+	private Map<String, JsonNode> contract(String mode) {
+		return Map.of("Exchange", JsonMapper.shared().readTree(this.directory.resolve(mode + "-contract.json")));
 	}
 
 	private void run(String version, String mode) throws Exception {
