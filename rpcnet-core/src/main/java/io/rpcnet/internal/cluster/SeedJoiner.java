@@ -25,6 +25,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.gossip.MalformedMessageException;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.ConnectFailures;
 import io.rpcnet.internal.net.HostAndPort;
@@ -72,6 +73,8 @@ final class SeedJoiner {
 	private final Supplier<Message> sync;
 
 	private final SeedStates states;
+
+	private final StartupWarnings warnings = StartupWarnings.current();
 
 	private final Set<Object> pending = ConcurrentHashMap.newKeySet();
 
@@ -240,7 +243,7 @@ final class SeedJoiner {
 		this.sending = true;
 		if (!this.metOthers && !isLocal(address.getAddress())) {
 			this.metOthers = true;
-			warnIfUnreachable(address.getAddress());
+			this.warnings.run(() -> warnIfUnreachable(address.getAddress()));
 		}
 		String target = text(address);
 		if (!this.pending.add(target)) {

@@ -97,8 +97,7 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 
 	// A local service, a mock, a switched client, or a decorator of a client
 	private boolean isIntended(String name, Class<?> contract) {
-		// A lazy bean has no dependencies yet. Getting the object of a factory bean
-		// switches it
+		// A lazy bean has no dependencies yet. getBean() switches a Feign client
 		return !this.beans.containsSingleton(name) || InjectedClient.isMock(this.beans.getBean(name))
 				|| this.protocolSwitch.hasSwitched(name)
 				|| this.beans.findAnnotationOnBean(name, RpcService.class) != null

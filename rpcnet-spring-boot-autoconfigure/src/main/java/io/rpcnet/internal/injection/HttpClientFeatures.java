@@ -166,8 +166,7 @@ public final class HttpClientFeatures {
 		}
 	}
 
-	// A token or a call-local replaces one source of headers, and an interceptor any
-	// number
+	// A token or a call-local replaces one source of headers, an interceptor all
 	private boolean replacesHeaders(Class<?> contract, int sources) {
 		boolean token = !namesOf(RpcTokenProvider.class).isEmpty()
 				|| this.beans.getBean(RpcClientProperties.class).token() != null

@@ -86,8 +86,7 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 				return new RequestParameter(parameter, false,
 						converting(annotation.getString("defaultValue"), parameter, beans));
 			}
-			// An unnamed map receives all parameters or headers, of which there may be
-			// none
+			// An unnamed map receives all parameters or headers, if any
 			if (Map.class.isAssignableFrom(parameter.getParameterType()) && !neverNull
 					&& annotation.getValue("name").filter(""::equals).isPresent()) {
 				return new RequestParameter(parameter, false,

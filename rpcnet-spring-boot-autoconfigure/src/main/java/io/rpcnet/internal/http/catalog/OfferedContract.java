@@ -49,7 +49,7 @@ public record OfferedContract(String name, int version, SortedMap<String, Offere
 	 * Log the methods of a contract that are not offered: one line for all channels, and
 	 * a warning for each obstacle that the application may not be aware of.
 	 */
-	static void logOmitted(Catalog.ContractEntry contract) {
+	static void logOmitted(Catalog.ContractEntry contract, boolean atStartup) {
 		Map<String, List<Catalog.MethodEntry>> byObstacle = contract.methods()
 			.stream()
 			.collect(Collectors.groupingBy((entry) -> Objects.requireNonNullElse(OfferedMethod.obstacle(entry), ""),
@@ -61,6 +61,9 @@ public record OfferedContract(String name, int version, SortedMap<String, Offere
 					Printable.text(contract.name()), contract.version(), obstacle);
 			if (OfferedMethod.isChannel(entries.get(0))) {
 				logger.info("{}", message);
+			}
+			else if (!atStartup) {
+				logger.warn("{}", message);
 			}
 			else {
 				StartupWarning.HTTP_OMITTED_METHOD.reportFor(contract.name(), logger, "{}", message);

@@ -46,7 +46,7 @@ public final class OfferedContracts {
 			List<OfferedContract> versions = this.own.computeIfAbsent(contract.name(), (name) -> new ArrayList<>());
 			if (settings.offers(contract.name())) {
 				Catalog.ContractEntry entry = catalog.describe(contract);
-				OfferedContract.logOmitted(entry);
+				OfferedContract.logOmitted(entry, true);
 				versions.add(OfferedContract.of(entry, json));
 				routes.prepareFormat(contract,
 						settings.properties().lenient() ? PayloadCodecs.JSON : PayloadCodecs.STRICT_JSON);

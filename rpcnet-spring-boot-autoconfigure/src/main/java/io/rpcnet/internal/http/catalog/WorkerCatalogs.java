@@ -191,7 +191,9 @@ final class WorkerCatalogs {
 	private synchronized void merge() {
 		List<Catalog.ContractEntry> now = MergedCatalog.of(entries(false), entries(true));
 		if (!now.isEmpty() && !now.equals(this.merged)) {
-			now.stream().filter((entry) -> !this.merged.contains(entry)).forEach(OfferedContract::logOmitted);
+			now.stream()
+				.filter((entry) -> !this.merged.contains(entry))
+				.forEach((entry) -> OfferedContract.logOmitted(entry, false));
 			this.merged = now;
 			this.versions = now.stream().map((entry) -> OfferedContract.of(entry, this.reader.json())).toList();
 		}
