@@ -2,11 +2,10 @@ package io.rpcnet.security;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.web.bind.annotation.RestController;
 
-import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcService;
 
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -17,14 +16,9 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 @Tag("whole")
 class ExportedControllerTests {
 
-	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.standalone()
-		.webServer()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext");
-
 	@Test
 	void controllerBehindAFilterChainNeedsARule() {
-		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class))
+		assertThatRuntimeException().isThrownBy(ExportedControllerTests::start)
 			.withMessageContainingAll("[Orders]", "[bypassed-filter-chain]");
 	}
 
@@ -32,11 +26,20 @@ class ExportedControllerTests {
 	void opaqueTokensAreReported() {
 		String opaque = "--spring.security.oauth2.resourceserver.opaquetoken.";
 		assertThatRuntimeException()
-			.isThrownBy(() -> this.nodes.start(Shop.class, "--rpcnet.security.default-rule=permit",
+			.isThrownBy(() -> start("--rpcnet.security.default-rule=permit",
 					opaque + "introspection-uri=http://127.0.0.1:1", opaque + "client-id=shop",
 					opaque + "client-secret=test"))
 			.withMessageContaining("[unverified-tokens]")
 			.withMessageNotContaining("[bypassed-filter-chain]");
+	}
+
+	private static void start(String... arguments) {
+		new SpringApplicationBuilder(Shop.class)
+			.properties("server.address=127.0.0.1", "server.port=0", "rpcnet.server.address=127.0.0.1",
+					"rpcnet.server.port=0", "rpcnet.server.ssl.enabled=false", "rpcnet.cluster.enabled=false",
+					"rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext")
+			.run(arguments)
+			.close();
 	}
 
 	interface Orders {

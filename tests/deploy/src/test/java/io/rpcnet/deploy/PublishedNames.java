@@ -78,7 +78,7 @@ final class PublishedNames {
 	}
 
 	void assertTagsAreThoseOfTheManual() throws IOException {
-		assertThat(ROW.matcher(Files.readString(MANUAL.resolve("metrics.adoc"))).results()).hasSize(26)
+		assertThat(ROW.matcher(Files.readString(MANUAL.resolve("metrics.adoc"))).results()).hasSize(27)
 			.filteredOn((row) -> !OCCASIONAL.contains(row.group(1)) || this.meters.contains(row.group(1)))
 			.allSatisfy((row) -> assertThat(tags(row.group(1))).as(row.group(1)).isEqualTo(words(CODE, row.group(2))));
 	}
