@@ -87,7 +87,7 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 		Set<Class<?>> byType = new LinkedHashSet<>(imported);
 		if (protocols.areSet()) {
 			Stream.of(beans.getBeanNamesForType(Object.class, true, false))
-				.flatMap((name) -> Stream.ofNullable(beans.getType(name, false)))
+				.map((name) -> ResolvableType.forClass(beans.getType(name, false)).toClass())
 				.filter(Class::isInterface)
 				.flatMap(protocols::contractsOf)
 				.forEach(byType::add);
