@@ -56,8 +56,8 @@ public enum StartupWarning {
 	/** Calls over HTTP will be rejected. */
 	HTTP_AUTHENTICATION,
 
-	/** A setting of an HTTP client does not apply to its RPC calls. */
-	HTTP_CLIENT_SETTING,
+	/** An option of an HTTP client does not apply to its RPC calls. */
+	HTTP_CLIENT_OPTION,
 
 	/** A method cannot be offered over HTTP. */
 	HTTP_OMITTED_METHOD,

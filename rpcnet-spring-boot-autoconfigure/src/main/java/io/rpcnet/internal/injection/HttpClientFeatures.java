@@ -96,17 +96,17 @@ public final class HttpClientFeatures {
 					"Calls to '{}' will find no node. Set 'rpcnet.client.discovery=spring-cloud' to use the registry, 'rpcnet.cluster.seeds', or the 'addresses' of the contract",
 					name);
 		}
-		List<String> lost = lostSettings(bean, feign, own, contract, discovery == Discovery.SPRING_CLOUD);
+		List<String> lost = lostOptions(bean, feign, own, contract, discovery == Discovery.SPRING_CLOUD);
 		if (!lost.isEmpty()) {
-			StartupWarning.HTTP_CLIENT_SETTING.reportFor(name, logger,
-					"RPC calls to '{}' ignore these settings of its HTTP client: {}", name, String.join("; ", lost));
+			StartupWarning.HTTP_CLIENT_OPTION.reportFor(name, logger,
+					"RPC calls to '{}' ignore these options of its HTTP client: {}", name, String.join("; ", lost));
 		}
 		if (feign.isPresent()) {
 			checkFeignBeans(feign, contract);
 		}
 	}
 
-	private List<String> lostSettings(String bean, MergedAnnotation<?> feign, ContractSettings own, Class<?> contract,
+	private List<String> lostOptions(String bean, MergedAnnotation<?> feign, ContractSettings own, Class<?> contract,
 			boolean registry) {
 		List<String> prefixes = feign.isPresent()
 				? List.of(FEIGN + "default",

@@ -103,12 +103,12 @@ class ProtocolSwitchTests {
 
 	@Tag("whole")
 	@Test
-	void warningNamesTheSettingsThatNoLongerApply(CapturedOutput output) {
+	void warningNamesTheOptionsThatNoLongerApply(CapturedOutput output) {
 		String config = "--spring.cloud.openfeign.client.config.";
 		caller(WithFeign.class, PROTOCOL + "rpc", "--rpcnet.client.discovery=spring-cloud",
 				config + "echo.url=" + url(), config + "default.dismiss404=true",
 				config + "echo.defaultRequestHeaders.Tenant=acme");
-		assertThat(output).containsPattern("'dismiss404'.*'url'.*default headers.*\\[http-client-setting:shop.Echo]");
+		assertThat(output).containsPattern("'dismiss404'.*'url'.*default headers.*\\[http-client-option:shop.Echo]");
 	}
 
 	@Tag("whole")
