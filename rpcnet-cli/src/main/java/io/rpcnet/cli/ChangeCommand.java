@@ -2,10 +2,12 @@ package io.rpcnet.cli;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeClient;
+import io.rpcnet.internal.cli.session.NodeMessages;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.CommandLine;
 import io.rpcnet.internal.cli.terminal.UsageException;
@@ -43,15 +45,32 @@ record ChangeCommand(Session session) {
 		}
 	}
 
-	private static Json change(NodeClient node, Json change) {
+	private Json change(NodeClient node, Json change) {
 		try {
 			return node.request("rpcnet.Node.change", change);
 		}
 		catch (CallFailedException ex) {
+			if (ex.text().contains(NodeMessages.UNTRUSTED_DIRECTOR)) {
+				return changeDirectly(node, change)
+					.orElseThrow(() -> ex.withAdvice("Connect to that node or to a trusted director with --to."));
+			}
 			throw ex.status().equals("NOT_FOUND")
 					? new UsageException(
 							"there is no node '%s'; run 'rpcnet' to list the nodes".formatted(change.at("node").text()))
 					: ex;
+		}
+	}
+
+	private Optional<Json> changeDirectly(NodeClient connected, Json change) {
+		Json member = connected.view("cluster")
+			.at("members")
+			.items()
+			.stream()
+			.filter((other) -> other.at("label").equals(change.at("node")) || other.at("id").equals(change.at("node")))
+			.findFirst()
+			.orElse(Json.NULL);
+		try (NodeClient node = this.session.target().connectDirectly(member)) {
+			return Optional.ofNullable(node).map((target) -> target.request("rpcnet.Node.change", change));
 		}
 	}
 

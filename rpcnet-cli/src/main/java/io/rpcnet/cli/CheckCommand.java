@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.diagnosis.Diagnosis;
+import io.rpcnet.internal.cli.diagnosis.DiagnosisQuery;
 import io.rpcnet.internal.cli.report.Check;
 import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.MissingViews;
@@ -95,6 +97,7 @@ final class CheckCommand {
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
 		checks(views, calls, requested, responded).forEach(this::print);
+		checkCalls(node);
 		ClusterChecks.sharedContracts(clusters).forEach((note) -> this.session.terminal().warn("%s", note));
 		if (clusters.size() == 1 && isOutsideCluster(clusters.get(0))) {
 			this.session.terminal()
@@ -106,8 +109,26 @@ final class CheckCommand {
 		if (!denying.isEmpty()) {
 			this.session.terminal()
 				.warn("Access to %s through this node was denied, so the results do not cover all nodes. You need "
-						+ "the 'rpcnet:read' permission on each node. Use this node's own certificate, or choose a director with --to.",
+						+ "the 'rpcnet:read' permission on each node, and so does this node, unless it is a trusted director.",
 						String.join(", ", denying));
+		}
+	}
+
+	// Without the option, failing calls must not stop the rollout of their fix
+	private void checkCalls(NodeClient node) {
+		if (this.session.line().has("--calls")) {
+			print(new DiagnosisQuery(this.session.target()).run(node).check());
+			return;
+		}
+		try {
+			List<String> problems = new Diagnosis(node.summaries(), Instant.now()).check().problems();
+			if (!problems.isEmpty()) {
+				this.session.terminal().warn("Calls fail, which counts only with --calls. See 'rpcnet why':");
+				problems.forEach(this.session.terminal()::report);
+			}
+		}
+		catch (CallFailedException ex) {
+			this.session.terminal().warn("Calls were not checked: %s", ex.text());
 		}
 	}
 

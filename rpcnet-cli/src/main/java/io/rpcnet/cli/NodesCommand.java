@@ -66,7 +66,7 @@ final class NodesCommand {
 	 */
 	void watch() {
 		try (NodeClient node = this.session.target().connect()) {
-			this.earlier = byId(withCallers(node, node.views("calls").get(0)));
+			this.earlier = byId(withSummaries(node, node.views("calls").get(0)));
 			while (true) {
 				this.terminal.pause(TOP_INTERVAL);
 				show(node, true);
@@ -86,7 +86,7 @@ final class NodesCommand {
 
 	private void show(NodeClient node, boolean top) {
 		List<List<Json>> views = node.views("calls", "node");
-		List<Json> entries = top ? withCallers(node, views.get(0)) : views.get(0);
+		List<Json> entries = top ? withSummaries(node, views.get(0)) : views.get(0);
 		Map<String, Json> states = byId(views.get(1));
 		if (this.session.json()) {
 			entries.forEach((entry) -> this.terminal.print(describe(entry, states), true));
@@ -104,31 +104,16 @@ final class NodesCommand {
 		this.earlier = byId(entries);
 	}
 
-	/** Older nodes report their callers only in the {@code summary} view. */
-	private static List<Json> withCallers(NodeClient node, List<Json> entries) {
-		if (entries.stream().noneMatch(NodesCommand::lacksCallers)) {
-			return entries;
-		}
-		try {
-			Map<String, Json> summaries = byId(node.views("summary").get(0));
-			return entries.stream()
-				.map((entry) -> lacksCallers(entry)
-						? entry.with("view",
-								entry.at("view")
-									.with("callers", summaries.getOrDefault(id(entry), Json.NULL).at("callers")))
-						: entry)
-				.toList();
-		}
-		catch (CallFailedException ex) {
-			if (!ex.status().equals("NOT_FOUND")) {
-				throw ex;
-			}
-			return entries;
-		}
-	}
-
-	private static boolean lacksCallers(Json entry) {
-		return !entry.at("view").isNull() && entry.at("view").at("callers").isNull();
+	/**
+	 * Add what only the summaries have: the calls of nodes without a listener, calls
+	 * without a node, and the callers of older nodes.
+	 */
+	private static List<Json> withSummaries(NodeClient node, List<Json> entries) {
+		Map<String, Json> summaries = byId(node.summaries());
+		return entries.stream()
+			.map((entry) -> entry.with("view",
+					NodeCalls.merge(entry.at("view"), summaries.getOrDefault(id(entry), Json.NULL))))
+			.toList();
 	}
 
 	private NodeCalls calls(Json entry) {
@@ -207,7 +192,7 @@ final class NodesCommand {
 			String failure = entry.at("failure").text();
 			this.terminal.warn("%s denies access: %s", label, failure.contains(NodeMessages.UNTRUSTED_DIRECTOR)
 					? "it does not trust the connected node to forward your identity. Connect to a director that it trusts, "
-							+ "or list the connected node in its 'rpcnet.security.directors'."
+							+ "or grant the connected node 'rpcnet:read' in its 'rpcnet.security.identities'."
 					: failure);
 		}
 		if (ClusterChecks.isUnresponsive(entry)) {

@@ -10,6 +10,7 @@ import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.page.ClusterCatalog;
 import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.diagnosis.DiagnosisQuery;
 import io.rpcnet.internal.cli.session.CurrentTarget;
 import io.rpcnet.internal.cli.session.DevelopmentNodes;
 import io.rpcnet.internal.cli.session.Homes;
@@ -35,6 +36,8 @@ final class PageContent implements AutoCloseable {
 	private @Nullable NodeClient node;
 
 	private Json latest = Json.NULL;
+
+	private Json problems = Json.NULL;
 
 	private long refreshed;
 
@@ -70,8 +73,22 @@ final class PageContent implements AutoCloseable {
 				throw ex;
 			}
 			this.refreshed = System.nanoTime();
+			this.problems = Json.NULL;
 		}
 		return this.latest;
+	}
+
+	/**
+	 * Return the diagnosis of the summaries.
+	 */
+	synchronized Json problems() {
+		List<Json> entries = cluster().items();
+		if (this.problems.isNull()) {
+			this.problems = new DiagnosisQuery(this.target.get())
+				.complete(entries, System.nanoTime() + FRESH.toNanos() / 2)
+				.json();
+		}
+		return this.problems;
 	}
 
 	/**

@@ -68,6 +68,7 @@ final class PageHandler implements HttpHandler {
 			case "" -> send(exchange, HttpURLConnection.HTTP_OK, ClusterPage.CONTENT_TYPE,
 					new String(ClusterPage.html(), StandardCharsets.UTF_8));
 			case "cluster" -> respond(exchange, this.content.cluster());
+			case "problems" -> respond(exchange, this.content.problems());
 			case "catalog" -> respond(exchange, this.content.catalog());
 			case "abilities" -> respond(exchange, this.content.abilities());
 			default -> {

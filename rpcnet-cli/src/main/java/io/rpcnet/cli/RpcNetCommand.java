@@ -40,7 +40,8 @@ public final class RpcNetCommand {
 
 	/**
 	 * Run the command and exit the JVM with status 0 for success, 1 for failure or no
-	 * response, 2 for a usage error, or 3 if {@code check} could not see all nodes.
+	 * response, 2 for a usage error, or 3 if {@code check} or {@code why} could not see
+	 * all nodes.
 	 * @param arguments the command line: see {@code --help}
 	 */
 	public static void main(String[] arguments) {
@@ -102,6 +103,10 @@ public final class RpcNetCommand {
 			case "check" -> {
 				return new CheckCommand(session).run().exitStatus();
 			}
+			case "why" -> {
+				return new WhyCommand(session).why().exitStatus();
+			}
+			case "callers" -> new WhyCommand(session).callers();
 			case "describe" -> new DescribeCommand(session).run();
 			case "call" -> new CallCommand(session).run();
 			case "bench" -> {

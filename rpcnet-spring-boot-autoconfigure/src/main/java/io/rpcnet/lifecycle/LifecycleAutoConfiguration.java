@@ -102,10 +102,17 @@ public final class LifecycleAutoConfiguration {
 	static class MetricsConfiguration {
 
 		@Bean
-		MeterBinder rpcReadinessMetrics(ApplicationReadiness application) {
-			return (registry) -> Gauge.builder("rpc.node.ready", application, (state) -> state.isReady() ? 1 : 0)
-				.description("1 if callers treat the application as ready, and otherwise 0")
-				.register(registry);
+		MeterBinder rpcReadinessMetrics(ApplicationReadiness application, ObjectProvider<RpcDrain> drain) {
+			return (registry) -> {
+				Gauge
+					.builder("rpc.node.draining",
+							() -> drain.stream().anyMatch((node) -> node.state() != RpcDrain.State.ACTIVE) ? 1 : 0)
+					.description("1 if the node is draining or drained, and otherwise 0")
+					.register(registry);
+				Gauge.builder("rpc.node.ready", application, (state) -> state.isReady() ? 1 : 0)
+					.description("1 if callers treat the application as ready, and otherwise 0")
+					.register(registry);
+			};
 		}
 
 	}

@@ -8,6 +8,7 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.annotation.RegisterReflection;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.CorsEndpointProperties;
@@ -39,10 +40,12 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.balancer.NodeDirectory;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cluster.Reachability;
+import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.cluster.Suspects;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.diagnosis.RecentCalls;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.operations.AllNodes;
@@ -54,6 +57,7 @@ import io.rpcnet.internal.operations.ClusterSnapshot;
 import io.rpcnet.internal.operations.CrossOriginGuard;
 import io.rpcnet.internal.operations.CurrentRequest;
 import io.rpcnet.internal.operations.FailedWorkers;
+import io.rpcnet.internal.operations.GossipReports;
 import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.NodeSummary;
@@ -89,6 +93,19 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @ConditionalOnRpcNode
 @EnableConfigurationProperties({ ClusterProperties.class, NodeProperties.class })
 public final class RpcEndpointAutoConfiguration {
+
+	private static final Supplier<ObjectMapper> json = SingletonSupplier.of(PayloadCodecs::jsonMapper);
+
+	@Bean
+	RecentCalls rpcRecentCalls() {
+		return new RecentCalls(System::nanoTime);
+	}
+
+	@Bean
+	SmartInitializingSingleton rpcGossipReports(ObjectProvider<ScaleCubeMembership> membership,
+			ObjectProvider<NodeReport> report) {
+		return () -> membership.ifAvailable((gossip) -> gossip.reportWith(new GossipReports(report::getObject, json)));
+	}
 
 	// Not lazy: it must receive all membership events
 	@Bean
@@ -154,8 +171,6 @@ public final class RpcEndpointAutoConfiguration {
 	@EnableConfigurationProperties(CorsEndpointProperties.class)
 	@ImportRuntimeHints(PageRuntimeHints.class)
 	static class PageConfiguration {
-
-		private static final Supplier<ObjectMapper> json = SingletonSupplier.of(PayloadCodecs::jsonMapper);
 
 		@Bean
 		WebUiResponses rpcPageAnswers(ObjectProvider<NodeReport> report, ObjectProvider<RemoteNodeClient> others,

@@ -50,7 +50,7 @@ class ArchitectureTests {
 			Set.of("forward", "operations"), Set.of("client", "server", "cloud"), Set.of("server.route"),
 			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
 			Set.of("readiness", "schema"), Set.of("connection", "cluster"),
-			Set.of("frame", "gossip", "credentials", "dev"), Set.of("codec", "net", "security"),
+			Set.of("frame", "gossip", "credentials", "dev"), Set.of("codec", "net", "security", "diagnosis"),
 			Set.of("codec.jackson", "call", "tls", "jwt"),
 			Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"), Set.of("log"));
 
@@ -58,8 +58,8 @@ class ArchitectureTests {
 	 * The packages of the CLI below {@code io.rpcnet}, in the same order. They are below
 	 * all other layers, because the CLI depends only on the JDK.
 	 */
-	private static final List<Set<String>> CLI_LAYERS = List.of(Set.of("cli"), Set.of("internal.cli.report"),
-			Set.of("internal.cli.call", "cli.page"), Set.of("internal.cli.session"),
+	private static final List<Set<String>> CLI_LAYERS = List.of(Set.of("cli"), Set.of("internal.cli.diagnosis"),
+			Set.of("internal.cli.report"), Set.of("internal.cli.call", "cli.page"), Set.of("internal.cli.session"),
 			Set.of("internal.cli.terminal", "cli.input"), Set.of("cli.connection", "cli.schema"), Set.of("cli.json"));
 
 	/** A package should have about 35 classes at most. */

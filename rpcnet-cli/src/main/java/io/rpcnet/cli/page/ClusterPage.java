@@ -3,13 +3,11 @@ package io.rpcnet.cli.page;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-import io.rpcnet.internal.cli.session.NodeMessages;
-
 /**
  * The web UI as one document, whose styles and scripts are inlined and allowed by their
  * hashes. Below its own address, it requests {@code cluster} (the summaries of all
- * nodes), {@code catalog} ({@link ClusterCatalog}), {@code abilities}, {@code call}
- * ({@link CallResult}) and the {@link Runbooks} by id.
+ * nodes), {@code problems} (their diagnosis), {@code catalog} ({@link ClusterCatalog}),
+ * {@code abilities}, {@code call} ({@link CallResult}) and the {@link Runbooks} by id.
  */
 public final class ClusterPage {
 
@@ -24,10 +22,10 @@ public final class ClusterPage {
 	private static byte[] assemble() {
 		String style = PageFiles.read("theme.css", "page.css");
 		// The scripts share one scope, and the last one starts the page
-		String source = PageFiles.read("dom.js", "format.js", "cluster.js", "flows.js", "problems.js", "nodes.js",
+		String script = PageFiles.read("dom.js", "format.js", "cluster.js", "flows.js", "problems.js", "nodes.js",
 				"layout.js", "graph.js", "json.js", "schema.js", "signature.js", "chart.js", "services.js",
 				"example.js", "validation.js", "strings.js", "editor.js", "request.js", "form.js", "main.js");
-		String script = PageFiles.fill(source, Map.of("untrusted-director", NodeMessages.UNTRUSTED_DIRECTOR));
+
 		return PageFiles
 			.fill(PageFiles.read("page.html"), Map.of("style", style, "style-hash", PageFiles.hash(style), "script",
 					script, "script-hash", PageFiles.hash(script)))

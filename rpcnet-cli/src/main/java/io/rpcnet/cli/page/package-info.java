@@ -4,17 +4,15 @@
  * <p>
  * The page presents the summaries of the nodes by these rules:
  * <ul>
- * <li>Problems include unresponsive, slow, failing or drained nodes, denied calls, nodes
- * that have not joined, version mismatches, expiring certificates, unreachable regions,
- * and contracts that no node exports.</li>
- * <li>Slow nodes are detected from the last minute. Nodes that have left remain visible
- * for one minute, and failed nodes for ten minutes or until they are replaced.</li>
+ * <li>Problems are those of {@code rpcnet why}.</li>
+ * <li>Nodes that have left remain visible for one minute, and failed nodes for ten
+ * minutes or until they are replaced.</li>
  * <li>The graph puts callers to the left of the nodes that they call, and nodes with the
  * same contracts into one column. On narrow screens, a table replaces it.</li>
  * <li>Each call appears once, under its caller: a member under its label, and an external
  * caller under the name in its certificate. Each node tracks up to 100 names, and for
- * each name up to 100 members without an RPC listener. These callers usually have only a
- * rate, because they cannot be queried for failures and latencies.</li>
+ * each name up to 100 members without an RPC listener. External callers have only a rate,
+ * because they cannot be queried for failures and latencies.</li>
  * <li>All versions of a contract share one row for each method, with the newest
  * signature. Its charts cover up to five minutes since the page was opened. Streams have
  * a rate, but no latency.</li>

@@ -1,12 +1,10 @@
 // Keeps the recent summaries of all nodes. Their counters only grow, so rates come from the difference of two samples.
 
 const WINDOW = 10;         // seconds over which rates are shown
-const MEMORY = 60;         // seconds over which slow nodes are detected, because they get few calls
 const FORGET = 60000;      // milliseconds after which nodes that shut down gracefully disappear
-const COUNTERS = ['requests', 'failures', 'refusals', 'callerErrors', 'timed', 'estimated', 'micros'];
+const COUNTERS = ['requests', 'failures', 'callerErrors', 'timed', 'estimated', 'micros'];
 
 const known = new Map();   // nodes by id: { node, view, status, failure, samples, sampled, seen, gone, failed }
-const served = new Map();  // contracts that were served while the page was open, each with its last node
 
 const last = (entry) => entry.samples[entry.samples.length - 1];
 const liveNodes = () => [...known.values()].filter((entry) => !entry.gone);
@@ -26,14 +24,11 @@ function learn(responses) {
 			entry.view = response.view;
 			entry.sampled = now;
 			entry.samples.push(sample(response.view));
-			while (entry.samples.length > 2 && last(entry).at - entry.samples[0].at > MEMORY) {
+			while (entry.samples.length > 2 && last(entry).at - entry.samples[0].at > WINDOW) {
 				entry.samples.shift();
 			}
 		}
 		known.set(key, entry);
-		if (response.node.state === 'UP') {
-			(response.node.contracts || []).forEach((contract) => served.set(contract.name, response.node.label));
-		}
 	}
 	const failed = new Set(responses.flatMap((response) => response.view?.failed || []).map((one) => one.label));
 	for (const [key, entry] of known) {

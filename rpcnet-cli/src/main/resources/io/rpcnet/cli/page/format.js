@@ -5,10 +5,8 @@ const plural = (number, word) => number + ' ' + word + (number === 1 ? '' : 's')
 const rounded = (value) => String(value >= 10 ? Math.round(value) : Number(value.toFixed(1)));
 const rate = (value) => value === null ? '…' : rounded(value);
 const latency = (millis) => millis >= 1000 ? rounded(millis / 1000) + ' s' : millis > 0 && millis < 0.1 ? '< 0.1 ms' : rounded(millis) + ' ms';
-const names = (labels) => labels.length > 3 ? labels[0] + ' and ' + (labels.length - 1) + ' others' : labels.join(', ');
 const listNames = (labels) => labels.slice(0, 10).join(', ') + (labels.length > 10 ? ' and ' + plural(labels.length - 10, 'other') : '');
 const naturally = (one, other) => one.localeCompare(other, undefined, { numeric: true });
-const ago = (instant) => duration(Math.max(0, Math.round((Date.now() - Date.parse(instant)) / 1000)));
 
 function share(part, all) {
 	const percent = all > 0 ? 100 * part / all : 0;

@@ -75,7 +75,7 @@ function curvesOf({ slots, backward }, routes) {
 
 function drawLine({ flow, curves, backward }, busiest) {
 	const d = curves.map(([begin, ...rest], index) => (index === 0 ? 'M' : 'L') + begin + ' C' + rest.join(' ')).join(' ');
-	return shape('g', flow.rate ? {} : { class: 'idle' }, shape('path', { d, [backward ? 'marker-start' : 'marker-end']: 'url(#arrow)',
+	return shape('g', isFailing(flow) ? { class: 'failing' } : flow.rate ? {} : { class: 'idle' }, shape('path', { d, [backward ? 'marker-start' : 'marker-end']: 'url(#arrow)',
 		'stroke-width': (1 + 2.5 * (flow.rate || 0) / busiest).toFixed(2) }));
 }
 

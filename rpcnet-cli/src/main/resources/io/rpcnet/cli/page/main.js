@@ -10,12 +10,11 @@ let catalogState = { servers: null, retryAt: Infinity, loading: false };
 
 function render() {
 	const calls = flows(WINDOW);
-	const problems = findProblems(calls);
-	const marks = new Map(problems.filter((problem) => problem.node).reverse().map((problem) => [problem.node, problem]));
+	const marks = marksOf(diagnosis);
 	const boxes = boxesOf([...known.values()], marks);
 	const between = flowsBetween(boxes, calls);
 	renderTotal();
-	renderProblems(problems);
+	renderProblems(diagnosis);
 	renderNodes(boxes, marks);
 	renderFlows(between);
 	renderGraph(boxes, between, marks);
@@ -60,7 +59,9 @@ function describeRejection(status, text) {
 
 async function poll() {
 	try {
-		learn(await load('cluster'));
+		const [cluster, problems] = await Promise.all(['cluster', 'problems'].map(load));
+		learn(cluster);
+		diagnosis = problems;
 		responded = Date.now();
 		recordServices();
 		refreshCatalog();

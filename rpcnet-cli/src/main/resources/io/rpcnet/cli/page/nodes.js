@@ -11,8 +11,12 @@ function renderTotal() {
 	const calls = combine(live.flatMap((entry) => entry.node.role !== 'director' || onlyDirectors ? [received(entry)]
 		: [...last(entry)?.methods.keys() || []].map((route) => methodCalls(entry, route))));
 	const p99 = percentile(calls);
+	// Only callers see the calls that reach no node, time out or are denied
+	const made = live.flatMap((entry) => entry.view?.recent?.methods ?? []).filter(({ side }) => side !== 'server');
+	const ofCallers = { requests: sum(made.map((one) => one.requests)), failures: sum(made.map((one) => one.failures)) };
+	const worst = ofCallers.failures / ofCallers.requests > (calls.failures / calls.requests || 0) ? ofCallers : calls;
 	show(byId('total'), [abilities.namespace, plural(live.length, 'node'), rate(calls.rate) + ' calls/s',
-		calls.requests > 0 && failedShare(calls) + ' failed', p99 && 'p99 ' + p99,
+		worst.requests > 0 && failedShare(worst) + ' failed', p99 && 'p99 ' + p99,
 		live.some((entry) => entry.node.contracts?.length && !entry.view) && 'partial metrics'].filter(Boolean).join(' · '));
 }
 
@@ -46,7 +50,7 @@ function stateOf(box, marks) {
 		return entry.failed ? ['✕', 'failed', 'bad'] : ['○', 'gone', 'faint'];
 	}
 	if (mark) {
-		return mark.severe ? ['✕', mark.mark, 'bad'] : ['▲', mark.mark, 'warn'];
+		return mark;
 	}
 	return entry.node.state === 'UP' ? ['●', 'up', 'good'] : ['◐', entry.node.state.toLowerCase(), 'warn'];
 }

@@ -47,7 +47,7 @@ function renderServices() {
 	reconcile(byId('methods'), rows.length > 0 ? rows : [{ key: '', kind: EMPTY_ROW }],
 		(item) => item.kind.create(item), (row, item) => item.kind.update(row, item, axis));
 	const self = known.get(abilities.self);
-	byId('attached-note').hidden = !self || self.node.role === 'director' || !liveNodes().some(({ node }) => node.role === 'director');
+	byId('attached-note').hidden = !self || self.node.role === 'director' || !liveNodes().some(({ node, view }) => node.role === 'director' && !(view?.recent && self.view?.recent));
 }
 
 const fullRow = (name, ...children) => element('tr', { class: name }, element('td', { colspan: 7 }, ...children));

@@ -126,6 +126,13 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	}
 
 	/**
+	 * Called at growing intervals while a call with a deadline is slow or about to
+	 * expire, on a thread that must not block. Does nothing by default.
+	 */
+	protected void onSlow() {
+	}
+
+	/**
 	 * Called when the call has ended, before the subscriber is told. Does nothing by
 	 * default.
 	 * @param responded whether the source has ended it; false for the deadline, a

@@ -34,6 +34,8 @@ final class DeadlineWatch {
 	/** A round that is this late never comes, because its scheduler was shut down. */
 	private static final long LOST = TimeUnit.SECONDS.toNanos(1);
 
+	private static final long SLOW = 8 * PERIOD;
+
 	private static final long NONE = Long.MIN_VALUE;
 
 	private final Queue<CallMono<?, ?>> begun = PlatformDependent.newMpscQueue();
@@ -114,6 +116,9 @@ final class DeadlineWatch {
 		}
 		schedule(() -> look(watched, 2 * age), Math.min(remaining, age));
 		call.watch(watched);
+		if (age >= SLOW || remaining <= age) {
+			call.onSlow();
+		}
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.call;
 
-import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,10 +14,10 @@ import io.rpcnet.internal.wire.CallMetadata;
  * @param dataMimeType the format of its payloads
  * @param token the token of its caller, or {@link BearerToken#NOBODY}
  * @param caller the entry with the names of its caller's certificate; empty for none
- * @param peer the address that it came from
+ * @param peer the peer that it came from
  */
 public record ForwardedRequest(CallMetadata metadata, String dataMimeType, BearerToken token,
-		Map<String, String> caller, SocketAddress peer) {
+		Map<String, String> caller, RpcPeer peer) {
 
 	/**
 	 * Return the entries to send: those of the application, the caller's names, and the

@@ -66,6 +66,29 @@ public interface MethodMonitor {
 	}
 
 	/**
+	 * Record why a call has failed, after its end is recorded. Also called if a client
+	 * interceptor rejects a call, which has no end. Does nothing by default.
+	 */
+	default void failed(MonitoredCall call, RpcStatus status, @Nullable Throwable cause) {
+	}
+
+	/**
+	 * Record that a handler takes long. Does nothing by default.
+	 * @param thread the thread that runs it
+	 * @param eventLoop whether that thread is an event loop
+	 */
+	default void slow(Thread thread, boolean eventLoop) {
+	}
+
+	/**
+	 * Record that a payload lacks a required field and has an unknown one. Does nothing
+	 * by default.
+	 * @param description names the type and both fields
+	 */
+	default void mismatched(String description) {
+	}
+
+	/**
 	 * Record the end of a call.
 	 * @param call the call
 	 * @param failure the status of a failed call, or null if it succeeded

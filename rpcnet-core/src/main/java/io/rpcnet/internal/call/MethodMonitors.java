@@ -67,6 +67,27 @@ final class MethodMonitors implements MethodMonitor {
 	}
 
 	@Override
+	public void failed(MonitoredCall call, RpcStatus status, @Nullable Throwable cause) {
+		for (MethodMonitor monitor : this.monitors) {
+			monitor.failed(call, status, cause);
+		}
+	}
+
+	@Override
+	public void slow(Thread thread, boolean eventLoop) {
+		for (MethodMonitor monitor : this.monitors) {
+			monitor.slow(thread, eventLoop);
+		}
+	}
+
+	@Override
+	public void mismatched(String description) {
+		for (MethodMonitor monitor : this.monitors) {
+			monitor.mismatched(description);
+		}
+	}
+
+	@Override
 	public void ended(MonitoredCall call, @Nullable RpcStatus failure, long nanos) {
 		for (MethodMonitor monitor : this.monitors) {
 			monitor.ended(call, failure, nanos);

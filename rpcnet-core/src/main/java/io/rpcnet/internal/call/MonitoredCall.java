@@ -1,6 +1,10 @@
 package io.rpcnet.internal.call;
 
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.CallLabels;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cluster.Node;
 
 /**
  * What a monitor can find out about a call that has ended.
@@ -37,6 +41,33 @@ public interface MonitoredCall {
 	 */
 	default boolean isCallersFault() {
 		return false;
+	}
+
+	/** Return the route that the caller has named, which may be any string. */
+	String requestedRoute();
+
+	/** Return when the call began, in nanoseconds of {@code System.nanoTime()}. */
+	long started();
+
+	/**
+	 * Return the caller of an incoming or forwarded call, or null if it reports its calls
+	 * itself.
+	 */
+	RpcPeer.@Nullable Name callerName();
+
+	/** Return the node that an outgoing call was last sent to, or null. */
+	default @Nullable Node node() {
+		return null;
+	}
+
+	/**
+	 * Classify the failure of this call.
+	 * @return the failure, or null if it is a normal outcome
+	 */
+	@Nullable CallFailure classify(RpcStatus status, @Nullable Throwable cause);
+
+	/** Report that the handler of this call is blocking an event loop. */
+	default void reportBlocking(Thread loop) {
 	}
 
 }

@@ -16,8 +16,20 @@ import org.jspecify.annotations.Nullable;
  * @param address the address from which it connects
  * @param certificate its verified certificate, or null
  * @param loop the connection's event loop
+ * @param name the name under which its calls are counted, or null if it reports them
+ * itself
  */
-public record RpcPeer(SocketAddress address, @Nullable X509Certificate certificate, Executor loop) {
+public record RpcPeer(SocketAddress address, @Nullable X509Certificate certificate, Executor loop,
+		@Nullable Name name) {
+
+	public RpcPeer(SocketAddress address, @Nullable X509Certificate certificate, Executor loop) {
+		this(address, certificate, loop, null);
+	}
+
+	public RpcPeer named(@Nullable Name name) {
+		return new RpcPeer(this.address, this.certificate, this.loop, name);
+	}
+
 	/**
 	 * Return the certificate of a channel whose handshake has ended, or null for none.
 	 */
@@ -30,6 +42,15 @@ public record RpcPeer(SocketAddress address, @Nullable X509Certificate certifica
 			// The listener asked for no certificate, or the peer has none
 			return null;
 		}
+	}
+
+	/**
+	 * Identifies a caller in statistics.
+	 *
+	 * @param certificate the name in its certificate, empty without one
+	 * @param nodeId the unverified id that it has sent, or null
+	 */
+	public record Name(String certificate, @Nullable String nodeId) {
 	}
 
 }

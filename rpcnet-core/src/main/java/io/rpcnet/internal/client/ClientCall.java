@@ -14,10 +14,13 @@ import reactor.util.context.ContextView;
 import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.ForwardedRequest;
+import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.TokenSource;
@@ -47,8 +50,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	private final @Nullable FileArguments files;
 
-	/** The route of a forwarded request, whose method stands for a whole contract. */
-	private @Nullable String forwardedRoute;
+	/** The request that is forwarded, whose method stands for a whole contract. */
+	private @Nullable ForwardedRequest forwarded;
 
 	/** Null until the call sends a stream. */
 	private volatile @Nullable StreamArgument stream;
@@ -100,7 +103,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		CallMetadata received = request.metadata();
 		ClientCall call = new ClientCall(method, arguments, received.requestId(), received.tags(), request.entries(),
 				null, CallDeadline.of(received), null, null, CallToken.of(request.token()));
-		call.forwardedRoute = received.route();
+		call.forwarded = request;
 		return call;
 	}
 
@@ -124,9 +127,24 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 				context.affinity(), this.deadline.with(context), this, this.handled, this.tokens);
 	}
 
+	@Override
+	public String requestedRoute() {
+		return (this.forwarded != null) ? this.forwarded.metadata().route() : route();
+	}
+
 	/** Return the route as the original caller knows it, for messages. */
-	String requestedRoute() {
-		return (this.forwardedRoute != null) ? Printable.text(this.forwardedRoute) : route();
+	String printableRoute() {
+		return Printable.text(requestedRoute());
+	}
+
+	@Override
+	public RpcPeer.@Nullable Name callerName() {
+		return (this.forwarded != null) ? this.forwarded.peer().name() : null;
+	}
+
+	@Override
+	public @Nullable CallFailure classify(RpcStatus status, @Nullable Throwable cause) {
+		return ClientFailures.classify(this, status, cause);
 	}
 
 	@Override

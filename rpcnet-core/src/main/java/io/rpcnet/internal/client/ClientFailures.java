@@ -1,24 +1,35 @@
 package io.rpcnet.internal.client;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.internal.call.CallFailure;
+import io.rpcnet.internal.call.CallFailure.Reason;
 import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.credentials.CachedToken;
+import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
- * Translates the failures of an outgoing call to the exceptions that the caller gets.
+ * Translates the failures of an outgoing call to the exceptions that the caller gets, and
+ * to their reasons for the diagnosis.
  */
 final class ClientFailures {
+
+	/** A call with less time cannot wait for a node. */
+	private static final long NO_TIME = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private ClientFailures() {
 	}
@@ -80,21 +91,21 @@ final class ClientFailures {
 		String text = call.hasItems() ? "The stream of '%s' did not complete within %s.%s"
 				: "No response from '%s' within %s.%s";
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,
-				text.formatted(call.requestedRoute(), call.deadline().describe(method.settings()), missing), cause);
+				text.formatted(call.printableRoute(), call.deadline().describe(method.settings()), missing), cause);
 	}
 
 	/** Return the failure of an attempt that has reached the attempt timeout. */
 	static RpcException attemptTimedOut(ClientCall call) {
 		RetryPolicy retry = call.retryPolicy();
 		return create(call, RpcStatus.DEADLINE_EXCEEDED, "No response from '%s' within %s ('%s').".formatted(
-				call.requestedRoute(), CallDeadline.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
+				call.printableRoute(), CallDeadline.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
 	}
 
 	/** Return the failure of a call that an interceptor has not passed on in time. */
 	static RpcException heldBy(ClientCall call, RpcClientInterceptor interceptor) {
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,
 				"'%s' was not called within %s, because the interceptor %s has not passed the call on.".formatted(
-						call.requestedRoute(), call.deadline().describe(call.clientMethod().settings()),
+						call.printableRoute(), call.deadline().describe(call.clientMethod().settings()),
 						interceptor.getClass().getName()),
 				null);
 	}
@@ -108,11 +119,59 @@ final class ClientFailures {
 	 * @param format the message, with {@code %s} for the route
 	 */
 	static RpcException internal(ClientCall call, String format, Throwable cause) {
-		return create(call, RpcStatus.INTERNAL, format.formatted(call.requestedRoute()), cause);
+		return create(call, RpcStatus.INTERNAL, format.formatted(call.printableRoute()), cause);
 	}
 
 	static RpcException create(ClientCall call, RpcStatus status, String message, @Nullable Throwable cause) {
 		return new RpcException(status, message, status.type(), status.isRetryable(), call.requestId(), cause);
+	}
+
+	static @Nullable CallFailure classify(ClientCall call, RpcStatus ending, @Nullable Throwable cause) {
+		CallDeadline deadline = call.deadline();
+		boolean late = deadline.limited() && CallFailure.isTimeout(ending, deadline.begun(), deadline.nanos());
+		RpcStatus status = late ? RpcStatus.DEADLINE_EXCEEDED : ending;
+		if (CallFailure.isUndecodable(status, cause)) {
+			return failure(call, status, Reason.PAYLOAD, "", null);
+		}
+		if (CallFailure.isExpected(status, cause)) {
+			return null;
+		}
+		boolean remote = Causes.find(cause, RSocketErrorException.class) != null;
+		CachedToken token = call.clientMethod().ownToken();
+		Throwable renewal = (token != null) ? token.lastFailure() : null;
+		if (token != null && renewal != null
+				&& (status == RpcStatus.UNAUTHENTICATED || (call.node() == null && token.now() == null))) {
+			return failure(call, status, Reason.TOKEN, token.origin(), renewal);
+		}
+		if (status == RpcStatus.DEADLINE_EXCEEDED
+				&& (call.node() != null || (late && deadline.nanos() - deadline.begun() < NO_TIME))) {
+			boolean own = (late && deadline.configured()) || (!deadline.limited() && !remote);
+			return failure(call, status, Reason.TIMEOUT, own ? call.clientMethod().settings().timeoutKey() : "", null);
+		}
+		// The called node decides who may read its messages
+		return remote
+				? failure(call, status, Reason.REMOTE,
+						(status != RpcStatus.RESOURCE_EXHAUSTED) ? "" : CallFailure.property(cause), null)
+				: classifyLocal(call, status, cause);
+	}
+
+	private static CallFailure classifyLocal(ClientCall call, RpcStatus status, @Nullable Throwable cause) {
+		// A call that has not begun was rejected or held by an interceptor
+		Reason reason = (call.started() == 0) ? Reason.EXCEPTION : switch (status) {
+			case UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED -> Reason.NO_NODE;
+			case ABORTED -> Reason.LOST;
+			default -> Reason.EXCEPTION;
+		};
+		return failure(call, status, reason,
+				(reason == Reason.EXCEPTION && cause != null) ? cause.getClass().getName() : "", cause);
+	}
+
+	private static CallFailure failure(ClientCall call, RpcStatus status, Reason reason, String subject,
+			@Nullable Throwable thrown) {
+		RpcContext handled = call.handled();
+		CallLabels handler = (handled != null) ? InternalRpcContext.labels(handled) : null;
+		return new CallFailure(status, reason, subject,
+				(handler != null) ? handler.service() + "." + handler.method() : "", thrown);
 	}
 
 }

@@ -99,7 +99,7 @@ final class ClientPayloads {
 		}
 		catch (RpcException ex) {
 			throw ClientFailures.create(call, RpcStatus.INTERNAL,
-					"Cannot read the response of '%s'. %s".formatted(call.requestedRoute(), ex.getMessage()), ex);
+					"Cannot read the response of '%s'. %s".formatted(call.printableRoute(), ex.getMessage()), ex);
 		}
 		catch (Throwable ex) {
 			throw ClientFailures.internal(call, "Cannot read the response of '%s': see the cause.", ex);

@@ -3,8 +3,11 @@ package io.rpcnet.internal.client;
 import reactor.core.publisher.Flux;
 import reactor.util.context.Context;
 
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallFlux;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.log.Causes;
 
 /** The results of a call, as its interceptors return them. */
 final class InterceptedFlux extends CallFlux<Object, Object> {
@@ -28,6 +31,13 @@ final class InterceptedFlux extends CallFlux<Object, Object> {
 
 	@Override
 	protected Throwable failure(Throwable failure) {
+		RpcException known = Causes.find(failure, RpcException.class);
+		// The failures of calls that have passed the interceptors have a request id
+		if (this.call.node() == null && (known == null || known.requestId() == null)) {
+			this.call.clientMethod()
+				.monitor()
+				.failed(this.call, (known != null) ? known.status() : RpcStatus.INTERNAL, failure);
+		}
 		return failure;
 	}
 

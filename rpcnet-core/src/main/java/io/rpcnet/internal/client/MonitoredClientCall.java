@@ -97,6 +97,12 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		return this.method.contractMethod().route();
 	}
 
+	@Override
+	public final long started() {
+		return this.startedAt;
+	}
+
+	@Override
 	public final @Nullable Node node() {
 		return this.node;
 	}
@@ -255,6 +261,9 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 			}
 			else if (before == NEW && failure != null) {
 				this.method.monitor().rejected(this, failure);
+			}
+			if (before != ENDED && failure != null) {
+				this.method.monitor().failed(this, failure, cause);
 			}
 		}
 		catch (Throwable ex) {

@@ -1,5 +1,8 @@
 package io.rpcnet.internal.cluster;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +22,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
@@ -31,6 +35,7 @@ import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.GossipTransport;
 import io.rpcnet.internal.gossip.KnownMembers;
+import io.rpcnet.internal.gossip.ReportExchange;
 import io.rpcnet.internal.gossip.Suspicions;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.thread.DaemonThreads;
@@ -79,6 +84,9 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	private volatile @Nullable ScaleCubeEngine engine;
 
 	private volatile Suspicions suspicions = new Suspicions();
+
+	private volatile ReportExchange.Responder responder = (peer, query) -> Mono
+		.just("{}".getBytes(StandardCharsets.UTF_8));
 
 	private volatile boolean running;
 
@@ -183,6 +191,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		ScaleCubeEngine engine = ScaleCubeEngine.start(this.settings, listener, metadata, this.view, this.lost,
 				this.reused, (event) -> this.events.publish(() -> change(event)));
 		this.suspicions = listener.knownMembers().suspicions();
+		engine.protocol().reports().serve((peer, query) -> this.responder.respond(peer, query));
 		this.engine = engine;
 		engine.decided().thenRun(() -> this.decided.complete(null));
 		logger.info("Gossip listener started on {}", listener.transport().address());
@@ -231,6 +240,24 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	public @Nullable String obstacle() {
 		ScaleCubeEngine engine = this.engine;
 		return (engine != null && this.view.isAlone()) ? engine.joiner().describeSeeds() : null;
+	}
+
+	/** Return why other nodes could not join through this one recently. */
+	public List<String> joinFailures() {
+		ScaleCubeEngine engine = this.engine;
+		return (engine != null) ? engine.listener().knownMembers().joinFailures().all() : List.of();
+	}
+
+	/** Set what creates the reports that other members request. */
+	public void reportWith(ReportExchange.Responder responder) {
+		this.responder = responder;
+	}
+
+	/** Request the report of a member, as {@link ReportExchange#request} does. */
+	public Mono<InputStream> requestReport(Node member, String query) {
+		ScaleCubeEngine engine = this.engine;
+		return (engine != null) ? engine.protocol().reports().request(member.gossipAddress(), query)
+				: Mono.error(new IOException("this node has left the cluster"));
 	}
 
 	private List<ClusterEvent> change(MembershipEvent event) {

@@ -22,6 +22,7 @@ import tools.jackson.databind.module.SimpleModule;
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
+import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.PatternZone;
 import io.rpcnet.internal.log.StartupWarnings;
@@ -83,6 +84,11 @@ public final class ApplicationJackson {
 			.mapToInt((size) -> (int) Math.min(Integer.MAX_VALUE, size.toBytes()))
 			.max()
 			.orElse(Integer.MAX_VALUE);
+	}
+
+	/** Return the monitors of the application's calls. May block. */
+	CallMonitor monitor() {
+		return CallMonitor.of(this.beans.getBeanProvider(CallMonitor.class).stream().toList());
 	}
 
 	PageSizes pageSizes() {

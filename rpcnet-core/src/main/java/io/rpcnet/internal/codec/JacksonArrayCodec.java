@@ -34,7 +34,7 @@ public final class JacksonArrayCodec extends JacksonCodec {
 		super(format, types, types.stream().map(JacksonFormat::display).collect(Collectors.joining(", ", "[", "]")));
 		this.writers = types.stream().map(format::writer).toList();
 		this.readers = IntStream.range(0, types.size())
-			.mapToObj((i) -> format.reader(types.get(i), i).without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS))
+			.mapToObj((i) -> reader(i).without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS))
 			.toList();
 	}
 
@@ -77,6 +77,9 @@ public final class JacksonArrayCodec extends JacksonCodec {
 		}
 		catch (RuntimeException ex) {
 			throw this.failures.unreadable(this, ex);
+		}
+		finally {
+			this.renamed.check(data);
 		}
 	}
 

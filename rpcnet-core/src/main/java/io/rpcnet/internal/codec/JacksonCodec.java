@@ -4,8 +4,10 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectReader;
 
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.jackson.UnknownFields;
 
 /**
  * A codec that uses Jackson. It can exist for types that Jackson cannot write or read.
@@ -19,6 +21,8 @@ abstract class JacksonCodec implements ValueCodec {
 
 	final JacksonFailures failures;
 
+	final RenamedFields renamed;
+
 	/** Whether encoding may read files, and therefore block. Set on creation. */
 	boolean readsFiles;
 
@@ -26,6 +30,13 @@ abstract class JacksonCodec implements ValueCodec {
 		this.format = format;
 		this.types = types;
 		this.failures = new JacksonFailures(format.mimeType(), displayName);
+		this.renamed = new RenamedFields(format);
+	}
+
+	/** Return the reader of the value with an index in the payload. */
+	final ObjectReader reader(int index) {
+		return this.format.reader(this.types.get(index), index)
+			.withAttribute(UnknownFields.Listener.class, this.renamed);
 	}
 
 	/**

@@ -23,7 +23,7 @@ final class JacksonValueCodec extends JacksonCodec {
 	JacksonValueCodec(JacksonFormat format, JavaType type) {
 		super(format, List.of(type), JacksonFormat.display(type));
 		this.writer = format.writer(type);
-		this.reader = format.reader(type, 0);
+		this.reader = reader(0);
 	}
 
 	@Override
@@ -49,6 +49,9 @@ final class JacksonValueCodec extends JacksonCodec {
 		// Jackson also throws exceptions of other types for unexpected input
 		catch (RuntimeException ex) {
 			throw this.failures.unreadable(this, (ex instanceof JacksonException known) ? named(known) : ex);
+		}
+		finally {
+			this.renamed.check(data);
 		}
 	}
 

@@ -54,6 +54,8 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 
 	private volatile @Nullable Version version;
 
+	private volatile @Nullable Throwable lastFailure;
+
 	private @Nullable Mono<Version> pending;
 
 	private boolean suspended;
@@ -114,6 +116,17 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 		}
 	}
 
+	public String origin() {
+		return this.origin;
+	}
+
+	/**
+	 * Return why the last request for a token has failed, or null if it has succeeded.
+	 */
+	public @Nullable Throwable lastFailure() {
+		return this.lastFailure;
+	}
+
 	private synchronized Mono<Version> request() {
 		if (this.pending == null) {
 			this.pending = Mono.defer(this.provider)
@@ -141,6 +154,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	// The cause may contain internal host names or the token: it is logged here, and not
 	// sent to callers
 	private RpcException failure(Throwable failure) {
+		this.lastFailure = failure;
 		boolean usedOn = now() != null;
 		this.warnings.warn(
 				"Cannot get a new token from {}" + (usedOn ? ", so the previous token stays in use" : "") + ": {}",
@@ -153,6 +167,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	}
 
 	private Version keep(TokenText read) {
+		this.lastFailure = null;
 		Version before = this.version;
 		boolean same = before != null && before.token().equals(read.token());
 		// An issuer may extend the life of the same token

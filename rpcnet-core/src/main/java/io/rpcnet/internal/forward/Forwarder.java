@@ -105,7 +105,7 @@ public final class Forwarder implements RouteForwarder {
 							? namedBy(peer, request.caller(), trusted) : Map.of();
 			return receiver(new ForwardedRequest(request,
 					(request.dataMimeType() != null) ? request.dataMimeType() : dataMimeType,
-					(request.token() != null) ? request.token() : usual, caller, peer.address()), own);
+					(request.token() != null) ? request.token() : usual, caller, peer), own);
 		};
 	}
 

@@ -252,8 +252,8 @@ public final class ForwardingClient {
 	@Nullable CallSpan span(ClientMethod method, ForwardedRequest request) {
 		TraceParent trace = request.metadata().trace();
 		if (this.tracer != null) {
-			return this.tracer.server(method.contractMethod(), request.metadata().requestId(), request.peer(), trace,
-					request.metadata().baggage());
+			return this.tracer.server(method.contractMethod(), request.metadata().requestId(), request.peer().address(),
+					trace, request.metadata().baggage());
 		}
 		return (trace != null) ? new PropagatedSpan(trace) : null;
 	}

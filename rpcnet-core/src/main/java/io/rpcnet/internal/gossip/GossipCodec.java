@@ -1,9 +1,11 @@
 package io.rpcnet.internal.gossip;
 
 import java.io.IOException;
+import java.io.InputStream;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.Unpooled;
 import io.scalecube.cluster.Member;
@@ -122,6 +124,34 @@ public final class GossipCodec {
 		writer.writeByte(WireKind.METADATA_REQUEST.ordinal());
 		writer.writeObject(other);
 		return decode(buffer);
+	}
+
+	/**
+	 * Create a response to a metadata request.
+	 */
+	static Message metadataResponse(Member self, byte[] content) throws IOException {
+		ByteBuf buffer = Unpooled.buffer();
+		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_RESP, self);
+		writer.writeByte(WireKind.METADATA_RESPONSE.ordinal());
+		writer.writeObject(self);
+		writer.writeInt(content.length);
+		writer.write(content);
+		return decode(buffer);
+	}
+
+	/** Return the content of a response to a metadata request. */
+	static InputStream content(Message response) throws IOException {
+		ByteBuf buffer = Unpooled.buffer();
+		new ValueWriter(new ByteBufOutputStream(buffer)) {
+
+			@Override
+			public void write(byte[] content) {
+				// The content is the last field
+				buffer.clear().writeBytes(content);
+			}
+
+		}.writeObject(response.data());
+		return new ByteBufInputStream(buffer);
 	}
 
 	private static ValueWriter writeHeaders(ByteBuf buffer, String qualifier, Member sender) throws IOException {

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.gossip;
 
+import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -19,10 +20,12 @@ import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.tls.DistrustedPeer;
 import io.rpcnet.internal.tls.TlsContext;
+import io.rpcnet.internal.tls.TlsFailures;
 
 /**
  * Sets up incoming connections: TLS, frames, messages. Anything that no member would send
@@ -142,7 +145,8 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 						context.channel().remoteAddress(), objection);
 			}
 			if (reader.isUsable(message)) {
-				GossipInbound.this.receiver.accept(message);
+				GossipInbound.this.receiver.accept(ReportExchange.isReport(message)
+						? ReportExchange.from(RpcPeer.certificate(context.channel()), message) : message);
 			}
 		}
 
@@ -190,6 +194,12 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 			if (!this.broken) {
 				this.broken = true;
+				String certificate = TlsFailures.clause(cause);
+				if (certificate != null && GossipInbound.this.knownMembers != null
+						&& context.channel().remoteAddress() instanceof InetSocketAddress peer) {
+					GossipInbound.this.knownMembers.joinFailures()
+						.add(peer.getHostString(), certificate.replace("this node's", "the cluster's"));
+				}
 				GossipTransport.log(GossipInbound.this.warnings, CLOSED, context.channel().remoteAddress(), cause);
 				context.close();
 			}

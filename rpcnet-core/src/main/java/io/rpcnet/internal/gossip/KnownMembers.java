@@ -49,6 +49,8 @@ public final class KnownMembers {
 	// Oldest first
 	private final Map<String, KnownNode> strangers = new LinkedHashMap<>();
 
+	private final JoinFailures joinFailures = new JoinFailures();
+
 	private Consumer<String> gapListener = (id) -> {
 	};
 
@@ -136,6 +138,10 @@ public final class KnownMembers {
 		return this.foreignNamespace;
 	}
 
+	public JoinFailures joinFailures() {
+		return this.joinFailures;
+	}
+
 	synchronized void joined(Member member) {
 		this.suspicions.gone(member);
 		KnownNode stranger = this.strangers.remove(member.id());
@@ -215,6 +221,12 @@ public final class KnownMembers {
 	synchronized @Nullable String admit(Member member, MemberStatus status, int incarnation) {
 		if (this.self != null && !member.namespace().equals(this.self.namespace())) {
 			this.foreignNamespace = member.namespace();
+			// The engine accepts members of parent and child namespaces
+			if (!member.namespace().startsWith(this.self.namespace() + "/")
+					&& !this.self.namespace().startsWith(member.namespace() + "/")) {
+				this.joinFailures.add(member.address(), "its 'rpcnet.cluster.namespace' is '" + member.namespace()
+						+ "', not '" + this.self.namespace() + "'");
+			}
 		}
 		if (this.leaving && isSelf(member)) {
 			return UNREPORTED;

@@ -286,6 +286,11 @@ public final class ScaleCubeProtocol {
 		return Mono.defer(this.metadata::firstRequests).subscribeOn(this.engine).onErrorComplete();
 	}
 
+	/** Return the exchange of reports with other members. */
+	public ReportExchange reports() {
+		return new ReportExchange(this.transport, this.self, this.membership::memberByAddress);
+	}
+
 	/**
 	 * Return a SYNC message. Its receiver responds with a SYNC_ACK that lists all
 	 * members.

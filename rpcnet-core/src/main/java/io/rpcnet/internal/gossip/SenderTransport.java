@@ -41,7 +41,7 @@ record SenderTransport(Transport transport, String prefix, BiPredicate<String, M
 	@Override
 	public Flux<Message> listen() {
 		return this.transport.listen()
-			.filter((message) -> message.qualifier().startsWith(this.prefix))
+			.filter((message) -> message.qualifier().startsWith(this.prefix) && !ReportExchange.isReport(message))
 			.map(SenderTransport::uncorrelated);
 	}
 

@@ -25,7 +25,7 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 	// member
 	private static final int MAX_DEPTH = 6;
 
-	private static final int MAX_TEXT = 1024;
+	static final int MAX_TEXT = 1024;
 
 	private static final int MAX_HEADERS = 16;
 
@@ -34,7 +34,7 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 	private static final int MIN_ELEMENT_SIZE = 15;
 
 	// Far more than nodes send today, because later versions may send more
-	private static final int MAX_METADATA = 16 * 1024;
+	static final int MAX_METADATA = 16 * 1024;
 
 	private static final int MAX_INCARNATION = 1 << 30;
 

@@ -3,6 +3,8 @@ package io.rpcnet.internal.log;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Lists the causes of an exception.
  */
@@ -21,7 +23,21 @@ public final class Causes {
 
 	/** Return whether an exception or one of its causes has a type. */
 	public static boolean include(Throwable thrown, Class<? extends Throwable> type) {
-		return of(thrown).anyMatch(type::isInstance);
+		return find(thrown, type) != null;
+	}
+
+	/**
+	 * Return the outermost exception of a type among an exception and its causes, or
+	 * null.
+	 */
+	public static <T extends Throwable> @Nullable T find(@Nullable Throwable thrown, Class<T> type) {
+		Throwable cause = thrown;
+		for (int i = 0; i < MAX_DEPTH && cause != null; i++, cause = cause.getCause()) {
+			if (type.isInstance(cause)) {
+				return type.cast(cause);
+			}
+		}
+		return null;
 	}
 
 }

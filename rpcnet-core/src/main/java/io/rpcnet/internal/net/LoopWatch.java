@@ -20,6 +20,7 @@ import reactor.core.Disposable;
 import io.rpcnet.CallLabels;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.call.MonitoredCall;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -92,6 +93,7 @@ final class LoopWatch {
 	}
 
 	private void look(Loop loop) {
+		loop.reportBlocking();
 		CallLabels blocking = loop.findBlocking();
 		if (blocking == null) {
 			lookAtCaller(loop);
@@ -121,6 +123,15 @@ final class LoopWatch {
 	 * An event loop, and what it was last seen handling.
 	 */
 	private record Loop(Thread thread, Supplier<@Nullable RpcContext> handled, Activity call, Activity read) {
+
+		// Many short waits block a loop as much as a long one
+		private void reportBlocking() {
+			RpcContext now = this.handled.get();
+			if (now != null && (now == this.call.seen || this.thread.getState() != Thread.State.RUNNABLE)
+					&& InternalRpcContext.call(now) instanceof MonitoredCall monitored) {
+				monitored.reportBlocking(this.thread);
+			}
+		}
 
 		private @Nullable CallLabels findBlocking() {
 			RpcContext now = this.handled.get();

@@ -17,6 +17,7 @@ import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.tls.ChainCertificate;
+import io.rpcnet.internal.wire.Voucher;
 import io.rpcnet.security.SecurityProperties;
 
 /**
@@ -79,7 +80,7 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	 * @param names the names of the certificate, one on each line, first the one that
 	 * identifies it
 	 */
-	Caller of(String names) {
+	public Caller of(String names) {
 		List<String> all = names.lines().toList();
 		if (all.isEmpty()) {
 			return Caller.NOBODY;
@@ -94,8 +95,30 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	 * @param certificate its certificate, or null without one
 	 */
 	boolean isDirector(@Nullable X509Certificate certificate) {
-		return certificate != null && (this.directors == null || this.directors.stream()
-			.anyMatch((director) -> director.isOneOf(ChainCertificate.alternativeNames(certificate))));
+		return certificate != null && isDirector(ChainCertificate.alternativeNames(certificate));
+	}
+
+	private boolean isDirector(List<String> alternativeNames) {
+		return this.directors == null
+				|| this.directors.stream().anyMatch((director) -> director.isOneOf(alternativeNames));
+	}
+
+	/**
+	 * Return the operator on whose behalf a member requests a report over its gossip
+	 * connection.
+	 * @param peer the verified names of the member, empty without a certificate
+	 * @param operator the identity that the member claims
+	 */
+	public Caller forwardedBy(String peer, Caller operator) {
+		// A director is trusted to report names, but not permissions
+		boolean trusted = peer.equals(operator.certificateNames()) || (!peer.isEmpty()
+				&& operator.certificateNames() != null && isDirector(peer.lines().skip(1).toList()));
+		return trusted ? operator : new ForwardedOperator(operator, of(peer));
+	}
+
+	/** Return a caller whose token another member claims to have verified. */
+	public static Caller claimed(String name, List<String> permissions) {
+		return VerifiedCaller.of(new Voucher(name, List.of(), permissions, null));
 	}
 
 	/**

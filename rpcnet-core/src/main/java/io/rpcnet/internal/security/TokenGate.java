@@ -180,6 +180,9 @@ public final class TokenGate implements CallGate {
 				return certificateCaller();
 			}
 			Settings now = TokenGate.this.settings;
+			if (ForwardedOperator.ROUTES.contains(route) && !isOfDirector() && certificateCaller().has("rpcnet:read")) {
+				return new ForwardedOperator(now.certificates().of(names), certificateCaller());
+			}
 			if (now != this.forwardedSettings || !names.equals(this.forwardedNames)) {
 				this.forwardedSettings = now;
 				this.forwardedNames = names;

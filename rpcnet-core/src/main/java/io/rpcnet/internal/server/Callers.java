@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Contract;
 
 /**
@@ -50,7 +51,7 @@ public final class Callers {
 		boolean fits = this.named.containsKey(shortened) || this.named.size() < MOST;
 		Counts counts = this.named.computeIfAbsent(fits ? shortened : OTHERS, (key) -> new NameCounts()).of(nodeId);
 		counts.connections++;
-		return new Connection(counts);
+		return new Connection(counts, new RpcPeer.Name(shortened, nodeId));
 	}
 
 	private synchronized void disconnect(Counts counts) {
@@ -144,10 +145,17 @@ public final class Callers {
 
 		private final Counts counts;
 
+		private final RpcPeer.Name name;
+
 		private boolean closed;
 
-		private Connection(Counts counts) {
+		private Connection(Counts counts, RpcPeer.Name name) {
 			this.counts = counts;
+			this.name = name;
+		}
+
+		RpcPeer.Name name() {
+			return this.name;
 		}
 
 		void count(String route) {

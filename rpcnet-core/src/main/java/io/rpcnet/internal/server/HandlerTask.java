@@ -38,12 +38,14 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	/** Frees the slots of a cancelled handler. Published by the change to CANCELLED. */
 	private @Nullable Runnable release;
 
-	/** The calls of the handler that have not ended. Changed only with this monitor. */
-	private int nested;
+	/**
+	 * The calls of the handler that have not ended, or -1 before its first. Changed only
+	 * with this monitor.
+	 */
+	private volatile int nested = -1;
 
-	private volatile boolean returned;
-
-	private volatile boolean hasWaited;
+	/** Null unless the handler is running. */
+	private volatile @Nullable Thread thread;
 
 	private HandlerTask(ServerCall call, Callable<@Nullable Object> handler, MonoSink<Object> sink) {
 		this.call = call;
@@ -117,6 +119,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		}
 		else if (compareAndSet(QUEUED, RUNNING)) {
 			this.call.recordTaskStarted();
+			this.thread = Thread.currentThread();
 			this.call.track(this);
 			invoke();
 		}
@@ -152,9 +155,9 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	}
 
 	private void finish(@Nullable Object result, @Nullable Throwable failure) {
-		this.returned = true;
+		this.thread = null;
 		// beginWait() writes and reads in the opposite order
-		if (this.hasWaited) {
+		if (this.nested >= 0) {
 			endWaits(Integer.MAX_VALUE);
 		}
 		if (!compareAndSet(RUNNING, DONE)) {
@@ -168,10 +171,14 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		}
 	}
 
+	@Nullable Thread thread() {
+		return this.thread;
+	}
+
 	/** Record that the handler has made a call, and return what ends the wait for it. */
 	synchronized @Nullable Runnable beginWait() {
-		this.hasWaited = true;
-		if (this.returned) {
+		this.nested = Math.max(0, this.nested);
+		if (this.thread == null) {
 			return null;
 		}
 		if (this.nested++ == 0) {

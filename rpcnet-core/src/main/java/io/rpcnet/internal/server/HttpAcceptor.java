@@ -111,8 +111,8 @@ public final class HttpAcceptor {
 	// handler must not run on the thread that has verified a token
 	private RpcResponder responder(SocketAddress address, CallOrigin origin) {
 		return new RpcResponder(this.runtime,
-				new RpcPeer(address, null, (task) -> RpcScheduler.CALLS.get().schedule(task)), PayloadCodecs.JSON, null,
-				origin, this.counter, this.limits);
+				new RpcPeer(address, null, (task) -> RpcScheduler.CALLS.get().schedule(task), this.counter.name()),
+				PayloadCodecs.JSON, null, origin, this.counter, this.limits);
 	}
 
 }

@@ -59,8 +59,18 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 	/** Called once when the call ends, before its end is reported. */
 	abstract void onEnd();
 
-	/** Return when the request arrived, in nanoseconds of {@code System.nanoTime()}. */
-	final long started() {
+	@Override
+	public final String requestedRoute() {
+		return route();
+	}
+
+	@Override
+	public final void reportBlocking(Thread loop) {
+		monitor().slow(loop, true);
+	}
+
+	@Override
+	public final long started() {
 		return this.started;
 	}
 
@@ -102,6 +112,10 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 	/** Return whether the handler has been invoked, or is about to be. */
 	final boolean hasReachedHandler() {
 		return this.progress == Progress.HANDLER_STARTED || this.argumentsRead;
+	}
+
+	final boolean hasReadArguments() {
+		return this.argumentsRead;
 	}
 
 	final void recordSpan(@Nullable CallSpan span) {
@@ -191,6 +205,9 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 			}
 			else if (failure != null) {
 				monitor().rejected(this, failure);
+			}
+			if (failure != null) {
+				monitor().failed(this, failure, cause);
 			}
 		}
 		catch (Throwable ex) {

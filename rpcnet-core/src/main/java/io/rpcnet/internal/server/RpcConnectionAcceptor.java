@@ -37,8 +37,9 @@ public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits)
 		}
 		String mimeType = setup.dataMimeType().toLowerCase(Locale.ROOT);
 		RequestLimits.Connection connection = this.limits.connect();
-		RpcResponder responder = new RpcResponder(this.runtime, peer, mimeType, token(setup), CallOrigin.RSOCKET,
-				caller(setup, peer), connection);
+		Callers.Connection caller = caller(setup, peer);
+		RpcResponder responder = new RpcResponder(this.runtime, peer.named((caller != null) ? caller.name() : null),
+				mimeType, token(setup), CallOrigin.RSOCKET, caller, connection);
 		return Mono.just(connection.limit(responder, responder));
 	}
 

@@ -86,6 +86,9 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 		if (payload != null) {
 			call.identify(payload);
 		}
+		if (this.caller != null) {
+			this.caller.count(call.route());
+		}
 		return call;
 	}
 

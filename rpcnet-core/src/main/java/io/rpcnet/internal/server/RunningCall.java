@@ -94,6 +94,14 @@ abstract class RunningCall extends MonitoredServerCall {
 		return (this.work instanceof HandlerTask task) ? task.beginWait() : null;
 	}
 
+	/** Report the thread of a blocking handler that takes long. */
+	final void reportSlowHandler() {
+		Thread thread = (this.work instanceof HandlerTask task) ? task.thread() : null;
+		if (thread != null) {
+			monitor().slow(thread, false);
+		}
+	}
+
 	/** Record the future that the handler has returned. */
 	final void track(CompletionStage<?> future) {
 		if (serviceMethod().cancelsFuture()) {

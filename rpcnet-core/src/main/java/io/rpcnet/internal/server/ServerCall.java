@@ -21,6 +21,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.call.MethodMonitor;
@@ -257,6 +258,16 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	RpcPeer peer() {
 		return this.peer;
+	}
+
+	@Override
+	public RpcPeer.@Nullable Name callerName() {
+		return this.peer.name();
+	}
+
+	@Override
+	public @Nullable CallFailure classify(RpcStatus status, @Nullable Throwable cause) {
+		return ServerFailureClassifier.classify(this, status, cause);
 	}
 
 	/** Return whether the access rule of the method has admitted the caller. */

@@ -96,6 +96,11 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	}
 
 	@Override
+	protected final void onSlow() {
+		this.call.reportSlowHandler();
+	}
+
+	@Override
 	protected final boolean tryExpire() {
 		return this.call.tryExpire();
 	}

@@ -5,6 +5,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -102,6 +103,19 @@ class MembershipSimulationTests {
 		assertThat(report("A new member knows all others", cluster.await("the join", member::hasJoined)))
 			.isLessThanOrEqualTo(Duration.ofSeconds(2));
 		assertThat(member.view()).hasSize(MEMBERS + 1);
+	}
+
+	@Simulation
+	void floodOfReportRequestsIsThrottledAndCausesNoSuspicion(long seed) {
+		SimulatedCluster cluster = new SimulatedCluster(seed, 3, SimulatedCluster.TWO_SEEDS);
+		List<SimulatedMember> members = cluster.members();
+		AtomicInteger reports = new AtomicInteger();
+		for (int i = 0; i < 500; i++) {
+			members.subList(1, 3).forEach((other) -> members.get(0).requestReport(other, reports::incrementAndGet));
+			cluster.pass(Duration.ofMillis(20));
+		}
+		assertThat(reports).hasValueBetween(100, 140);
+		assertThat(members).allMatch((member) -> member.suspicions() == 0);
 	}
 
 	@Simulation

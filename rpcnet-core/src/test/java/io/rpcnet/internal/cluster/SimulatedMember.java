@@ -4,7 +4,10 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
+
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterProperties;
@@ -56,6 +59,14 @@ final class SimulatedMember {
 			}, VirtualTime::nanos), true);
 			this.membership.start();
 		});
+	}
+
+	/** Request a report of nearly the largest size from another member. */
+	void requestReport(SimulatedMember other, Runnable received) {
+		byte[] report = new byte[16_000];
+		new Random(1).nextBytes(report);
+		other.membership.reportWith((peer, query) -> Mono.just(report));
+		this.process.run(() -> this.membership.requestReport(other.self(), "").subscribe((content) -> received.run()));
 	}
 
 	void changeWeight(int weight) {

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.gossip;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -11,7 +12,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.DeflaterInputStream;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -84,6 +87,25 @@ class GossipTransportTests {
 						&& line.contains("[*.shop.example.com]"))
 				.anyMatch((line) -> line.contains(other.address()))
 				.anyMatch((line) -> !line.contains(other.address())));
+	}
+
+	@Test
+	void senderOfAReportRequestCannotClaimItsOwnName() throws Exception {
+		GossipTransport from = listen(tls());
+		GossipTransport to = listen(tls());
+		CompletableFuture<Message> received = to.listen().next().toFuture();
+		from.send(to.address(), Message.with(message(from, "c")).header("report", "").header("peer", "admin").build())
+			.block(SOON);
+		assertThat(received).succeedsWithin(SOON)
+			.extracting((message) -> message.header("peer"))
+			.asString()
+			.startsWith("localhost\nDNS:localhost");
+	}
+
+	@Test
+	void reportIsNotInflatedWithoutALimit() throws IOException {
+		assertThat(ReportExchange.inflate(new DeflaterInputStream(new ByteArrayInputStream(new byte[10_000_000]))))
+			.hasSize(512 * 1024);
 	}
 
 	@Test

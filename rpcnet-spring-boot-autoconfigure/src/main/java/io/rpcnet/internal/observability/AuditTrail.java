@@ -6,10 +6,14 @@ import java.security.Principal;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,6 +21,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.Lifecycle;
 
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.security.ForwardedOperator;
 import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.tls.CertificateNames;
@@ -42,6 +47,8 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 
 	static final int MOST_CHARACTERS = 1000;
 
+	private static final int MAX_READERS = 100;
+
 	/** How long a stop waits at most for events that are not stored yet. */
 	private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -56,6 +63,10 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 	private final RejectionRateLimiter peers = new RejectionRateLimiter();
 
 	private final RejectionRateLimiter actions = new RejectionRateLimiter();
+
+	private final Set<List<String>> readers = new HashSet<>();
+
+	private long readersSince = System.nanoTime();
 
 	private volatile boolean running = true;
 
@@ -147,6 +158,27 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 		data.put("peer", address(address));
 		data.putAll(details);
 		store(name, "RPC_" + action.toUpperCase(Locale.ROOT), data);
+	}
+
+	/**
+	 * Record that an operator has read the state of this node through a node that is not
+	 * a trusted director. The web UI polls, so each pair is recorded once a minute.
+	 */
+	public void read(ForwardedOperator reader) {
+		String name = name(reader.principal());
+		String forwarder = name(reader.forwarder().principal());
+		if (isNewReader(List.of(name, forwarder))) {
+			logger.info("{} read the state of this node through {}", who(name, null), who(forwarder, null));
+			store(name, "RPC_READ", new LinkedHashMap<String, @Nullable Object>(Map.of("forwarder", forwarder)));
+		}
+	}
+
+	private synchronized boolean isNewReader(List<String> names) {
+		if (System.nanoTime() - this.readersSince > TimeUnit.MINUTES.toNanos(1)) {
+			this.readersSince = System.nanoTime();
+			this.readers.clear();
+		}
+		return this.readers.size() < MAX_READERS && this.readers.add(names);
 	}
 
 	private void store(String principal, String type, Map<String, @Nullable Object> data) {

@@ -170,6 +170,14 @@ final class MeteredMethod implements MethodMonitor {
 	}
 
 	@Override
+	public void mismatched(String description) {
+		own(Counter.builder("rpc.field.mismatches")
+			.description("Sampled payloads that lack a required field and have an unknown one")
+			.tags(this.tags)
+			.register(this.registry)).increment();
+	}
+
+	@Override
 	public void ended(MonitoredCall call, @Nullable RpcStatus failure, long nanos) {
 		this.open.decrement();
 		this.duration.record(nanos, TimeUnit.NANOSECONDS);

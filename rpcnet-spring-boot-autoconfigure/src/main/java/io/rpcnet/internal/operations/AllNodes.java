@@ -1,19 +1,27 @@
 package io.rpcnet.internal.operations;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.cluster.AttachedMembers;
+import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.operations.NodeOperations.NodeResponse;
 import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.security.ForwardedOperator;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -30,7 +38,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	 * @return the responses as JSON
 	 */
 	public Mono<byte[]> summaries() {
-		return views("summary", null).map((responses) -> this.json.get().writeValueAsBytes(responses));
+		return views(NodeReport.SUMMARY, null).map((responses) -> this.json.get().writeValueAsBytes(responses));
 	}
 
 	/**
@@ -41,11 +49,77 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	 */
 	Mono<List<NodeResponse>> views(String view, @Nullable Caller caller) {
 		return Mono
-			.fromCallable(() -> new NodeResponse(this.report.get().self(), this.report.get().find(view), null, null))
+			.fromCallable(
+					() -> new NodeResponse(this.report.get().self(), this.report.get().find(view, caller), null, null))
 			.subscribeOn(RpcScheduler.REQUESTS.get())
-			.flatMapMany((own) -> Flux.concat(Mono.just(own), ask(this.report.get().cluster().others(), view, caller)))
+			.flatMapMany((own) -> (view.equals(NodeReport.SUMMARY) ? otherSummaries(caller)
+					: ask(this.report.get().cluster().others(), view, caller))
+				.startWith(own))
 			.collectSortedList(Comparator.comparing((NodeResponse response) -> response.node().label())
 				.thenComparing((response) -> String.valueOf(response.node().id())));
+	}
+
+	Mono<List<NodeResponse>> attached(Caller caller) {
+		return Flux.defer(() -> ask(this.report.get().cluster().attached(), NodeReport.SUMMARY, caller))
+			.subscribeOn(RpcScheduler.REQUESTS.get())
+			.doOnNext((response) -> restrict(response, caller))
+			.collectList();
+	}
+
+	private Flux<NodeResponse> otherSummaries(@Nullable Caller caller) {
+		Map<@Nullable String, Node> nodes = new HashMap<>();
+		this.report.get().cluster().others().forEach((node) -> nodes.put(node.id(), node));
+		return ask(List.copyOf(nodes.values()), NodeReport.SUMMARY, caller)
+			.flatMap((response) -> complete(Objects.requireNonNull(nodes.get(response.node().id())), response, caller),
+					Integer.MAX_VALUE)
+			// A worker attaches to several directors
+			.distinct((response) -> String.valueOf(response.node().id()))
+			.doOnNext((response) -> restrict(response, caller));
+	}
+
+	/**
+	 * Add the attached workers of a director, or the summary that only the gossip port
+	 * gives.
+	 */
+	private Flux<NodeResponse> complete(Node node, NodeResponse response, @Nullable Caller caller) {
+		if (response.view() instanceof JsonNode view && view.path("attached").asLong(0) > 0
+				&& !AttachedMembers.isAttached(node)) {
+			return this.others.get()
+				.ask(node, NodeService.ATTACHED, new byte[0], caller, RemoteNodeClient.PATIENCE.plusMillis(300))
+				.publishOn(RpcScheduler.REQUESTS.get())
+				.flatMapIterable((content) -> this.json.get().readTree(content))
+				.map((entry) -> NodeResponse.read(this.json.get().treeToValue(entry.path("node"), Member.class), entry))
+				// Readers compare the number of workers with that in the summary
+				.onErrorComplete()
+				.startWith(response);
+		}
+		if (node.rpcAddress() == null) {
+			return new GossipReports(this.report, this.json)
+				.request(node, caller, RemoteNodeClient.PATIENCE.multipliedBy(2))
+				.defaultIfEmpty(response)
+				.flux();
+		}
+		if (!AttachedMembers.isAttached(node)
+				&& (response.status() == RpcStatus.DEADLINE_EXCEEDED || response.status() == RpcStatus.UNAVAILABLE)) {
+			return new GossipReports(this.report, this.json)
+				.request(node, caller, RemoteNodeClient.PATIENCE.minusMillis(300))
+				.map((gossiped) -> new NodeResponse(response.node(), gossiped.view(), response.status(),
+						response.failure()))
+				.defaultIfEmpty(response)
+				.flux();
+		}
+		return Flux.just(response);
+	}
+
+	// In these two cases, the other node has checked an identity with more permissions
+	// than the reader has
+	private void restrict(NodeResponse response, @Nullable Caller caller) {
+		if ((caller == null || caller instanceof ForwardedOperator) && !this.report.get().showsDetails(caller)
+				&& response.view() instanceof JsonNode view && view.path("recent") instanceof ObjectNode recent) {
+			recent.put("detailed", false)
+				.findParents(RecentReport.DETAIL)
+				.forEach((parent) -> ((ObjectNode) parent).remove(RecentReport.DETAIL));
+		}
 	}
 
 	private Flux<NodeResponse> ask(List<Node> nodes, String view, @Nullable Caller caller) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.Suspects;
 import io.rpcnet.internal.operations.NodeViews.Cluster;
@@ -32,6 +33,10 @@ public record ClusterReport(@Nullable ClusterMembership membership, Reachability
 		}
 		String self = this.membership.self().id();
 		return this.membership.nodes().all().stream().filter((node) -> !node.id().equals(self)).toList();
+	}
+
+	List<Node> attached() {
+		return others().stream().filter(AttachedMembers::isAttached).toList();
 	}
 
 	Cluster view() {

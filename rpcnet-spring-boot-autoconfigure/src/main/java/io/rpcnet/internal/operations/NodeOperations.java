@@ -5,6 +5,7 @@ import java.util.List;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
@@ -37,6 +38,14 @@ interface NodeOperations {
 	Mono<List<NodeResponse>> views(String view, RpcContext context);
 
 	/**
+	 * Return the summary of each worker that is attached to this node.
+	 * @param context the caller, on whose behalf this node asks the workers
+	 * @return a response for each worker
+	 */
+	@RpcMethod(idempotent = true)
+	Mono<List<NodeResponse>> attached(RpcContext context);
+
+	/**
 	 * Run an action, or change what other nodes are told about a node.
 	 * @param change the change
 	 * @param context the caller
@@ -45,7 +54,8 @@ interface NodeOperations {
 	Mono<Object> change(Change change, RpcContext context);
 
 	/**
-	 * The response of a node. A node without a listener gives none.
+	 * The response of a node. A node without a listener gives only its summary. A summary
+	 * that came over the gossip port may accompany the failure of the RPC port.
 	 *
 	 * @param node the node, as this node sees it
 	 * @param view its view
@@ -54,6 +64,13 @@ interface NodeOperations {
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record NodeResponse(Member node, @Nullable Object view, @Nullable RpcStatus status, @Nullable String failure) {
+
+		/** Read a response that another node has created. */
+		static NodeResponse read(Member node, JsonNode response) {
+			return new NodeResponse(node, response.get("view"),
+					response.has("status") ? RpcStatus.valueOf(response.path("status").asString()) : null,
+					response.has("failure") ? response.path("failure").asString() : null);
+		}
 
 	}
 

@@ -21,12 +21,16 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.operations.NodeViews.Certificates;
 import io.rpcnet.internal.operations.NodeViews.Connections;
 import io.rpcnet.internal.operations.NodeViews.Overview;
 import io.rpcnet.internal.operations.NodeViews.Services;
 import io.rpcnet.internal.operations.NodeViews.Worker;
 import io.rpcnet.internal.operations.NodeViews.Workers;
+import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.security.ForwardedOperator;
+import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.service.RpcServices;
 import io.rpcnet.transport.RpcServer;
@@ -51,9 +55,11 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 		@Nullable RpcDrain drain, @Nullable ApplicationReadiness readiness, ClusterReport cluster,
 		TrafficReport traffic, CertificateReport certificates) {
 
+	static final String SUMMARY = "summary";
+
 	/** The names of the views. */
 	static final List<String> VIEWS = List.of("node", "services", "cluster", "workers", "certificates", "snapshot",
-			"calls", "summary");
+			"calls", SUMMARY);
 
 	/**
 	 * Return a view of this node.
@@ -70,21 +76,34 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 			case "certificates" -> new Certificates(this.certificates.used().get(), this.certificates.updates().get());
 			case "snapshot" -> ClusterSnapshot.of(this.cluster.membership(), this.cluster.namespace(), Map.of());
 			case "calls" -> CallsView.of(this.traffic);
-			case "summary" -> NodeSummary.of(this);
+			case SUMMARY -> NodeSummary.of(this, showsDetails(null));
 			default -> null;
 		};
 	}
 
 	/**
 	 * Return a view of this node, or fail with a reason for the caller.
+	 * @param caller the caller, or null for this node itself
 	 */
-	Object find(String name) {
-		Object found = view(name);
+	Object find(String name, @Nullable Caller caller) {
+		if (caller instanceof ForwardedOperator operator) {
+			this.application.getBeanProvider(AuditTrail.class).ifAvailable((audit) -> audit.read(operator));
+		}
+		Object found = name.equals(SUMMARY) ? NodeSummary.of(this, showsDetails(caller)) : view(name);
 		if (found == null) {
 			throw new RpcException(RpcStatus.NOT_FOUND,
 					"There is no view '%s' of this node: use one of %s.".formatted(Printable.text(name), VIEWS));
 		}
 		return found;
+	}
+
+	/**
+	 * Return whether a caller may see messages and stack frames. Users of Actuator have
+	 * no known permissions.
+	 */
+	boolean showsDetails(@Nullable Caller caller) {
+		return (caller != null) ? OperatorRule.MESSAGES.allows(caller)
+				: DevelopmentMode.isEnabled(this.application.getEnvironment());
 	}
 
 	/**

@@ -32,11 +32,13 @@ public final class NodeService implements NodeOperations {
 
 	/** The rules of the methods, by name. */
 	public static final Map<String, AccessRule> RULES = Map.of("view", OperatorRule.READ.rule(), "views",
-			OperatorRule.READ.rule(), "change", OperatorRule.CONTROL.rule());
+			OperatorRule.READ.rule(), "attached", OperatorRule.READ.rule(), "change", OperatorRule.CONTROL.rule());
 
 	private static final Duration CATALOG_TIMEOUT = Duration.ofSeconds(5);
 
 	static final String VIEW = "rpcnet.Node.view";
+
+	static final String ATTACHED = "rpcnet.Node.attached";
 
 	private static final String VIEWS = "rpcnet.Node.views";
 
@@ -67,8 +69,8 @@ public final class NodeService implements NodeOperations {
 
 	@Override
 	public Mono<Object> view(String view, RpcContext context) {
-		OperatorRule.READ.require(context, VIEW);
-		return work(() -> this.report.get().find(view));
+		Caller caller = OperatorRule.READ.require(context, VIEW);
+		return work(() -> this.report.get().find(view, caller));
 	}
 
 	private static <T> Mono<T> work(Callable<T> work) {
@@ -78,6 +80,11 @@ public final class NodeService implements NodeOperations {
 	@Override
 	public Mono<List<NodeResponse>> views(String view, RpcContext context) {
 		return this.nodes.views(view, OperatorRule.READ.require(context, VIEWS));
+	}
+
+	@Override
+	public Mono<List<NodeResponse>> attached(RpcContext context) {
+		return this.nodes.attached(OperatorRule.READ.require(context, ATTACHED));
 	}
 
 	/**

@@ -12,14 +12,16 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.cluster.OtherRegions;
+import io.rpcnet.internal.cluster.ScaleCubeMembership;
+import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.lifecycle.RpcDrain;
 
 /**
- * What the web UI shows of a node, which is little, because it comes from all nodes every
- * two seconds. Calls are counted since startup: the difference of two summaries is what
- * happened between them.
+ * What the web UI and {@code rpcnet why} show of a node, which is little, because it
+ * comes from all nodes every two seconds. Calls are counted since startup: the difference
+ * of two summaries is what happened between them.
  *
  * @param time when this was
  * @param ready whether callers treat the application as ready
@@ -36,20 +38,28 @@ import io.rpcnet.lifecycle.RpcDrain;
  * @param failed the workers that failed in the last ten minutes and have neither come
  * back nor been replaced
  * @param notJoined why the node has not joined the cluster, or null
+ * @param joinFailures why other nodes could not join through this one
+ * @param attached the number of attached workers
+ * @param recent the calls and failures of the last 30 seconds
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State drain, @Nullable Instant drainSince,
 		Received received, List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers,
 		List<Expiring> expiring, List<Rejected> refused, List<OtherRegions.Region> regions,
-		List<NodeViews.Unreachable> unreachable, List<Failed> failed, @Nullable String notJoined) {
+		List<NodeViews.Unreachable> unreachable, List<Failed> failed, @Nullable String notJoined,
+		List<String> joinFailures, long attached, RecentReport recent) {
 
-	static NodeSummary of(NodeReport report) {
+	static NodeSummary of(NodeReport report, boolean detailed) {
 		CountedCalls.Calls calls = report.traffic().calls();
 		CertificateReport certificates = report.certificates();
 		ClusterReport cluster = report.cluster();
 		return new NodeSummary(calls.time(), report.isReady(), report.drainState(), report.drainSince(),
 				Received.of(calls.received()), calls.methods(),
-				calls.sent().stream().filter((node) -> node.requests() > 0).map(Sent::of).toList(),
+				calls.sent()
+					.stream()
+					.filter((node) -> node.requests() > 0)
+					.map((node) -> Sent.of(node, report.server() == null))
+					.toList(),
 				report.traffic().callers(),
 				certificates.expiring().stream().map((each) -> new Expiring(each.bundle(), each.notAfter())).toList(),
 				certificates.rejected()
@@ -57,7 +67,9 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 					.toList(),
 				cluster.reachability().regions().all().stream().filter((region) -> !region.connected()).toList(),
 				cluster.unreachable(), cluster.failedWorkers().all().stream().map(Failed::of).toList(),
-				(cluster.membership() instanceof Joining joining) ? joining.obstacle() : null);
+				(cluster.membership() instanceof Joining joining) ? joining.obstacle() : null,
+				(cluster.membership() instanceof ScaleCubeMembership gossip) ? gossip.joinFailures() : List.of(),
+				cluster.attached().size(), report.traffic().recent(detailed));
 	}
 
 	/**
@@ -93,12 +105,16 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 	 * identity
 	 * @param refusals the failures that were denied access
 	 * @param micros how long callers waited in all, in microseconds
+	 * @param within how many took at most so many milliseconds; only on nodes whose
+	 * {@code calls} view cannot be queried
 	 */
-	record Sent(String node, long requests, long failures, long refusals, long micros) {
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Sent(String node, long requests, long failures, long refusals, long micros,
+			@Nullable SortedMap<Long, Long> within) {
 
-		private static Sent of(CountedCalls.Sent calls) {
+		private static Sent of(CountedCalls.Sent calls, boolean latencies) {
 			return new Sent(calls.node(), calls.requests(), calls.failures() + calls.refusals(), calls.refusals(),
-					calls.micros());
+					calls.micros(), latencies ? calls.within() : null);
 		}
 
 	}

@@ -22,6 +22,9 @@ public enum OperatorRule {
 	/** To read the state of nodes. */
 	READ("rpcnet:read"),
 
+	/** To read exception messages and stack frames. */
+	MESSAGES("rpcnet:messages"),
+
 	/** To drain and change nodes. */
 	CONTROL("rpcnet:control");
 
@@ -37,6 +40,14 @@ public enum OperatorRule {
 	 */
 	public AccessRule rule() {
 		return this.rule;
+	}
+
+	String permission() {
+		return this.rule.all().get(0);
+	}
+
+	boolean allows(Caller caller) {
+		return caller.has(permission());
 	}
 
 	/**

@@ -41,7 +41,7 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 public final class RemoteNodeClient {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(1);
+	static final Duration PATIENCE = Duration.ofSeconds(1);
 
 	private static final Duration CALL = Duration.ofSeconds(10);
 
@@ -75,8 +75,8 @@ public final class RemoteNodeClient {
 
 	private boolean isConnected(Node node) {
 		String address = node.rpcAddress();
-		return AttachedMembers.isAttached(node)
-				|| (address != null && this.connections.isOpen(new Target(node.id(), address)));
+		return address == null || AttachedMembers.isAttached(node)
+				|| this.connections.isOpen(new Target(node.id(), address));
 	}
 
 	/**
@@ -88,17 +88,21 @@ public final class RemoteNodeClient {
 	 * @return the response as JSON, or an {@link RpcException}
 	 */
 	public Mono<byte[]> ask(Node node, String route, byte[] argument, @Nullable Caller caller) {
+		return ask(node, route, argument, caller, PATIENCE);
+	}
+
+	Mono<byte[]> ask(Node node, String route, byte[] argument, @Nullable Caller caller, Duration patience) {
 		String address = node.rpcAddress();
 		if (address == null) {
 			return Mono.error(
 					new RpcException(RpcStatus.UNAVAILABLE, "Node '%s' has no RPC listener.".formatted(node.label())));
 		}
 		String requestId = CallMetadata.newRequestId();
-		InternalRequest request = request(node, route, argument, requestId, caller);
+		InternalRequest request = request(node, route, argument, requestId, caller, patience);
 		Mono<byte[]> response = send(node.id(), node.label(), address, request::send).singleOrEmpty();
 		// The connection may be one that the node has just closed
 		return response.onErrorResume(WireErrors::isInterrupted, (lost) -> response)
-			.timeout(PATIENCE, RpcScheduler.TIMERS.get())
+			.timeout(patience, RpcScheduler.TIMERS.get())
 			.onErrorMap(TimeoutException.class,
 					(ex) -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 							"Node '%s' did not respond within one second.".formatted(node.label())))
@@ -148,7 +152,7 @@ public final class RemoteNodeClient {
 	}
 
 	private static InternalRequest request(Node node, String route, byte[] argument, String requestId,
-			@Nullable Caller caller) {
+			@Nullable Caller caller, Duration patience) {
 		String names = (caller != null) ? caller.certificateNames() : null;
 		// Without a token, the identity of the connection would apply
 		BearerToken token = (caller != null) ? Objects.requireNonNullElse(caller.token(), BearerToken.NOBODY) : null;
@@ -159,7 +163,7 @@ public final class RemoteNodeClient {
 			token = BearerToken.NOBODY;
 			entries = (voucher != null) ? Map.of(Voucher.MIME_TYPE, voucher) : Map.of();
 		}
-		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument, requestId, PATIENCE,
+		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument, requestId, patience,
 				entries, token);
 	}
 

@@ -9,6 +9,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.diagnosis.RecentCalls;
+import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.NodeViews.InFlight;
 import io.rpcnet.internal.server.Callers;
@@ -42,6 +44,10 @@ public record TrafficReport(ConfigurableListableBeanFactory beans) {
 		CountedCalls counted = this.beans.getBeanProvider(CountedCalls.class).getIfAvailable();
 		return (counted != null) ? counted.count()
 				: new CountedCalls.Calls(Instant.now().truncatedTo(ChronoUnit.MILLIS), List.of(), List.of(), List.of());
+	}
+
+	RecentReport recent(boolean detailed) {
+		return this.beans.getBean(RecentCalls.class).report(detailed);
 	}
 
 	List<Callers.Caller> callers() {

@@ -2,8 +2,10 @@ package io.rpcnet.internal.page;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -13,9 +15,11 @@ import org.springframework.util.MimeTypeUtils;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
+import io.rpcnet.internal.cli.diagnosis.Diagnosis;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.operations.NodeControl;
@@ -78,6 +82,11 @@ public final class WebUiResponses {
 		}
 		return switch (name) {
 			case "cluster" -> new WebEndpointResponse<>(this.nodes.block(), MimeTypeUtils.APPLICATION_JSON);
+			case "problems" -> json(new Diagnosis(
+					JsonReader.read(new String(Objects.requireNonNull(this.nodes.block()), StandardCharsets.UTF_8))
+						.items(),
+					Instant.now())
+				.json());
 			case "catalog" -> json(this.catalog.describe());
 			// No error for a user without any, because browsers would log it
 			case "abilities" -> json(abilities(who));

@@ -86,6 +86,10 @@ public final class CallFlows {
 						sent.slowest());
 			}
 		});
+		double unsent = caller.calls().unsent();
+		if (unsent > 0) {
+			table.add(caller.label(), "(no node)", NodeCalls.rate(unsent), "100 %", "");
+		}
 	}
 
 	private boolean isMember(String label) {

@@ -29,7 +29,7 @@ public record CallStatistics(long requests, long failures, Map<Long, Long> withi
 		Map<Long, Long> within = new HashMap<>();
 		for (Json entry : entries) {
 			requests += entry.at("requests").number();
-			failures += entry.at("failures").number();
+			failures += entry.at("failures").number() + entry.at("refusals").number();
 			// Older nodes do not report how many calls have a latency
 			measured += entry.at(entry.at("timed").isNull() ? "requests" : "timed").number();
 			entry.at("within")

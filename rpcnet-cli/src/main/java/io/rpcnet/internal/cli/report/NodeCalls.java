@@ -20,6 +20,36 @@ import io.rpcnet.internal.cli.terminal.Times;
 public record NodeCalls(Json before, Json now) {
 
 	/**
+	 * Combine the {@code calls} and {@code summary} views of a node, each of which may be
+	 * missing.
+	 */
+	public static Json merge(Json calls, Json summary) {
+		if (summary.isNull()) {
+			return calls;
+		}
+		// In a summary, the failures already include the denied calls
+		Json merged = !calls.isNull() ? calls : summary.with("sent",
+				Json.of(summary.at("sent").items().stream().map((sent) -> sent.with("refusals", 0)).toList()));
+		return merged.with("recent", summary.at("recent"))
+			.with("callers", (merged.at("callers").isNull() ? summary : merged).at("callers"));
+	}
+
+	/**
+	 * Return the rate of calls that still fail before they are sent to a node, over the
+	 * last 30 seconds.
+	 */
+	double unsent() {
+		Json recent = this.now.at("recent");
+		return 1000.0 * recent.at("failures")
+			.items()
+			.stream()
+			.filter((row) -> !row.at("side").text().equals("server") && row.at("peer").isNull()
+					&& !row.at("reason").text().equals("FIELD") && row.at("age").number() < 5)
+			.mapToLong((row) -> row.at("count").number())
+			.sum() / Math.max(1000, recent.at("millis").number());
+	}
+
+	/**
 	 * Return the calls of the application's services. Sampling would change the metrics
 	 * of built-in services.
 	 */
@@ -90,7 +120,11 @@ public record NodeCalls(Json before, Json now) {
 			return "";
 		}
 		long millis = Duration.between(Times.read(this.before.at("time")), Times.read(this.now.at("time"))).toMillis();
-		double rate = 1000.0 * requests / Math.max(1, millis);
+		return rate(1000.0 * requests / Math.max(1, millis));
+	}
+
+	/** Format a number of calls per second. */
+	public static String rate(double rate) {
 		// Rare calls must not be rounded to none
 		return (rate > 0 && rate < 0.5) ? String.format(Locale.ROOT, "%.1f", Math.max(0.1, rate))
 				: String.valueOf(Math.round(rate));

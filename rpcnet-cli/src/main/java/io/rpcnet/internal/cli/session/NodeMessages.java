@@ -1,5 +1,7 @@
 package io.rpcnet.internal.cli.session;
 
+import java.util.regex.Pattern;
+
 /**
  * The parts of messages by which the CLI and the web UI recognize failures that have no
  * separate status. Released nodes send these texts, so they must not change.
@@ -8,6 +10,9 @@ public final class NodeMessages {
 
 	/** Marks a denial by a node that does not trust the node that forwarded the call. */
 	public static final String UNTRUSTED_DIRECTOR = "'rpcnet.security.directors'";
+
+	/** Ends the reason why a node is unreachable if no attempt to connect has failed. */
+	public static final Pattern CONNECTING = Pattern.compile(" is (not connected|draining)\\.$");
 
 	private NodeMessages() {
 	}

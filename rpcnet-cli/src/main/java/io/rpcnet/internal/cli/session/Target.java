@@ -12,6 +12,7 @@ import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.connection.Connection;
 import io.rpcnet.cli.connection.Tls;
 import io.rpcnet.cli.connection.Trace;
+import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
@@ -35,6 +36,34 @@ public record Target(List<Address> addresses, @Nullable Tls tls, @Nullable Strin
 						.formatted(address.host().replaceFirst("dns:(///)?", "")));
 		}
 		return new NodeClient(Connection.open(address, this.tls, this.token, this.timeout, this.trace), this.timeout);
+	}
+
+	/**
+	 * Connect to a member that does not trust another node to forward the user's
+	 * certificate.
+	 * @param member the member, as another node describes it
+	 * @return null if the user has a token, which any node can forward, or if the member
+	 * is not at its address
+	 * @throws CallFailedException if the member cannot be reached, or denies access
+	 */
+	public @Nullable NodeClient connectDirectly(Json member) {
+		Address address = NodeIds.isAttached(member.at("id").text()) ? null
+				: Address.parse(member.at("rpcAddress").text());
+		if (address == null || this.token != null || this.tls == null) {
+			return null;
+		}
+		NodeClient node = connect(address);
+		boolean same = false;
+		try {
+			// On the user's network, the address may belong to another cluster
+			same = node.view("node").at("node").at("id").equals(member.at("id"));
+			return same ? node : null;
+		}
+		finally {
+			if (!same) {
+				node.close();
+			}
+		}
 	}
 
 	/**

@@ -61,6 +61,8 @@ public enum Option {
 
 	SKIP_CLIENTS(Value.NONE, "--skip-clients", "check"),
 
+	CALLS(Value.NONE, "--calls", "check"),
+
 	WAIT(Value.NONE, "--wait", "drain"),
 
 	PORT(Value.TEXT, "--port", "ui");

@@ -56,6 +56,9 @@ public final class UnknownFields extends DeserializationProblemHandler {
 	public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
 			ValueDeserializer<?> deserializer, Object owner, String name) {
 		Class<?> type = (owner instanceof Class<?> raw) ? raw : owner.getClass();
+		if (context.getAttribute(Listener.class) instanceof Listener listener && name.length() <= LONGEST_NAME) {
+			listener.unknown(context, type, name);
+		}
 		Set<String> names = this.known.computeIfAbsent(type, (key) -> ConcurrentHashMap.newKeySet());
 		if (names.contains(name) || names.size() >= MAX_NAMES || name.length() > LONGEST_NAME
 				|| parser.hasToken(JsonToken.VALUE_NULL) || !names.add(name)) {
@@ -77,7 +80,8 @@ public final class UnknownFields extends DeserializationProblemHandler {
 		return true;
 	}
 
-	private static boolean isWritten(BeanDescription description, String name) {
+	/** Return whether a class writes a property, although it may not read it. */
+	public static boolean isWritten(BeanDescription description, String name) {
 		return description.findProperties()
 			.stream()
 			.filter(BeanPropertyDefinition::couldSerialize)
@@ -104,6 +108,13 @@ public final class UnknownFields extends DeserializationProblemHandler {
 	private static boolean isComparable(Class<?> type) {
 		Method equals = ReflectionUtils.findMethod(type, "equals", Object.class);
 		return equals != null && equals.getDeclaringClass() != Object.class;
+	}
+
+	/** An attribute of a reader that is notified of each unknown field. */
+	public interface Listener {
+
+		void unknown(DeserializationContext context, Class<?> type, String name);
+
 	}
 
 }

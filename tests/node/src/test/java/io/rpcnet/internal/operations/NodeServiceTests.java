@@ -98,13 +98,13 @@ class NodeServiceTests {
 	}
 
 	@Test
-	void workerAnswersForAllOnlyToACallerWithItsOwnNames() {
+	void workerThatMayReadRespondsForAll() {
 		assertThat(client("worker.example.com", worker).getBean(Operations.class).views("node"))
 			.extracting((answer) -> answer.at("/view/node/label").asString())
 			.containsExactly("director", "worker-1", "worker-2");
 		assertThat(client(READER, worker).getBean(Operations.class).views("node"))
 			.extracting((answer) -> answer.path("status").asString())
-			.containsExactly("UNAUTHENTICATED", "", "UNAUTHENTICATED");
+			.containsExactly("", "", "");
 	}
 
 	@Test

@@ -1,0 +1,206 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.diagnosis.CallerRates.Rate;
+import io.rpcnet.internal.cli.diagnosis.Problem.Level;
+import io.rpcnet.internal.cli.report.NodeCalls;
+
+/**
+ * Groups failures by their origin, and finds who is affected.
+ */
+final class CallProblems {
+
+	/**
+	 * The states of a node that explain why calls to it get no response, the most
+	 * specific first.
+	 */
+	private static final List<String> SILENT = List.of("blocked", "certificate", "failed", "no response",
+			"unreachable");
+
+	/** A single caller with this many calls per second is worth naming. */
+	private static final int FLOOD = 50;
+
+	private final List<Report> reports;
+
+	private final List<Problem> ofNodes;
+
+	private final CallerRates rates;
+
+	private final FailureGraph graph;
+
+	private final Set<Failure> explained = new HashSet<>();
+
+	CallProblems(List<Report> reports, List<Problem> ofNodes, CallerRates rates) {
+		this.reports = reports;
+		this.ofNodes = ofNodes;
+		this.rates = rates;
+		this.graph = new FailureGraph(reports);
+	}
+
+	/**
+	 * Return the problems of calls. Failures that a problem of a node explains are added
+	 * to that problem.
+	 */
+	List<Problem> find() {
+		List<Problem> found = new ArrayList<>();
+		List<Failure> all = this.graph.all()
+			.stream()
+			.filter((failure) -> this.graph.causes(failure).isEmpty())
+			.sorted(Comparator.comparing(Failure::hasEnded).thenComparingLong((failure) -> -failure.count))
+			.toList();
+		Lists.group(all, this::key).forEach((key, origins) -> {
+			Set<Failure> caused = this.graph.withEffects(origins);
+			if (origins.get(0).is("FIELD")
+					|| (Failure.count(origins) >= Failure.MIN_COUNT && isFailing(origins, caused))) {
+				found.add(
+						explain((key instanceof Problem ofNode) ? ofNode : describe(origins, caused), origins, caused));
+			}
+		});
+		for (Failure failure : this.graph.all()) {
+			if (!this.explained.contains(failure) && failure.isOfFailingMethod()
+					&& failure.count >= Failure.MIN_COUNT) {
+				// Its causes form a cycle, or are too rare or too varied to be a problem
+				// themselves
+				List<Failure> origins = this.graph.follow(failure);
+				Set<Failure> caused = this.graph.withEffects(origins);
+				found.add(explain((origins.size() > 1) ? describeCycle(origins) : describe(origins, caused), origins,
+						caused));
+			}
+		}
+		return found;
+	}
+
+	// A victim may fail for other reasons, so the origins must account for a good part of
+	// its failures
+	private static boolean isFailing(List<Failure> origins, Set<Failure> caused) {
+		long count = Failure.count(origins);
+		return caused.stream()
+			.anyMatch((failure) -> failure.isOfFailingMethod()
+					&& (origins.contains(failure) || 10 * count >= failure.count));
+	}
+
+	private Object key(Failure origin) {
+		return SILENT.stream()
+			.flatMap((reason) -> this.ofNodes.stream().filter((problem) -> problem.reason.equals(reason)))
+			.filter((problem) -> origin.is("TIMEOUT", "LOST") && problem.level != Level.NOTE)
+			.filter((problem) -> problem.nodes.contains(origin.peer)
+					|| (problem.reason.equals("blocked") && problem.nodes.contains(origin.node.label)))
+			.<Object>map((problem) -> problem)
+			.findFirst()
+			.orElseGet(() -> OriginText.key(origin));
+	}
+
+	private Problem describe(List<Failure> origins, Set<Failure> caused) {
+		Problem problem = new OriginText(this.reports, this.graph, origins).describe(caused);
+		Failure first = origins.get(0);
+		if (first.is("NO_NODE")) {
+			this.ofNodes.stream()
+				.filter((other) -> concerns(other, first))
+				.limit(3)
+				.forEach((other) -> problem.details.add("Meanwhile: " + other.text));
+		}
+		List<Rate> callers = this.rates.of(first.is("LIMIT") ? first.node.contracts() : List.of(first.route));
+		if (!callers.isEmpty() && (first.is("LIMIT") || callers.get(0).calls() >= FLOOD)) {
+			Rate top = callers.get(0);
+			problem.details.add("%s sends %s of the calls (%s, %s/s)".formatted(top.caller(),
+					Diagnosis.percent(top.calls() / callers.stream().mapToDouble(Rate::calls).sum()), top.route(),
+					NodeCalls.rate(top.calls())));
+		}
+		return problem;
+	}
+
+	private boolean concerns(Problem ofNode, Failure withoutNode) {
+		Stream<String> failed = withoutNode.node.view.at("failed")
+			.items()
+			.stream()
+			.filter((node) -> node.at("contracts").items().contains(Json.of(withoutNode.contract())))
+			.map((node) -> node.at("label").text());
+		Stream<String> serving = this.reports.stream()
+			.filter((node) -> node == withoutNode.node || node.contracts().contains(withoutNode.contract()))
+			.map((node) -> node.label);
+		return ofNode.reason.equals("cannot join") || Stream.concat(failed, serving).anyMatch(ofNode.nodes::contains);
+	}
+
+	private static Problem describeCycle(List<Failure> cycle) {
+		Problem problem = new Problem(Level.ERROR, "cycle", OriginText.RUNBOOK,
+				"Calls fail in a cycle of %s on %s: %s".formatted(Lists.names(cycle, (step) -> step.route),
+						Lists.names(cycle, (step) -> step.node.label), cycle.get(0).status));
+		cycle.forEach((step) -> problem.on(step.node.label));
+		return problem;
+	}
+
+	private Problem explain(Problem problem, List<Failure> origins, Set<Failure> caused) {
+		this.explained.addAll(caused);
+		boolean ended = origins.stream().allMatch(Failure::hasEnded);
+		if (ended && this.ofNodes.contains(problem)) {
+			return problem;
+		}
+		problem.origins.addAll(origins);
+		problem.failures.addAll(caused);
+		String victims = addVictims(problem);
+		if (!victims.isEmpty()) {
+			problem.details.add((ended ? "Affected " : "Affects ") + victims);
+		}
+		long age = origins.stream().mapToLong(Failure::age).min().orElse(0);
+		if (age >= 5 && (ended || !origins.get(0).is("FIELD"))) {
+			problem.details.add((ended ? "Ended %s s ago" : "Last seen %s s ago").formatted(age));
+		}
+		// Callers send a rejected call to another node
+		boolean retried = victims.isEmpty() && origins.get(0).is("LIMIT", "UNKNOWN_METHOD")
+				&& this.reports.stream().allMatch((report) -> report.gap().isEmpty());
+		problem.level = ended ? Level.NOTE
+				: !retried ? Level.ERROR : origins.get(0).is("LIMIT") ? Level.WARNING : Level.NOTE;
+		return problem;
+	}
+
+	/**
+	 * Add the failing edges, and return the callers in the order in which the failures
+	 * reach them.
+	 */
+	private String addVictims(Problem problem) {
+		Map<Failure, Integer> distances = new HashMap<>();
+		Map<String, Integer> victims = new LinkedHashMap<>();
+		for (Failure failure : problem.failures) {
+			int distance = this.graph.causes(failure)
+				.stream()
+				.filter(distances::containsKey)
+				.mapToInt((cause) -> distances.getOrDefault(cause, 0) + 1)
+				.min()
+				.orElse(0);
+			distances.put(failure, distance);
+			if (failure.isOutgoing() && !failure.is("FIELD")) {
+				victims.merge(
+						failure.node.application()
+								+ (failure.handler().isEmpty() ? "" : " (" + failure.handler() + ")"),
+						distance, Math::max);
+				problem.edges.add(List.of(failure.node.label));
+				this.graph.called(failure)
+					.forEach((called) -> problem.edges.add(List.of(failure.node.label, called.label)));
+			}
+			failure.node.recent("callers", failure.route)
+				.filter((calls) -> failure.isIncoming() && calls.at("failures").number() > 0)
+				.flatMap((calls) -> CallerRates.unreported(calls, this.reports).stream())
+				.forEach((name) -> {
+					victims.merge(name, distance + 1, Math::max);
+					problem.edges.add(List.of(name, failure.node.label));
+				});
+		}
+		return new TreeMap<>(Lists.group(victims.entrySet(), Map.Entry::getValue)).values()
+			.stream()
+			.map((same) -> Lists.names(same, Map.Entry::getKey))
+			.collect(Collectors.joining(", then "));
+	}
+
+}

@@ -1,0 +1,83 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.session.NodeIds;
+
+/**
+ * Finds which applications call which methods, and counts each call once. The caller's
+ * own report is preferred, because it includes the calls that reach no node.
+ */
+public final class CallerRates {
+
+	private final List<Rate> rates;
+
+	CallerRates(List<Report> reports) {
+		List<Rate> all = new ArrayList<>();
+		for (Report report : reports) {
+			report.recent.at("methods")
+				.items()
+				.stream()
+				.filter((calls) -> calls.at("side").text().equals("client") && isCountedItself(report))
+				.forEach((calls) -> all.add(Rate.of(report.application(), report, calls)));
+			for (Json calls : report.recent.at("callers").items()) {
+				unreported(calls, reports).ifPresent((name) -> all.add(Rate.of(name, report, calls)));
+			}
+		}
+		this.rates = Lists.group(all, (rate) -> List.of(rate.caller(), rate.route()))
+			.values()
+			.stream()
+			.map((same) -> new Rate(same.get(0).caller(), same.get(0).route(),
+					same.stream().mapToDouble(Rate::calls).sum(), same.stream().mapToDouble(Rate::failures).sum()))
+			.sorted(Comparator.comparingDouble(Rate::calls).reversed())
+			.toList();
+	}
+
+	// Directors count an attached worker like any external caller
+	private static boolean isCountedItself(Report caller) {
+		return !caller.recent.isNull() && !NodeIds.isAttached(caller.id());
+	}
+
+	/** Return whether an entry of a node's callers belongs to another node. */
+	static boolean isFrom(Json calls, Report caller) {
+		return !calls.at("nodeId").isNull() && calls.at("nodeId").text().equals(caller.id());
+	}
+
+	/** Return the name of a caller, unless it reports its calls itself. */
+	static Optional<String> unreported(Json calls, List<Report> reports) {
+		Optional<Report> member = reports.stream().filter((report) -> isFrom(calls, report)).findFirst();
+		return member.isPresent() ? member.filter((report) -> !isCountedItself(report)).map(Report::application)
+				: Optional.of(calls.at("peer").text().isEmpty() ? "no certificate" : calls.at("peer").text());
+	}
+
+	/** Return the callers of contracts or methods, the busiest first. */
+	public List<Rate> of(Collection<String> names) {
+		return this.rates.stream()
+			.filter((rate) -> names.contains(rate.route())
+					|| names.contains(rate.route().replaceFirst("\\.[^.]*$", "")))
+			.toList();
+	}
+
+	/**
+	 * The calls of an application to a method.
+	 *
+	 * @param caller the application, or the name in the certificate of an external caller
+	 * @param route the method
+	 * @param calls the calls per second
+	 * @param failures the failed calls per second
+	 */
+	public record Rate(String caller, String route, double calls, double failures) {
+
+		private static Rate of(String caller, Report source, Json calls) {
+			return new Rate(caller, calls.at("route").text(), source.perSecond(calls.at("requests").number()),
+					source.perSecond(calls.at("failures").number()));
+		}
+
+	}
+
+}

@@ -1,0 +1,131 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.diagnosis.Problem.Level;
+import io.rpcnet.internal.cli.report.Check;
+import io.rpcnet.internal.cli.report.ClusterChecks;
+import io.rpcnet.internal.cli.session.NodeIds;
+
+/**
+ * What is failing in a cluster, where it begins, and what cannot be seen.
+ */
+public final class Diagnosis {
+
+	private final List<Report> reports;
+
+	private final CallerRates callers;
+
+	private final List<Problem> problems;
+
+	/**
+	 * Evaluate summaries.
+	 * @param entries the response of {@code rpcnet.Node.views} for the {@code summary}
+	 * view
+	 */
+	public Diagnosis(List<Json> entries, Instant now) {
+		this.reports = entries.stream().map(Report::new).toList();
+		this.callers = new CallerRates(this.reports);
+		List<Problem> ofNodes = new NodeProblems(this.reports, now).find();
+		this.problems = Stream
+			.concat(new CallProblems(this.reports, ofNodes, this.callers).find().stream(), ofNodes.stream())
+			.distinct()
+			.sorted(Comparator.comparing((Problem problem) -> problem.level)
+				.thenComparingLong((problem) -> -problem.weight()))
+			.toList();
+	}
+
+	public CallerRates callers() {
+		return this.callers;
+	}
+
+	/** Return the labels of the nodes that have had more callers than they can list. */
+	public String withUnlistedCallers() {
+		return Lists
+			.labels(this.reports.stream().filter((report) -> report.recent.at("callersTruncated").isTrue()).toList());
+	}
+
+	/**
+	 * Return the verdict on calls, with the lines of the problems that make them fail.
+	 */
+	public Check check() {
+		return new Check("Do calls succeed?",
+				this.problems.stream()
+					.filter(Problem::failsCalls)
+					.flatMap((problem) -> problem.lines().stream())
+					.toList(),
+				"Calls fail")
+			.withUnchecked(unknown());
+	}
+
+	/** Return the lines of all findings, the worst first. */
+	public List<String> lines() {
+		List<String> lines = new ArrayList<>();
+		if (this.problems.stream().allMatch((problem) -> problem.level == Level.NOTE)) {
+			lines.add("No problems found on %s of %s nodes.".formatted(
+					this.reports.stream().filter((report) -> !report.recent.isNull()).count(), this.reports.size()));
+		}
+		this.problems.forEach((problem) -> lines.addAll(problem.lines()));
+		unknown().forEach((gap) -> lines.add("? " + gap));
+		return lines;
+	}
+
+	/** Return a sentence for each reason why failures may be missing. */
+	public List<String> unknown() {
+		List<String> gaps = new ArrayList<>();
+		Lists.group(this.reports, Report::gap).forEach((gap, nodes) -> {
+			if (!gap.isEmpty()) {
+				gaps.add("Unknown (%s): %s%s"
+					.formatted(gap, Lists.labels(nodes), !ClusterChecks.deniesAccess(nodes.get(0).entry) ? ""
+							: ". In their 'rpcnet.security.identities', grant 'rpcnet:read' to you and to the connected node"));
+			}
+		});
+		long attached = this.reports.stream().filter((report) -> NodeIds.isAttached(report.id())).count();
+		List<Report> directors = this.reports.stream()
+			.filter((report) -> report.view.at("attached").number() > attached)
+			.toList();
+		if (!directors.isEmpty()) {
+			gaps.add("Unknown (no response): the attached workers of " + Lists.labels(directors));
+		}
+		return gaps;
+	}
+
+	/**
+	 * Return the entries of the nodes where a problem begins, and that have withheld
+	 * messages and stack frames.
+	 */
+	public List<Json> withoutDetails() {
+		return this.reports.stream()
+			.filter((report) -> report.recent.at("detailed").text().equals("false"))
+			.filter((report) -> !report.recent.at("waits").isNull() || this.problems.stream()
+				.anyMatch((problem) -> problem.origins.stream().anyMatch((origin) -> origin.node == report)))
+			.filter((report) -> !this.problems.isEmpty())
+			.map((report) -> report.entry)
+			.toList();
+	}
+
+	public Json json() {
+		return Json.EMPTY.with("failing", Json.of(this.problems.stream().anyMatch(Problem::failsCalls)))
+			.with("problems", json(false))
+			.with("notes", json(true))
+			.with("unknown", Lists.json(unknown()));
+	}
+
+	private Json json(boolean notes) {
+		return Json.of(this.problems.stream()
+			.filter((problem) -> (problem.level == Level.NOTE) == notes)
+			.map(Problem::json)
+			.toList());
+	}
+
+	/** Format a share, without rounding a few calls to none. */
+	public static String percent(double share) {
+		return (share > 0 && share < 0.005) ? "< 1%" : Math.round(100 * share) + "%";
+	}
+
+}

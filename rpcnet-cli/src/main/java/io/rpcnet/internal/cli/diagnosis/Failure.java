@@ -1,0 +1,117 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * Equal failures that one node has recorded.
+ */
+final class Failure {
+
+	/** Fewer failures are no problem. */
+	static final int MIN_COUNT = 3;
+
+	private static final double MIN_SHARE = 0.05;
+
+	final Report node;
+
+	final Json row;
+
+	final String side;
+
+	final String route;
+
+	final String status;
+
+	final String reason;
+
+	final String subject;
+
+	final String peer;
+
+	final long count;
+
+	Failure(Report node, Json row) {
+		this.node = node;
+		this.row = row;
+		this.side = row.at("side").text();
+		this.route = row.at("route").text();
+		this.status = row.at("status").text();
+		this.reason = row.at("reason").text();
+		this.subject = row.at("subject").text();
+		this.peer = row.at("peer").text();
+		this.count = row.at("count").number();
+	}
+
+	boolean is(String... reasons) {
+		return List.of(reasons).contains(this.reason);
+	}
+
+	boolean isOutgoing() {
+		return !this.side.equals("server");
+	}
+
+	/** A call that a director forwards is both incoming and outgoing. */
+	boolean isIncoming() {
+		return !this.side.equals("client");
+	}
+
+	String handler() {
+		return this.row.at("handler").text();
+	}
+
+	String contract() {
+		return this.route.substring(0, Math.max(0, this.route.lastIndexOf('.')));
+	}
+
+	long millis() {
+		return this.row.at("millis").number();
+	}
+
+	long requests() {
+		return Math.max(1, this.row.at("requests").number());
+	}
+
+	long age() {
+		return this.row.at("age").number();
+	}
+
+	/**
+	 * Return whether ten more failures would have occurred by now at the earlier rate.
+	 */
+	boolean hasEnded() {
+		long later = this.row.at("later").number();
+		// Payloads are only sampled
+		return is("FIELD") ? age() > 15 && later > 10
+				: age() >= 5 && (double) later * this.count / Math.max(1, requests() - later) >= 10;
+	}
+
+	/** Return the failures of the same method on the same node and side. */
+	List<Failure> ofMethod() {
+		return this.node.failures.stream()
+			.filter((other) -> other.side.equals(this.side) && other.route.equals(this.route))
+			.toList();
+	}
+
+	boolean isOfFailingMethod() {
+		List<Failure> all = ofMethod();
+		return count(all) >= MIN_COUNT
+				&& all.stream().mapToDouble((one) -> (double) one.count / one.requests()).sum() > MIN_SHARE;
+	}
+
+	static long count(Collection<Failure> failures) {
+		return failures.stream().mapToLong((one) -> one.count).sum();
+	}
+
+	/** Return the share of failures among the calls of their methods. */
+	static double share(Collection<Failure> failures) {
+		Map<List<Object>, Long> requests = new HashMap<>();
+		failures.forEach((one) -> requests.merge(List.of(one.node, one.side, one.route), one.requests(), Math::max));
+		return Math.min(1, (double) count(failures) / requests.values().stream().mapToLong(Long::longValue).sum());
+	}
+
+}

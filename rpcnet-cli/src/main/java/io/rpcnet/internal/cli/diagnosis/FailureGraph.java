@@ -1,0 +1,189 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Links each failure to the failures that have caused it.
+ */
+final class FailureGraph {
+
+	private final List<Report> reports;
+
+	private final Map<String, List<Report>> byName;
+
+	/** For each incoming failure, the outgoing failures of the same calls. */
+	private final Map<Failure, List<Failure>> callers = new HashMap<>();
+
+	private final Map<Failure, List<Failure>> causes = new LinkedHashMap<>();
+
+	private final Map<Failure, List<Failure>> effects = new HashMap<>();
+
+	private final Map<Failure, Boolean> doomed = new HashMap<>();
+
+	FailureGraph(List<Report> reports) {
+		this.reports = reports;
+		this.byName = Lists.group(reports, (report) -> report.label);
+		Lists.group(reports, (report) -> report.node.at("rpcAddress").text()).forEach(this.byName::putIfAbsent);
+		List<Failure> all = reports.stream().flatMap((report) -> report.failures.stream()).toList();
+		all.forEach((failure) -> link(this.callers, onCalledNode(failure), failure));
+		all.forEach((failure) -> this.causes.put(failure, findCauses(failure)));
+		this.causes.forEach((failure, found) -> link(this.effects, found, failure));
+	}
+
+	private static void link(Map<Failure, List<Failure>> links, List<Failure> from, Failure to) {
+		from.forEach((failure) -> links.computeIfAbsent(failure, (key) -> new ArrayList<>()).add(to));
+	}
+
+	/**
+	 * Return the nodes that an outgoing call has gone to. Several nodes may share a
+	 * label.
+	 */
+	List<Report> called(Failure outgoing) {
+		List<Report> named = outgoing.peer.isEmpty() ? List.of() : this.byName.get(outgoing.peer);
+		// The caller knows only the address of a load balancer, but the nodes behind it
+		// know the caller
+		return (named != null) ? named
+				: this.reports.stream()
+					.filter((report) -> report.recent("callers", outgoing.route)
+						.anyMatch((caller) -> CallerRates.isFrom(caller, outgoing.node)))
+					.toList();
+	}
+
+	private List<Failure> onCalledNode(Failure outgoing) {
+		if (!outgoing.is("REMOTE", "TIMEOUT", "TOKEN")) {
+			return List.of();
+		}
+		// A director without a worker responds with UNAVAILABLE
+		List<Failure> same = called(outgoing).stream()
+			.flatMap((report) -> report.failures.stream())
+			.filter((other) -> other != outgoing && other.isIncoming() && other.route.equals(outgoing.route))
+			.filter((other) -> other.status.equals(outgoing.status)
+					|| (other.is("NO_NODE") && outgoing.status.equals("UNAVAILABLE")))
+			.toList();
+		// A few timeouts on the node do not explain many calls that never arrived
+		return (4 * Failure.count(same) >= outgoing.count) ? current(same, outgoing) : List.of();
+	}
+
+	// What has ended is not the cause of what continues, unless nothing else is
+	private static List<Failure> current(List<Failure> candidates, Failure effect) {
+		List<Failure> current = candidates.stream().filter((cause) -> cause.hasEnded() == effect.hasEnded()).toList();
+		return current.isEmpty() ? candidates : current;
+	}
+
+	private List<Failure> findCauses(Failure failure) {
+		if (isDoomed(failure)) {
+			return failure.isIncoming() ? callersOf(failure)
+					: failure.is("TOKEN") ? List.of() : ofHandler(failure, "TIMEOUT");
+		}
+		if (failure.isOutgoing()) {
+			return onCalledNode(failure);
+		}
+		List<Failure> made = madeBy(failure);
+		return switch (failure.reason) {
+			case "NESTED" -> current(nested(failure, made), failure);
+			case "TIMEOUT" -> current(made.stream()
+				.filter((call) -> (2 * call.millis() > failure.millis()
+						&& 4 * Failure.count(call.ofMethod()) >= failure.count) || occupiesHandlers(call))
+				.toList(), failure);
+			case "LIMIT" -> made.stream().filter(FailureGraph::occupiesHandlers).toList();
+			default -> List.of();
+		};
+	}
+
+	// A wrapped failure has another status, and a call on another thread may not know its
+	// handler
+	private static List<Failure> nested(Failure failure, List<Failure> made) {
+		List<Failure> candidates = !made.isEmpty() ? made : outgoing(failure.node, "");
+		List<Failure> same = candidates.stream().filter((call) -> call.status.equals(failure.status)).toList();
+		return same.isEmpty() ? made : same;
+	}
+
+	/** Return the failed calls that the handler of an incoming call has made. */
+	static List<Failure> madeBy(Failure incoming) {
+		return incoming.isOutgoing() ? List.of() : outgoing(incoming.node, incoming.route);
+	}
+
+	private static List<Failure> outgoing(Report node, String handler) {
+		return node.failures.stream()
+			.filter((call) -> !call.isIncoming() && !call.is("FIELD") && call.handler().equals(handler))
+			.toList();
+	}
+
+	private static List<Failure> ofHandler(Failure outgoing, String reason) {
+		return outgoing.node.failures.stream()
+			.filter((other) -> !other.isOutgoing() && other.is(reason) && other.route.equals(outgoing.handler()))
+			.toList();
+	}
+
+	/** Return whether a handler reaches a limit while most of its calls wait in vain. */
+	private static boolean occupiesHandlers(Failure outgoing) {
+		return outgoing.is("TIMEOUT", "NO_NODE") && Failure.share(outgoing.ofMethod()) > 0.5
+				&& !ofHandler(outgoing, "LIMIT").isEmpty();
+	}
+
+	private List<Failure> callersOf(Failure incoming) {
+		return this.callers.getOrDefault(incoming, List.of());
+	}
+
+	/**
+	 * Return whether a call could not succeed, whatever the called node did: it had no
+	 * valid token, or its caller had used up most of the deadline.
+	 */
+	private boolean isDoomed(Failure failure) {
+		// The first entry ends the recursion in a cycle
+		Boolean known = this.doomed.putIfAbsent(failure, false);
+		if (known != null) {
+			return known;
+		}
+		boolean found = failure.isIncoming()
+				? !callersOf(failure).isEmpty() && callersOf(failure).stream().allMatch(this::isDoomed)
+				: failure.is("TOKEN") || (failure.is("TIMEOUT") && failure.subject.isEmpty()
+						&& !occupiesHandlers(failure) && ofHandler(failure, "TIMEOUT").stream()
+							.anyMatch((handler) -> 2 * failure.millis() <= handler.millis() || isDoomed(handler)));
+		this.doomed.put(failure, found);
+		return found;
+	}
+
+	Set<Failure> all() {
+		return this.causes.keySet();
+	}
+
+	List<Failure> causes(Failure failure) {
+		return this.causes.getOrDefault(failure, List.of());
+	}
+
+	/** Return failures with all that they have caused, the nearest first. */
+	Set<Failure> withEffects(Collection<Failure> origins) {
+		Set<Failure> found = new LinkedHashSet<>(origins);
+		Deque<Failure> open = new ArrayDeque<>(origins);
+		while (!open.isEmpty()) {
+			this.effects.getOrDefault(open.remove(), List.of()).stream().filter(found::add).forEach(open::add);
+		}
+		return found;
+	}
+
+	/**
+	 * Follow the most frequent causes of a failure, and return the origin or the cycle
+	 * that they end in.
+	 */
+	List<Failure> follow(Failure start) {
+		List<Failure> path = new ArrayList<>();
+		Failure next = start;
+		while (next != null && !path.contains(next)) {
+			path.add(next);
+			next = causes(next).stream().max(Comparator.comparingLong((cause) -> cause.count)).orElse(null);
+		}
+		return path.subList((next != null) ? path.indexOf(next) : path.size() - 1, path.size());
+	}
+
+}

@@ -1,0 +1,46 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * Groups and lists the parts of a diagnosis.
+ */
+final class Lists {
+
+	private static final int MAX_NAMES = 5;
+
+	private Lists() {
+	}
+
+	/** Group values in the order of their first occurrence. */
+	static <K, V> Map<K, List<V>> group(Collection<V> values, Function<V, K> key) {
+		return values.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+	}
+
+	/** List the first few distinct names, and count the others. */
+	static <T> String names(Collection<T> values, Function<T, String> name) {
+		List<String> all = values.stream().map(name).distinct().sorted().toList();
+		return (all.size() <= MAX_NAMES + 1) ? String.join(", ", all)
+				: String.join(", ", all.subList(0, MAX_NAMES)) + " and " + (all.size() - MAX_NAMES) + " others";
+	}
+
+	static String labels(Collection<Report> nodes) {
+		return names(nodes, (node) -> node.label);
+	}
+
+	static long sum(Collection<Json> entries, String field) {
+		return entries.stream().mapToLong((entry) -> entry.at(field).number()).sum();
+	}
+
+	static Json json(Collection<String> strings) {
+		return Json.of(strings.stream().map(Json::of).toList());
+	}
+
+}

@@ -1,0 +1,141 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+import io.rpcnet.internal.cli.diagnosis.Problem.Level;
+
+/**
+ * Describes failures that have no other failure as their cause.
+ *
+ * @param reports all nodes
+ * @param graph their failures
+ * @param origins failures with the same {@link #key}, the most frequent first
+ */
+record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origins) {
+
+	static final String RUNBOOK = "a-worker-refuses-calls";
+
+	/** Return a key that is equal for the origins of one problem. */
+	static List<Object> key(Failure origin) {
+		return switch (origin.reason) {
+			case "NO_NODE" -> List.of(origin.reason, origin.contract());
+			case "TOKEN", "LIMIT" -> List.of(origin.reason, origin.node.application(), origin.subject);
+			case "TIMEOUT" -> List.of(origin.reason, origin.isOutgoing(), origin.route);
+			default -> List.of(origin.reason, origin.isOutgoing(), origin.route, origin.status, origin.subject);
+		};
+	}
+
+	Problem describe(Set<Failure> caused) {
+		Failure first = this.origins.get(0);
+		boolean elsewhere = first.isOutgoing() && first.is("REMOTE", "TIMEOUT", "LOST");
+		boolean unknown = elsewhere || first.is("NESTED");
+		Problem problem = new Problem(Level.ERROR,
+				unknown ? "unknown" : first.reason.toLowerCase(Locale.ROOT).replace('_', ' '), RUNBOOK,
+				elsewhere ? "Calls of %s from %s to %s fail%s".formatted(first.route, applications(),
+						Lists.names(this.origins, (one) -> one.peer), outcome()) : headline(first, caused));
+		if (unknown) {
+			problem.details.add("Origin unknown: " + (elsewhere ? Lists.names(this.origins, this::gap)
+					: "a call of the handler has failed, but was not recorded"));
+		}
+		else if (!first.is("NO_NODE")) {
+			this.origins.forEach((origin) -> problem.on(origin.node.label));
+		}
+		this.origins.stream()
+			.map((origin) -> origin.row.at("detail").text())
+			.filter((detail) -> !detail.isEmpty())
+			.findFirst()
+			.or(() -> Optional.of(first.subject).filter((type) -> first.is("EXCEPTION")))
+			.ifPresent(problem.details::add);
+		problem.details.addAll(details(first, caused));
+		return problem;
+	}
+
+	private String headline(Failure first, Set<Failure> caused) {
+		String nodes = Lists.names(this.origins, (origin) -> origin.node.label);
+		return switch (first.reason) {
+			case "TIMEOUT" -> "%s times out on %s%s".formatted(first.route, nodes, outcome());
+			case "LIMIT" -> "Calls are rejected at a limit on %s%s".formatted(nodes, outcome());
+			case "DENIED" -> "%s denies access on %s%s".formatted(first.route, nodes, outcome());
+			case "TOKEN" ->
+				"%s cannot get a token from %s, on %s%s".formatted(applications(), first.subject, nodes, outcome());
+			case "FIELD" -> "%s loses a field of %s: %s".formatted(applications(), payload(first), first.subject);
+			case "PAYLOAD" -> "%s cannot decode %s on %s%s".formatted(applications(), payload(first), nodes, outcome());
+			case "UNKNOWN_METHOD" -> "%s calls %s, which %s lacks on %s: %s".formatted(
+					caused.stream()
+						.filter(Failure::isOutgoing)
+						.findFirst()
+						.map((call) -> call.node.application())
+						.orElse("A caller"),
+					first.route,
+					Lists.names(this.origins,
+							(origin) -> (origin.node.application() + " " + origin.node.version()).strip()),
+					nodes, first.status);
+			case "NO_NODE" -> (isServed(first.contract()) || first.node.node.at("gossipAddress").isNull())
+					? "%s finds no node for %s%s".formatted(applications(), first.contract(), outcome())
+					: "No member of the cluster serves %s%s".formatted(first.contract(), outcome());
+			default -> (first.isOutgoing() ? "Calls of %s fail in the caller, on %s%s" : "%s fails on %s%s")
+				.formatted(first.route, nodes, outcome());
+		};
+	}
+
+	private List<String> details(Failure first, Set<Failure> caused) {
+		List<String> lines = new ArrayList<>();
+		if (first.is("LIMIT", "REMOTE") && !first.subject.isEmpty()) {
+			lines.add("Limit: " + first.subject);
+		}
+		if (first.is("TIMEOUT", "LIMIT") && !first.isOutgoing()) {
+			// Other methods may be the ones that use up a limit
+			lines.addAll(Waits.describe(this.origins.stream()
+				.map((origin) -> origin.node)
+				.distinct()
+				.flatMap((node) -> first.is("LIMIT") ? node.recent.at("waits").items().stream()
+						: node.recent("waits", first.route))));
+		}
+		caused.stream()
+			.filter((call) -> first.is("TIMEOUT") && call.is("TIMEOUT") && !call.subject.isEmpty())
+			.findFirst()
+			.ifPresent((call) -> lines
+				.add("%s gives up after %s ms: '%s'".formatted(call.node.application(), call.millis(), call.subject)));
+		List<Failure> made = this.origins.stream().flatMap((origin) -> FailureGraph.madeBy(origin).stream()).toList();
+		if (first.is("EXCEPTION") && !made.isEmpty()) {
+			lines.add("Its own calls of %s also fail, which may be the cause"
+				.formatted(Lists.names(made, (call) -> call.route)));
+		}
+		if (first.is("EXCEPTION", "PAYLOAD", "REMOTE")) {
+			lines.add("Example: request id %s on %s".formatted(first.row.at("requestId").text(), first.node.label));
+		}
+		return lines;
+	}
+
+	private String gap(Failure outgoing) {
+		List<Report> called = this.graph.called(outgoing);
+		String gap = called.stream()
+			.map(Report::gap)
+			.filter((reason) -> !reason.isEmpty())
+			.findFirst()
+			.orElse("it has recorded no such failures");
+		return "%s (%s)".formatted(outgoing.peer, called.isEmpty() ? "not a member of the cluster" : gap);
+	}
+
+	private boolean isServed(String contract) {
+		return this.reports.stream().anyMatch((report) -> report.isUp() && report.contracts().contains(contract));
+	}
+
+	private static String payload(Failure failure) {
+		return (failure.isOutgoing() ? "the responses of " : "the requests to ") + failure.route;
+	}
+
+	private String applications() {
+		return Lists.names(this.origins, (origin) -> origin.node.application());
+	}
+
+	private String outcome() {
+		return ": %s, %s".formatted(Diagnosis.percent(Failure.share(this.origins)),
+				Lists.names(this.origins, (origin) -> origin.status));
+	}
+
+}

@@ -1,0 +1,113 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import io.rpcnet.cli.json.Json;
+
+/**
+ * A finding of a {@link Diagnosis}, with the failures that it has caused.
+ */
+final class Problem {
+
+	Level level;
+
+	final String reason;
+
+	final String text;
+
+	final String runbook;
+
+	final List<String> details = new ArrayList<>();
+
+	/** The labels of the nodes where it begins. */
+	final Set<String> nodes = new TreeSet<>();
+
+	final List<Failure> origins = new ArrayList<>();
+
+	/** The origins and all that they have caused. */
+	final Set<Failure> failures = new LinkedHashSet<>();
+
+	/**
+	 * The labels of the caller and the called node of failing calls. A call without a
+	 * node has only its caller.
+	 */
+	final Set<List<String>> edges = new LinkedHashSet<>();
+
+	Problem(Level level, String reason, String runbook, String text) {
+		this.level = level;
+		this.reason = reason;
+		this.runbook = runbook;
+		this.text = text;
+	}
+
+	Problem on(String label) {
+		this.nodes.add(label);
+		return this;
+	}
+
+	boolean failsCalls() {
+		return this.level == Level.ERROR && !this.failures.isEmpty();
+	}
+
+	/** Return the number of calls that still fail, on all nodes. */
+	long weight() {
+		return this.failures.stream()
+			.filter((failure) -> !failure.hasEnded())
+			.mapToLong((failure) -> failure.count)
+			.sum();
+	}
+
+	List<String> lines() {
+		return Stream.concat(Stream.of(this.level.sign + " " + this.text), this.details.stream().map("  "::concat))
+			.toList();
+	}
+
+	Json json() {
+		return Json.EMPTY.with("level", this.level.name().toLowerCase(Locale.ROOT))
+			.with("reason", this.reason)
+			.with("text", this.text)
+			.with("details", Lists.json(this.details))
+			.with("nodes", Lists.json(this.nodes))
+			.with("methods", Lists.json(this.origins.stream().map((origin) -> origin.route).distinct().toList()))
+			.with("statuses",
+					Lists.json(this.origins.stream()
+						.filter((origin) -> !origin.is("FIELD"))
+						.map((origin) -> origin.status)
+						.distinct()
+						.toList()))
+			.with("affected",
+					Lists.json(this.edges.stream()
+						.map((edge) -> edge.get(0))
+						.filter((label) -> !this.nodes.contains(label))
+						.distinct()
+						.toList()))
+			.with("edges", Json.of(this.edges.stream().filter((edge) -> edge.size() > 1).map(Lists::json).toList()))
+			.with("runbook", this.runbook);
+	}
+
+	enum Level {
+
+		/** Calls fail, or a node is down. */
+		ERROR("\u2715"),
+
+		/** Needs attention. */
+		WARNING("!"),
+
+		/** Is normal at times, as during a rolling update. */
+		NOTE("-");
+
+		private final String sign;
+
+		Level(String sign) {
+			this.sign = sign;
+		}
+
+	}
+
+}

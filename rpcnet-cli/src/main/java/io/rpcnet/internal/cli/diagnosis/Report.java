@@ -1,0 +1,85 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.report.ClusterChecks;
+
+/**
+ * A node with its summary, or with the reason why it has sent none.
+ */
+final class Report {
+
+	final Json entry;
+
+	final Json node;
+
+	final Json view;
+
+	final Json recent;
+
+	final String label;
+
+	final List<Failure> failures;
+
+	Report(Json entry) {
+		this.entry = entry;
+		this.node = entry.at("node");
+		this.view = entry.at("view");
+		this.recent = this.view.at("recent");
+		this.label = this.node.at("label").text();
+		this.failures = this.recent.at("failures").items().stream().map((row) -> new Failure(this, row)).toList();
+	}
+
+	String id() {
+		return this.node.at("id").text();
+	}
+
+	String application() {
+		return this.node.at("application").isNull() ? this.label : this.node.at("application").text();
+	}
+
+	String version() {
+		return this.node.at("applicationVersion").text();
+	}
+
+	boolean isUp() {
+		return this.node.at("state").text().equals("UP");
+	}
+
+	List<String> contracts() {
+		return Catalog.names(this.node.at("contracts").items());
+	}
+
+	/** Return a key that is equal for nodes that do the same work. */
+	String work() {
+		return this.node.at("role").text() + (contracts().isEmpty() ? application() : new TreeSet<>(contracts()));
+	}
+
+	/** Return why the failures of this node are not all known, or an empty string. */
+	String gap() {
+		if (!this.recent.isNull()) {
+			return this.recent.at("truncated").isTrue() ? "too many different failures" : "";
+		}
+		return ClusterChecks.deniesAccess(this.entry) ? "access denied"
+				: isUnresponsive() ? "no response" : "older RpcNet version";
+	}
+
+	// The oldest nodes with views have no summary
+	boolean isUnresponsive() {
+		return ClusterChecks.isUnresponsive(this.entry) && !this.entry.at("status").text().equals("NOT_FOUND");
+	}
+
+	double perSecond(long count) {
+		return 1000.0 * count / Math.max(1000, this.recent.at("millis").number());
+	}
+
+	/** Return the entries of a list of recent calls that belong to a method. */
+	Stream<Json> recent(String list, String route) {
+		return this.recent.at(list).items().stream().filter((entry) -> entry.at("route").text().equals(route));
+	}
+
+}

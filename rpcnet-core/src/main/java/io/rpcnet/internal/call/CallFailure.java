@@ -1,0 +1,93 @@
+package io.rpcnet.internal.call;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.log.Causes;
+
+/**
+ * Why a call has failed, as far as one side can tell.
+ *
+ * @param status the status that the caller sees
+ * @param reason the kind of failure
+ * @param subject the property, exception class or token source that the reason refers to,
+ * or an empty string
+ * @param handler the route of the incoming call whose handler has made this call, or an
+ * empty string
+ * @param thrown the exception whose message explains the failure, or null
+ */
+public record CallFailure(RpcStatus status, Reason reason, String subject, String handler, @Nullable Throwable thrown) {
+
+	/** Return whether a failure is a normal outcome, such as a business error. */
+	public static boolean isExpected(RpcStatus status, @Nullable Throwable cause) {
+		return status == RpcStatus.CANCELLED || status == RpcStatus.INVALID_ARGUMENT || status == RpcStatus.NOT_FOUND
+				|| ResponseStatuses.isMapped(cause);
+	}
+
+	/**
+	 * Return whether a call has run out of time. A caller that times out cancels the
+	 * call, often just before its deadline on this node.
+	 */
+	public static boolean isTimeout(RpcStatus status, long started, long deadline) {
+		return (status == RpcStatus.CANCELLED || status == RpcStatus.DEADLINE_EXCEEDED)
+				&& deadline - System.nanoTime() <= (deadline - started) / 10;
+	}
+
+	/** Return whether a codec has rejected a payload. */
+	public static boolean isUndecodable(RpcStatus status, @Nullable Throwable cause) {
+		return status == RpcStatus.INVALID_ARGUMENT && Causes.find(cause, JacksonException.class) != null;
+	}
+
+	/** Return the property that the message of a rejection names, or an empty string. */
+	public static String property(@Nullable Throwable rejection) {
+		String message = (rejection != null) ? String.valueOf(rejection.getMessage()) : "";
+		int start = message.indexOf("'rpcnet.") + 1;
+		int end = message.indexOf('\'', start);
+		return (start > 0 && end > 0) ? message.substring(start, end) : "";
+	}
+
+	/** The kinds of failure. The CLI reads their names, so they must not change. */
+	public enum Reason {
+
+		/** Code on this node has thrown an exception. */
+		EXCEPTION,
+
+		/** The deadline has passed. */
+		TIMEOUT,
+
+		/** This node has reached a limit. */
+		LIMIT,
+
+		/** This node has denied access. */
+		DENIED,
+
+		/** This node lacks the method. */
+		UNKNOWN_METHOD,
+
+		/** This node cannot decode the payload. */
+		PAYLOAD,
+
+		/**
+		 * A payload lacks a required field and has an unknown one. The call may succeed.
+		 */
+		FIELD,
+
+		/** A call of the handler has failed. */
+		NESTED,
+
+		/** The called node has responded with an error. */
+		REMOTE,
+
+		/** The connection was lost. */
+		LOST,
+
+		/** No node was available. */
+		NO_NODE,
+
+		/** This node cannot get its token. */
+		TOKEN
+
+	}
+
+}

@@ -1,0 +1,113 @@
+package io.rpcnet.internal.diagnosis;
+
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.springframework.util.ClassUtils;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.log.Causes;
+
+/**
+ * Describes exceptions and stacks in a bounded length, without payloads and tokens.
+ */
+final class Details {
+
+	private static final int MAX_NAME = 150;
+
+	private static final int MAX_MESSAGE = 300;
+
+	private static final int MAX_FRAMES = 200;
+
+	/** Decoders and token parsers, whose messages quote their input. */
+	private static final Pattern QUOTING = Pattern.compile(
+			"(?i)jackson|json|gson|yaml|xml|protobuf|nimbusds|jwt|oauth2|codec|decod|pars(e|ing)|NumberFormat|NotReadable");
+
+	private static final Pattern OWN_DECODERS = Pattern.compile("io\\.rpcnet\\.internal\\.(codec|cbor|jwt)\\.");
+
+	/**
+	 * JWTs, credentials of HTTP and of URLs, and anything that looks like an opaque
+	 * token.
+	 */
+	private static final Pattern SECRET = Pattern.compile(
+			"eyJ[\\w.-]+|(?<=Bearer |Basic |password=|secret=|token=)\\S+|(?<=://)[^/@\\s]+(?=@)|(?=[\\w+=-]*\\d)[\\w+=-]{32,}");
+
+	/**
+	 * The frames between a handler and what it waits for, or between RpcNet and the
+	 * handler.
+	 */
+	private static final Pattern PLUMBING = Pattern.compile(
+			"^(javax?|jdk|sun|kotlinx?|reactor|io\\.(netty|rsocket|micrometer|rpcnet\\.internal)|org\\.springframework)\\.|\\$\\$|\\$Proxy");
+
+	private Details() {
+	}
+
+	static String name(String name) {
+		return shorten(name, MAX_NAME);
+	}
+
+	/** Describe an exception, its root cause, and where the application has thrown it. */
+	static String of(Throwable thrown) {
+		List<Throwable> causes = Causes.of(UserCodeErrors.described(thrown)).toList();
+		// A wrapper usually repeats the message of its cause
+		boolean quoting = causes.stream().anyMatch(Details::quotesInput);
+		String outer = describe(causes.get(0), quoting);
+		String root = describe(causes.get(causes.size() - 1), quoting);
+		String text = outer.contains(root) ? outer : shorten(outer, MAX_MESSAGE / 2) + ", caused by " + root;
+		String place = (thrown instanceof RpcException) ? "" : of(thrown.getStackTrace());
+		return shorten(text, MAX_MESSAGE) + (place.isEmpty() ? "" : ", in " + place);
+	}
+
+	private static boolean quotesInput(Throwable thrown) {
+		return QUOTING.matcher(thrown.getClass().getName()).find() || Stream.of(thrown.getStackTrace())
+			.anyMatch((frame) -> OWN_DECODERS.matcher(frame.getClassName()).lookingAt());
+	}
+
+	private static String describe(Throwable thrown, boolean quoting) {
+		String type = ClassUtils.getShortName(thrown.getClass());
+		String message = thrown.getMessage();
+		if (message == null
+				|| (quoting && !(thrown instanceof SocketException || thrown instanceof UnknownHostException))) {
+			return type;
+		}
+		String safe = SECRET.matcher(shorten(message, 2 * MAX_MESSAGE)).replaceAll("***");
+		return (thrown instanceof RpcException) ? safe : type + ": " + safe;
+	}
+
+	/**
+	 * Describe a stack by its innermost frame outside of the JDK and frameworks. If that
+	 * belongs to a library, such as a JDBC driver, add the frame of the application that
+	 * calls it.
+	 */
+	static String of(StackTraceElement[] stack) {
+		// The thread of an HTTP request has the server and its filters below the handler
+		List<StackTraceElement> frames = Stream.of(stack)
+			.takeWhile((frame) -> !frame.getClassName().equals("io.rpcnet.internal.server.ServerCall"))
+			.filter((frame) -> !PLUMBING.matcher(frame.getClassName()).find())
+			.toList();
+		if (frames.isEmpty()) {
+			return "";
+		}
+		String application = frames.get(frames.size() - 1).getClassName().replaceFirst("^(([^.]+\\.){0,2}).*", "$1");
+		StackTraceElement own = frames.stream()
+			.filter((frame) -> frame.getClassName().startsWith(application))
+			.findFirst()
+			.orElseThrow();
+		return shorten((own != frames.get(0)) ? of(frames.get(0)) + " from " + of(own) : of(own), MAX_FRAMES);
+	}
+
+	private static String of(StackTraceElement frame) {
+		return "%s.%s(%s:%s)".formatted(ClassUtils.getShortName(frame.getClassName()), frame.getMethodName(),
+				frame.getFileName(), frame.getLineNumber());
+	}
+
+	private static String shorten(String text, int limit) {
+		return (text.length() <= limit) ? text
+				: text.substring(0, Character.isHighSurrogate(text.charAt(limit - 1)) ? limit - 1 : limit) + "...";
+	}
+
+}

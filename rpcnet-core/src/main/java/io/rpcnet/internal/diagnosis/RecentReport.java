@@ -1,0 +1,87 @@
+package io.rpcnet.internal.diagnosis;
+
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.CallFailure;
+
+/**
+ * The calls of the last 30 seconds, as the {@code summary} view shows them. Renaming a
+ * component breaks its readers. All messages and stack frames are in components named
+ * {@value #DETAIL}.
+ *
+ * @param millis the length of the period
+ * @param methods the calls of each method
+ * @param callers the calls of callers that may be unable to report them
+ * @param peers the latency of each called node
+ * @param failures the most frequent failures
+ * @param waits where slow handlers were found
+ * @param truncated whether failures are missing because of a limit
+ * @param callersTruncated whether callers are missing because of a limit
+ * @param detailed whether the reader may see messages and stack frames
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record RecentReport(long millis, List<Calls> methods, List<Calls> callers, List<Calls> peers,
+		List<Failure> failures, List<Wait> waits, boolean truncated, boolean callersTruncated, boolean detailed) {
+
+	/** The name of the components that need the {@code rpcnet:messages} permission. */
+	public static final String DETAIL = "detail";
+
+	/**
+	 * A number of calls.
+	 *
+	 * @param side the side of this node
+	 * @param route the method
+	 * @param peer the name in the certificate of the caller
+	 * @param nodeId the id of the caller or of the called node
+	 * @param requests the calls that have ended
+	 * @param failures those that have failed
+	 * @param millis the total duration of those with a single response
+	 */
+	@JsonInclude(JsonInclude.Include.NON_EMPTY)
+	public record Calls(String side, String route, String peer, @Nullable String nodeId, long requests, long failures,
+			long millis) {
+	}
+
+	/**
+	 * Equal failures, as described by {@link CallFailure}.
+	 *
+	 * @param side the side of this node
+	 * @param route the method
+	 * @param peer the label of the called node
+	 * @param status the status
+	 * @param reason the kind of failure
+	 * @param subject what the reason refers to
+	 * @param handler the method whose handler has made the calls
+	 * @param count the number of failures
+	 * @param requests the calls of the method since the first failure, but at least those
+	 * of five seconds
+	 * @param later the calls of the method since the last failure
+	 * @param age the seconds since the last failure
+	 * @param millis the mean duration
+	 * @param requestId the id of a recent failure
+	 * @param detail its exception
+	 */
+	@JsonInclude(JsonInclude.Include.NON_EMPTY)
+	public record Failure(String side, String route, String peer, RpcStatus status, CallFailure.Reason reason,
+			String subject, String handler, long count, long requests, long later, int age, long millis,
+			String requestId, String detail) {
+	}
+
+	/**
+	 * Equal stack samples.
+	 *
+	 * @param route the method
+	 * @param eventLoop whether the handler has blocked an event loop
+	 * @param count the number of samples
+	 * @param age the seconds since the last sample
+	 * @param detail the frames
+	 */
+	@JsonInclude(JsonInclude.Include.NON_EMPTY)
+	public record Wait(String route, boolean eventLoop, long count, int age, String detail) {
+	}
+
+}

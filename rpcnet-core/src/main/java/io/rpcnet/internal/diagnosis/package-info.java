@@ -1,0 +1,8 @@
+/**
+ * Keeps bounded records of the last 30 seconds of calls, from which {@code rpcnet why}
+ * finds the origin of failures. Open {@link RecentCalls} first.
+ */
+@NullMarked
+package io.rpcnet.internal.diagnosis;
+
+import org.jspecify.annotations.NullMarked;

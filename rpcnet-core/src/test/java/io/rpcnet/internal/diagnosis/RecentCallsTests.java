@@ -1,0 +1,209 @@
+package io.rpcnet.internal.diagnosis;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.security.oauth2.jwt.BadJwtException;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.rpcnet.CallLabels;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.call.CallFailure;
+import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.call.MonitoredCall;
+import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.contract.Interaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * Tests for {@link RecentCalls}.
+ */
+class RecentCallsTests {
+
+	private static final String WIDE = "\u20ac".repeat(400);
+
+	private long nanos = 1;
+
+	private RecentCalls calls = new RecentCalls(() -> this.nanos);
+
+	private MethodMonitor monitor(Side side, String service) {
+		return this.calls.monitor(side, service, "count", Interaction.REQUEST_RESPONSE);
+	}
+
+	private void pass(int seconds) {
+		this.nanos += TimeUnit.SECONDS.toNanos(seconds);
+	}
+
+	private void fail(Throwable thrown) {
+		monitor(Side.SERVER, "Stock").failed(new Call("", this.nanos), RpcStatus.INTERNAL, thrown);
+	}
+
+	@Test
+	void countsCoverExactlyTheWindow() {
+		Random random = new Random(1);
+		WindowCounter counter = new WindowCounter();
+		NavigableMap<Integer, Long> added = new TreeMap<>();
+		for (int now = 0; now < 20_000; now += random.nextBoolean() ? random.nextInt(3) : random.nextInt(40)) {
+			long amount = random.nextInt(10_000_000);
+			counter.add(amount, now);
+			added.merge(now, amount, Long::sum);
+			assertThat(counter.sum(now))
+				.isEqualTo(added.tailMap(now - 30).values().stream().mapToLong(Long::longValue).sum());
+		}
+	}
+
+	@Test
+	void shareBeginsWithTheFirstFailureAndFailuresExpire() {
+		monitor(Side.SERVER, "Stock").ended(new Call("", this.nanos), null, 0);
+		pass(10);
+		fail(new IllegalStateException("full"));
+		assertThat(this.calls.report(false).failures()).extracting("count", "requests", "detail")
+			.containsExactly(tuple(1L, 1L, ""));
+		pass(31);
+		assertThat(this.calls.report(false).failures()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@MethodSource("quotingExceptions")
+	void payloadsAndTokensAreNotRecorded(Throwable thrown) {
+		fail(new IllegalStateException("Failed: " + thrown.getMessage(), thrown));
+		assertThat(this.calls.report(true).toString()).contains("IllegalStateException").doesNotContain("s3cret");
+	}
+
+	static Stream<Throwable> quotingExceptions() {
+		return Stream.of(catchThrowable(() -> JsonMapper.shared().readValue("\"s3cret\"", int.class)),
+				catchThrowable(() -> Integer.parseInt("s3cret")), catchThrowable(() -> Instant.parse("s3cret")),
+				new BadJwtException("s3cret"), new IOException("401 for Bearer s3cret"),
+				new IOException("eyJhbGciOiJIUzI1NiJ9.s3cret.abc"),
+				new IOException("jdbc:postgresql://ada:s3cret@db/shop"), new IOException("s3cret".repeat(6)));
+	}
+
+	@Test
+	void stackNamesTheLibraryAndTheApplication() {
+		StackTraceElement[] stack = Stream
+			.of("java.net.Socket", "org.postgresql.Stream", "com.shop.db.Database", "com.shop.StockService",
+					"io.rpcnet.internal.server.ServerCall", "org.apache.Tomcat")
+			.map((type) -> new StackTraceElement(type, "run", "F.java", 1))
+			.toArray(StackTraceElement[]::new);
+		assertThat(Details.of(stack)).isEqualTo("Stream.run(F.java:1) from Database.run(F.java:1)");
+	}
+
+	@Test
+	void stackSamplesAreLimitedInRate() {
+		IntStream.range(0, 100)
+			.forEach((i) -> monitor(Side.SERVER, "Stock" + i / 10).slow(Thread.currentThread(), false));
+		assertThat(this.calls.report(true).waits()).hasSize(5).allMatch((wait) -> wait.count() == 1);
+	}
+
+	@Test
+	void routesFromTheNetworkDoNotDisplaceFailuresOfHandlers() {
+		flood(1000, monitor(Side.SERVER, CallMonitor.UNKNOWN), monitor(Side.FORWARD, "Stock"));
+		IntStream.range(0, 3).forEach((i) -> fail(new IllegalStateException()));
+		assertThat(this.calls.report(false).truncated()).isTrue();
+		assertThat(this.calls.report(false).failures().get(0).route()).isEqualTo("Stock.count");
+	}
+
+	@Test
+	void expiredCallersMakeRoomForOthers() {
+		flood(1000, monitor(Side.SERVER, "Stock"), monitor(Side.FORWARD, "Stock"));
+		for (int seconds : new int[] { 31, 1 }) {
+			pass(seconds);
+			flood(1000, monitor(Side.SERVER, "Orders"));
+		}
+		assertThat(this.calls.report(false).callers()).hasSize(128);
+	}
+
+	@Test
+	@Tag("whole")
+	void millionDistinctRoutesAndMessagesTakeLessThanAMegabyte() {
+		flood(1_000_000, monitor(Side.SERVER, CallMonitor.UNKNOWN), monitor(Side.FORWARD, "Stock"),
+				monitor(Side.SERVER, "Stock"), monitor(Side.CLIENT, "Stock"));
+		long used = usedHeap();
+		this.calls = null;
+		long bytes = used - usedHeap();
+		System.out.println("Bytes of full records: " + bytes);
+		assertThat(bytes).isLessThan(1_000_000);
+	}
+
+	// The serial collector compacts fully only in every fourth collection
+	private static long usedHeap() {
+		return IntStream.range(0, 4).mapToLong((i) -> {
+			System.gc();
+			return ManagementFactory.getMemoryPoolMXBeans()
+				.stream()
+				.map(MemoryPoolMXBean::getCollectionUsage)
+				.filter(Objects::nonNull)
+				.mapToLong(MemoryUsage::getUsed)
+				.sum();
+		}).min().orElseThrow();
+	}
+
+	private void flood(int count, MethodMonitor... monitors) {
+		for (int i = 0; i < count; i++) {
+			Call call = new Call(i + WIDE.substring(0, 100), this.nanos);
+			monitors[i % monitors.length].failed(call, RpcStatus.INTERNAL, new IllegalStateException(i + WIDE));
+			monitors[i % monitors.length].ended(call, null, 0);
+		}
+	}
+
+	/** Has its route in every field that a peer can choose. */
+	private record Call(String requestedRoute, long started) implements MonitoredCall {
+
+		@Override
+		public String requestId() {
+			return this.requestedRoute;
+		}
+
+		@Override
+		public CallLabels labels() {
+			return new CallLabels("Stock", "count", null, null);
+		}
+
+		@Override
+		public long requestBytes() {
+			return 0;
+		}
+
+		@Override
+		public long responseBytes() {
+			return 0;
+		}
+
+		@Override
+		public Node node() {
+			return Node.builder("id" + this.requestedRoute, "label" + this.requestedRoute).build();
+		}
+
+		@Override
+		public RpcPeer.Name callerName() {
+			return new RpcPeer.Name("name" + this.requestedRoute, "id" + this.requestedRoute);
+		}
+
+		@Override
+		public CallFailure classify(RpcStatus status, Throwable cause) {
+			return new CallFailure(status, CallFailure.Reason.EXCEPTION, "type" + this.requestedRoute, "", cause);
+		}
+
+	}
+
+}

@@ -1,0 +1,112 @@
+package io.rpcnet.internal.operations;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.ObjectMapper;
+
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.cluster.ScaleCubeMembership;
+import io.rpcnet.internal.gossip.ReportExchange;
+import io.rpcnet.internal.jwt.LocalIssuer;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.observability.AuditTrail;
+import io.rpcnet.internal.operations.NodeOperations.NodeResponse;
+import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.security.CertificateCallers;
+import io.rpcnet.internal.security.SecurityKeys;
+import io.rpcnet.internal.settings.WrittenProperties;
+import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.security.SecurityProperties;
+
+/**
+ * Requests and serves summaries over the gossip port, with the permissions of an
+ * operator. Tokens are never sent, because a node without an RPC listener cannot verify
+ * them.
+ * <p>
+ * A query is empty if a node asks for itself. Otherwise, its first line is
+ * {@code certificate}, or {@code token} with the token's permissions. The operator's
+ * names follow.
+ *
+ * @param report returns the views of this node
+ * @param json reads and writes JSON
+ */
+public record GossipReports(Supplier<NodeReport> report,
+		Supplier<ObjectMapper> json) implements ReportExchange.Responder {
+
+	/** Return the response of a member, or nothing if it cannot report over gossip. */
+	Mono<NodeResponse> request(Node node, @Nullable Caller caller, Duration timeout) {
+		if (!(this.report.get().cluster().membership() instanceof ScaleCubeMembership gossip)) {
+			return Mono.empty();
+		}
+		Member member = Member.of(node);
+		return gossip.requestReport(node, query(caller))
+			.timeout(timeout, Mono.error(() -> new TimeoutException("it did not respond in time")),
+					RpcScheduler.TIMERS.get())
+			.publishOn(RpcScheduler.REQUESTS.get())
+			.flatMap((content) -> Mono.fromCallable(
+					() -> NodeResponse.read(member, this.json.get().readTree(ReportExchange.inflate(content)))))
+			.onErrorResume((ex) -> Mono
+				.just(new NodeResponse(member, null, RpcStatus.UNAVAILABLE, "Node '%s' cannot be queried at %s: %s"
+					.formatted(node.label(), node.gossipAddress(), Printable.text(ex.getMessage())))));
+	}
+
+	private static String query(@Nullable Caller caller) {
+		if (caller == null) {
+			return "";
+		}
+		if (caller.certificateNames() != null) {
+			return "certificate\n" + caller.certificateNames();
+		}
+		return Stream.of(OperatorRule.values())
+			.filter((rule) -> rule.allows(caller))
+			.map(OperatorRule::permission)
+			.collect(Collectors.joining(" ", "token ", "\n" + caller.name()));
+	}
+
+	@Override
+	public Mono<byte[]> respond(String peer, String query) {
+		return Mono.fromCallable(() -> this.json.get().writeValueAsBytes(response(peer, query)))
+			.subscribeOn(RpcScheduler.REQUESTS.get());
+	}
+
+	private Map<String, Object> response(String peer, String query) {
+		ApplicationContext application = this.report.get().application();
+		Caller caller = ClassUtils.isPresent("org.springframework.security.core.Authentication",
+				application.getClassLoader()) ? caller(application, peer, query) : Caller.NOBODY;
+		if (OperatorRule.READ.allows(caller)) {
+			return Map.of("view", this.report.get().find(NodeReport.SUMMARY, caller));
+		}
+		String reason = peer.isEmpty() ? "Without TLS, the gossip port cannot identify callers."
+				: "The permission 'rpcnet:read' is required of '%s' and of the forwarder '%s'.".formatted(caller.name(),
+						peer.split("\n")[0]);
+		application.getBeanProvider(AuditTrail.class)
+			.ifAvailable((audit) -> audit.rejected(caller.principal(), null, "read", reason));
+		return Map.of("status", RpcStatus.PERMISSION_DENIED, "failure", reason);
+	}
+
+	// Only servers bind these properties at startup. Binding them here also applies a
+	// refresh
+	private static Caller caller(ApplicationContext application, String peer, String query) {
+		CertificateCallers certificates = CertificateCallers.of(
+				WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, application.getEnvironment()),
+				application.getBeanProvider(LocalIssuer.class).getIfAvailable());
+		String[] parts = query.split("\n", 2);
+		if (parts.length < 2) {
+			return query.isEmpty() ? certificates.of(peer) : Caller.NOBODY;
+		}
+		return certificates.forwardedBy(peer, parts[0].equals("certificate") ? certificates.of(parts[1])
+				: CertificateCallers.claimed(parts[1], List.of(parts[0].split(" "))));
+	}
+
+}

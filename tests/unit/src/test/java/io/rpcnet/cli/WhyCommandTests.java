@@ -1,0 +1,329 @@
+package io.rpcnet.cli;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.NonNull;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import reactor.core.publisher.Flux;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContext;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcMethod;
+import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.TestCertificates;
+import io.rpcnet.Timeouts;
+import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcClient;
+import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.operations.AllNodes;
+import io.rpcnet.internal.operations.NodeReport;
+import io.rpcnet.internal.operations.RemoteNodeClient;
+import io.rpcnet.transport.RpcServer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/**
+ * Tests {@code why} and {@code callers} with real nodes: {@code shop}, which has no RPC
+ * listener, calls {@code orders}, which calls {@code stock}. Each test uses its own
+ * method.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class WhyCommandTests {
+
+	private static final String IDENTITY = "rpcnet.security.identities[%s]=%s";
+
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withTls()
+		.properties("rpcnet.client.timeout=1m", "rpcnet.security.directors=director", IDENTITY.formatted("admin", "*"),
+				IDENTITY.formatted("stock", "*"), IDENTITY.formatted("orders", "rpcnet:read"),
+				IDENTITY.formatted("reader", "rpcnet:read"));
+
+	private static final TestCertificates certificates = new TestCertificates();
+
+	private static final Map<String, ConfigurableApplicationContext> started = new HashMap<>();
+
+	private static Orders orders;
+
+	@BeforeAll
+	static void start() {
+		start("stock", StockNode.class);
+		String seed = NodesExtension.seed(started.get("stock"));
+		start("orders", OrdersNode.class, seed, "--" + IDENTITY.formatted("guest", "rpcnet:read"));
+		start("director", Empty.class, seed, "--rpcnet.server.enabled=true");
+		start("shop", ShopNode.class, seed, "--rpcnet.node.role=client");
+		orders = started.get("shop").getBean(Orders.class);
+	}
+
+	private static void start(String name, Class<?> application, String... arguments) {
+		started.put(name, nodes.start(application, nodes.certificate(certificates, certificates.named(name))
+			.andThen((builder) -> builder.properties("rpcnet.node.label=" + name, "spring.application.name=" + name)),
+				arguments));
+	}
+
+	private static CommandRun run(String operator, String connected, String... arguments) {
+		Path files = nodes.newDirectory();
+		certificates.write(files, "operator", certificates.named(operator));
+		return CommandRun.of(Stream
+			.concat(Stream.of(arguments),
+					Stream.of("--to", started.get(connected).getBean(RpcServer.class).advertisedAddress(), "--ca",
+							files + "/ca.pem", "--certificate", files + "/cert.pem", "--key", files + "/key.pem"))
+			.toArray(String[]::new));
+	}
+
+	private static void eventually(ThrowingRunnable assertion) {
+		Awaitility.await().atMost(Timeouts.SOON).untilAsserted(assertion);
+	}
+
+	private static void assertExplained(ThrowingCallable call, String... lines) {
+		eventually(() -> {
+			catchThrowable(call);
+			assertThat(run("admin", "stock", "why").out().split("\n(?! )"))
+				.anySatisfy((problem) -> assertThat(problem).contains(lines));
+		});
+	}
+
+	@Test
+	void originIsNamedWithItsVictimsAlthoughItsFailureIsWrapped() {
+		assertExplained(orders::crash, "\u2715 why.Stock.crash fails on stock: 100%, INTERNAL",
+				"IllegalStateException: The disk is full", "Affects orders (why.Orders.crash), then shop");
+		assertThat(run("admin", "stock", "why").out()).doesNotContain("\033", "why.Orders.crash fails");
+		assertThat(run("reader", "stock", "why").toString())
+			.contains("status=1", "IllegalStateException", "'rpcnet:messages'")
+			.doesNotContain("disk");
+		eventually(() -> assertThat(run("admin", "orders", "why").out()).as("over a direct connection")
+			.contains("The disk is full"));
+		assertThatException().isThrownBy(orders::crash).withMessageNotContaining("disk");
+	}
+
+	@Test
+	void plainCheckPrintsFailuresButKeepsItsVerdict() {
+		assertExplained(orders::crash, "why.Stock.crash fails");
+		eventually(() -> assertThat(run("reader", "orders", "check").toString()).contains("status=0",
+				"why.Stock.crash fails"));
+		assertThat(run("reader", "orders", "check", "--calls").toString()).contains("status=1",
+				"NO   Do calls succeed?");
+	}
+
+	@Test
+	void slowHandlerShowsWhereItWaits() {
+		assertExplained(orders::hang, "why.Stock.hang times out on stock",
+				"Waiting in WhyCommandTests.StockService.hang(", "shop gives up after");
+	}
+
+	@Test
+	void unknownMethodIsNamed() {
+		assertExplained(orders::missing, "shop calls why.Orders.missing, which orders",
+				"lacks on orders: UNIMPLEMENTED");
+	}
+
+	@Test
+	void rejectionByAClientInterceptorIsNamed() {
+		assertExplained(orders::intercepted, "Calls of why.Orders.intercepted fail in the caller, on shop",
+				"The circuit is open");
+	}
+
+	@Test
+	void renamedFieldIsAProblemAWarningAndAMetric(CapturedOutput output) {
+		assertExplained(orders::levels,
+				"shop loses a field of the responses of why.Orders.levels: Level lacks 'pieces', 'name' and has the unknown field 'units'");
+		assertThat(output).containsOnlyOnce("In payloads of 'why.Orders.levels'");
+		assertThat(started.get("shop").getBean(MeterRegistry.class).get("rpc.field.mismatches").counter().count())
+			.isPositive();
+	}
+
+	@Test
+	void callersAreCountedOnceAndBusinessErrorsAreNoFailures() {
+		catchThrowable(orders::find);
+		run("reader", "orders", "call", "why.Orders.find");
+		eventually(() -> assertThat(run("reader", "orders", "callers", "why.Orders.find").out()).hasLineCount(3)
+			.containsPattern("shop +why.Orders.find +\\S+ +0%")
+			.containsPattern("reader +why.Orders.find"));
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			# operator, forwarder, what director, orders, shop and stock show
+			admin,  stock,    messages messages messages messages
+			admin,  director, messages messages messages messages
+			admin,  orders,   read messages read read
+			reader, stock,    read read read read
+			reader, director, read read read read
+			guest,  orders,   denied read denied denied
+			""")
+	void operatorGetsOnlyWhatTheForwarderAlsoHas(String operator, String forwarder, String expected) {
+		eventually(() -> assertThat(
+				JsonReader.read(run(operator, forwarder, "call", "rpcnet.Node.views", "summary", "--json").out())
+					.items())
+			.map((entry) -> entry.at("status").text().equals("PERMISSION_DENIED") ? "denied"
+					: Map.of("true", "messages", "false", "read")
+						.get(entry.at("view").at("recent").at("detailed").text()))
+			.containsExactly(expected.split(" ")));
+	}
+
+	@Test
+	void auditTrailNamesTheForwarder(CapturedOutput output) {
+		eventually(() -> {
+			run("stock", "orders", "why");
+			assertThat(output).contains("'stock' read the state of this node through 'orders'");
+		});
+	}
+
+	@Test
+	void changeIsNotForwardedButSentDirectly() {
+		eventually(() -> assertThat(
+				run("admin", "stock", "call", "rpcnet.Node.change", "-d", "{\"action\":\"resume\",\"node\":\"orders\"}")
+					.err())
+			.contains("UNAUTHENTICATED"));
+		eventually(() -> assertThat(run("admin", "stock", "weight", "orders", "7").out()).contains("weight 7"));
+		assertThat(started.get("orders").getBean(ClusterMembership.class).self().weight()).isEqualTo(7);
+	}
+
+	@Test
+	void pageOfANodeHasNoMessagesAlthoughTheNodeMayReadThem() {
+		ConfigurableApplicationContext stock = started.get("stock");
+		AllNodes all = new AllNodes(() -> stock.getBean(NodeReport.class), () -> stock.getBean(RemoteNodeClient.class),
+				PayloadCodecs::jsonMapper);
+		catchThrowable(orders::intercepted);
+		catchThrowable(orders::crash);
+		eventually(() -> assertThat(all.summaries().block()).asString()
+			.contains("why.Orders.intercepted")
+			.doesNotContain("circuit", "disk"));
+	}
+
+	@RpcContract(name = "why.Stock")
+	interface Stock {
+
+		void crash();
+
+		void hang();
+
+	}
+
+	@RpcContract(name = "why.Orders")
+	interface Orders {
+
+		void crash();
+
+		@RpcMethod(timeout = "700ms")
+		void hang();
+
+		void missing();
+
+		void intercepted();
+
+		void find();
+
+		List<Level> levels();
+
+	}
+
+	/** Only the first two may not be absent. */
+	record Level(int pieces, @NonNull String name, @Nullable String note, @JsonAlias("shelf") int rack,
+			@JsonInclude(JsonInclude.Include.NON_DEFAULT) int reserved) {
+	}
+
+	record RenamedLevel(int units, int shelf) {
+	}
+
+	@RpcService
+	static class StockService implements Stock {
+
+		@Override
+		public void crash() {
+			throw new IllegalStateException("The disk is full\033[2J");
+		}
+
+		@Override
+		public void hang() {
+			RpcContext call = RpcContext.current();
+			while (!call.isExpired()) {
+				LockSupport.parkNanos(10_000_000);
+			}
+			LockSupport.parkNanos(300_000_000);
+		}
+
+	}
+
+	@RpcService
+	@RpcContract(name = "why.Orders")
+	static class OrderService {
+
+		@RpcClient
+		Stock stock;
+
+		public void crash() {
+			throw new IllegalArgumentException("Cannot order", catchThrowable(this.stock::crash));
+		}
+
+		public void hang() {
+			this.stock.hang();
+		}
+
+		public void find() {
+			throw new RpcException(RpcStatus.NOT_FOUND, "No such order");
+		}
+
+		public List<RenamedLevel> levels() {
+			return List.of(new RenamedLevel(3, 1));
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Empty {
+
+	}
+
+	@Import(StockService.class)
+	static class StockNode extends Empty {
+
+	}
+
+	@Import(OrderService.class)
+	static class OrdersNode extends Empty {
+
+	}
+
+	@ImportRpcClients(types = Orders.class)
+	static class ShopNode extends Empty {
+
+		@Bean
+		RpcClientInterceptor breaker() {
+			return (call, chain) -> call.route().endsWith("intercepted")
+					? Flux.error(new IllegalStateException("The circuit is open")) : chain.proceed(call.context());
+		}
+
+	}
+
+}
