@@ -88,7 +88,7 @@
 		<test.groups/>
 		<test.excluded-groups>soak | fuzz | hostile | whole</test.excluded-groups>
 		<it.groups/>
-		<it.excluded-groups>prometheus | compose | hosts | kubernetes | browser | released | whole</it.excluded-groups>
+		<it.excluded-groups>prometheus | drills | compose | hosts | kubernetes | browser | released | whole</it.excluded-groups>
 		<guide.write>false</guide.write>
 		<!-- With -Dtest and -am, most modules have no matching test. -->
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -455,7 +455,7 @@
 			</modules>
 			<properties>
 				<test.excluded-groups>soak | fuzz | hostile</test.excluded-groups>
-				<it.excluded-groups>prometheus | compose | hosts | kubernetes | browser | released</it.excluded-groups>
+				<it.excluded-groups>prometheus | drills | compose | hosts | kubernetes | browser | released</it.excluded-groups>
 			</properties>
 		</profile>
 		<profile>
@@ -500,6 +500,16 @@
 				<test.groups>prometheus</test.groups>
 				<it.groups>prometheus</it.groups>
 				<it.excluded-groups/>
+			</properties>
+		</profile>
+		<profile>
+			<!-- Incidents in a cluster of processes, which 'rpcnet why' must explain, in place of the other tests. -->
+			<id>drills</id>
+			<properties>
+				<test.groups>drills</test.groups>
+				<it.groups>drills</it.groups>
+				<it.excluded-groups/>
+				<test.processes>1</test.processes>
 			</properties>
 		</profile>
 		<profile>
@@ -555,7 +565,7 @@
 				<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<test.excluded-groups>soak | fuzz | hostile | (whole &amp; !aot)</test.excluded-groups>
-				<it.excluded-groups>prometheus | compose | hosts | kubernetes | browser | released | (whole &amp; !aot)</it.excluded-groups>
+				<it.excluded-groups>prometheus | drills | compose | hosts | kubernetes | browser | released | (whole &amp; !aot)</it.excluded-groups>
 				<!-- Verify bytecode, because it runs with other libraries than it was compiled against. -->
 				<test.jvm.verification/>
 			</properties>

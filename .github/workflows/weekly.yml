@@ -15,4 +15,4 @@ jobs:
     with:
       suites: >-
         ["build", "jdk25", "released", "interop", "swagger-ui", "gradle", "aws", "logs", "fuzz", "hostile", "soak",
-        "simulation", "prometheus", "compose", "hosts", "kubernetes", "image", "systemd", "release"]
+        "simulation", "prometheus", "drills", "compose", "hosts", "kubernetes", "image", "systemd", "release"]

@@ -6,6 +6,10 @@ route:
   group_wait: 30s
   group_interval: 5m
   repeat_interval: 4h
+  routes:
+    # One fault fires these alerts on its origin and on all its callers. They share one notification and one runbook
+    - matchers: ['alertname =~ "CalledNodeFails|CalledNodeSlow|CallsRefused|ClientCallsFail|FieldMismatch|HighErrorRate|HighLatency"']
+      group_by: [namespace]
 
 receivers:
   - name: operators

@@ -87,19 +87,19 @@ groups:
           severity: warning
         annotations:
           summary: "P99 latency of {{ $labels.instance }} is above 100 ms"
-          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-is-slow"
+          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
 
       # Measured by callers, including the network. A node that is paused half of the time shows nothing unusual in its own metrics.
       # The window is as long as 'for', so that a single failed call does not fire the alert.
       - alert: CalledNodeFails
         expr: |
-          sum by (job, node) (rate(rpc_node_failures_total[2m]))
-          / sum by (job, node) (rate(rpc_node_latency_seconds_count[2m])) > 0.05
+          sum by (job, instance, node) (rate(rpc_node_failures_total[2m]))
+          / sum by (job, instance, node) (rate(rpc_node_latency_seconds_count[2m])) > 0.05
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "More than 5% of the calls from {{ $labels.job }} to {{ $labels.node }} fail"
+          summary: "More than 5% of the calls from {{ $labels.instance }} to {{ $labels.node }} fail"
           runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
 
       # Callers avoid a node that pauses intermittently, so the P99 of its few calls is high. With 'least-connections', the node
@@ -119,19 +119,20 @@ groups:
           severity: warning
         annotations:
           summary: "Calls from {{ $labels.job }} to {{ $labels.node }} take more than one second"
-          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-is-slow"
+          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
 
       # Includes calls for which no node was available, and calls rejected by authentication or authorization.
+      # Per contract, so that the calls to other contracts cannot hide a total outage. A director reports for its external callers.
       - alert: ClientCallsFail
         expr: |
-          sum by (job, instance) (rate(rpc_errors_total{side="client", type!~"cancelled|invalid_argument|not_found|too_many_requests"}[2m]))
-          / sum by (job, instance) (rate(rpc_requests_total{side="client"}[2m])) > 0.9
+          sum by (job, instance, service) (rate(rpc_errors_total{side=~"client|forward", type!~"cancelled|invalid_argument|not_found|too_many_requests"}[2m]))
+          / sum by (job, instance, service) (rate(rpc_requests_total{side=~"client|forward"}[2m])) > 0.5
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "More than 90% of the outgoing calls of {{ $labels.instance }} fail"
-          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#calls-are-blocked-but-gossip-works"
+          summary: "Most calls from {{ $labels.instance }} to {{ $labels.service }} fail"
+          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
 
       # Workers are members according to gossip, but the node has no RPC connection to them. A peer may export no contract, so
       # nodes other than directors are compared with the node of their namespace that reaches the most workers. Comparing over a
@@ -164,6 +165,26 @@ groups:
         annotations:
           summary: "Contracts failing over to another region because no local worker is available: {{ $value }}"
           runbook_url: "https://docs.example.com/rpcnet/runbooks.html#calls-leave-the-region"
+
+      # After a field is renamed, calls succeed with a default value, so no error counter shows it.
+      - alert: FieldMismatch
+        expr: sum by (job, instance, service, method) (increase(rpc_field_mismatches_total[5m])) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} loses a field in payloads of {{ $labels.service }}.{{ $labels.method }}"
+          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
+
+      # A drain for a shutdown or an update takes minutes at most.
+      - alert: NodeDrained
+        expr: max by (job, instance) (rpc_node_draining) == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has been drained for more than 30 minutes"
+          runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-node-is-not-ready"
 
       - alert: NodeDown
         expr: up{job=~"rpcnet_.*"} == 0

@@ -97,16 +97,16 @@ spec:
             severity: warning
           annotations:
             summary: "P99 latency of {{ $labels.instance }} is above 100 ms"
-            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-is-slow"
+            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
         - alert: CalledNodeFails
           expr: |
-            sum by (job, node) (rate(rpc_node_failures_total[2m]))
-            / sum by (job, node) (rate(rpc_node_latency_seconds_count[2m])) > 0.05
+            sum by (job, instance, node) (rate(rpc_node_failures_total[2m]))
+            / sum by (job, instance, node) (rate(rpc_node_latency_seconds_count[2m])) > 0.05
           for: 2m
           labels:
             severity: warning
           annotations:
-            summary: "More than 5% of the calls from {{ $labels.job }} to {{ $labels.node }} fail"
+            summary: "More than 5% of the calls from {{ $labels.instance }} to {{ $labels.node }} fail"
             runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
         - alert: CalledNodeSlow
           expr: |
@@ -122,17 +122,17 @@ spec:
             severity: warning
           annotations:
             summary: "Calls from {{ $labels.job }} to {{ $labels.node }} take more than one second"
-            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-is-slow"
+            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
         - alert: ClientCallsFail
           expr: |
-            sum by (job, instance) (rate(rpc_errors_total{side="client", type!~"cancelled|invalid_argument|not_found|too_many_requests"}[2m]))
-            / sum by (job, instance) (rate(rpc_requests_total{side="client"}[2m])) > 0.9
+            sum by (job, instance, service) (rate(rpc_errors_total{side=~"client|forward", type!~"cancelled|invalid_argument|not_found|too_many_requests"}[2m]))
+            / sum by (job, instance, service) (rate(rpc_requests_total{side=~"client|forward"}[2m])) > 0.5
           for: 2m
           labels:
             severity: critical
           annotations:
-            summary: "More than 90% of the outgoing calls of {{ $labels.instance }} fail"
-            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#calls-are-blocked-but-gossip-works"
+            summary: "Most calls from {{ $labels.instance }} to {{ $labels.service }} fail"
+            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
         - alert: WorkerUnreachable
           expr: |
             sum by (job, instance) (cluster_members{job="rpcnet_directors", role="worker", state="up"})
@@ -159,6 +159,22 @@ spec:
           annotations:
             summary: "Contracts failing over to another region because no local worker is available: {{ $value }}"
             runbook_url: "https://docs.example.com/rpcnet/runbooks.html#calls-leave-the-region"
+        - alert: FieldMismatch
+          expr: sum by (job, instance, service, method) (increase(rpc_field_mismatches_total[5m])) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.instance }} loses a field in payloads of {{ $labels.service }}.{{ $labels.method }}"
+            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
+        - alert: NodeDrained
+          expr: max by (job, instance) (rpc_node_draining) == 1
+          for: 30m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.instance }} has been drained for more than 30 minutes"
+            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-node-is-not-ready"
         - alert: NodeDown
           expr: up{job=~"rpcnet_.*"} == 0
           for: 1m

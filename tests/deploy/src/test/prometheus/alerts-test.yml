@@ -325,7 +325,7 @@ tests:
           - exp_labels: { job: rpcnet_workers, instance: w1, severity: warning }
             exp_annotations:
               summary: "P99 latency of w1 is above 100 ms"
-              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-is-slow
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls
 
   - name: what callers do wrong is no alert
     interval: 30s
@@ -456,7 +456,7 @@ tests:
           - exp_labels: { job: rpcnet_directors, node: worker-3, severity: warning }
             exp_annotations:
               summary: "Calls from rpcnet_directors to worker-3 take more than one second"
-              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-is-slow
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls
 
   - name: two calls in a hundred take more than one second
     interval: 30s
@@ -474,7 +474,7 @@ tests:
           - exp_labels: { job: rpcnet_directors, node: worker-3, severity: warning }
             exp_annotations:
               summary: "Calls from rpcnet_directors to worker-3 take more than one second"
-              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-is-slow
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls
 
   - name: calls to one of two nodes fail, those to the other once
     interval: 15s
@@ -491,24 +491,26 @@ tests:
       - alertname: CalledNodeFails
         eval_time: 7m
         exp_alerts:
-          - exp_labels: { job: rpcnet_directors, node: worker-2, severity: warning }
+          - exp_labels: { job: rpcnet_directors, instance: d1, node: worker-2, severity: warning }
             exp_annotations:
-              summary: "More than 5% of the calls from rpcnet_directors to worker-2 fail"
+              summary: "More than 5% of the calls from d1 to worker-2 fail"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls
       - alertname: CalledNodeFails
         eval_time: 7m30s
         exp_alerts:
-          - exp_labels: { job: rpcnet_directors, node: worker-2, severity: warning }
+          - exp_labels: { job: rpcnet_directors, instance: d1, node: worker-2, severity: warning }
             exp_annotations:
-              summary: "More than 5% of the calls from rpcnet_directors to worker-2 fail"
+              summary: "More than 5% of the calls from d1 to worker-2 fail"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls
 
-  - name: a director reaches nobody, and no server counts an error
+  - name: all calls to one of two contracts fail, and no server counts an error
     interval: 15s
     input_series:
-      - series: 'rpc_requests_total{job="rpcnet_directors", instance="d1", side="client", status="UNAVAILABLE"}'
+      - series: 'rpc_requests_total{job="rpcnet_directors", instance="d1", side="client", service="shop.Prices", status="OK"}'
+        values: '0+9000x40'
+      - series: 'rpc_requests_total{job="rpcnet_directors", instance="d1", side="client", service="shop.Stock", status="UNAVAILABLE"}'
         values: '0+100x40'
-      - series: 'rpc_errors_total{job="rpcnet_directors", instance="d1", side="client", type="unavailable"}'
+      - series: 'rpc_errors_total{job="rpcnet_directors", instance="d1", side="client", service="shop.Stock", type="unavailable"}'
         values: '0+100x40'
       - series: 'rpc_requests_total{job="rpcnet_directors", instance="d2", side="client", status="OK"}'
         values: '0+100x40'
@@ -528,10 +530,10 @@ tests:
       - alertname: ClientCallsFail
         eval_time: 5m
         exp_alerts:
-          - exp_labels: { job: rpcnet_directors, instance: d1, severity: critical }
+          - exp_labels: { job: rpcnet_directors, instance: d1, service: shop.Stock, severity: critical }
             exp_annotations:
-              summary: "More than 90% of the outgoing calls of d1 fail"
-              runbook_url: https://docs.example.com/rpcnet/runbooks.html#calls-are-blocked-but-gossip-works
+              summary: "Most calls from d1 to shop.Stock fail"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls
       - alertname: HighErrorRate
         eval_time: 5m
       - alertname: WorkerUnreachable

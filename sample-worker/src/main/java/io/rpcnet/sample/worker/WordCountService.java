@@ -21,12 +21,16 @@ class WordCountService implements WordCount {
 
 	private final String label;
 
-	WordCountService(@Value(LABEL) String label) {
+	private final Database database;
+
+	WordCountService(@Value(LABEL) String label, Database database) {
 		this.label = label;
+		this.database = database;
 	}
 
 	@Override
 	public ChunkCounts count(byte[] chunk) {
+		this.database.query();
 		Map<String, Integer> counts = Words.count(chunk);
 		return new ChunkCounts(this.label, List.copyOf(counts.keySet()), List.copyOf(counts.values()));
 	}

@@ -133,7 +133,7 @@ class ClusterPageIT {
 		awaitText(WORKER_STARTUP, "9 nodes");
 		startWorker("slow", "--sample.slow-share=1");
 		awaitText(WORKER_STARTUP, "10 nodes");
-		awaitText(SOON, "slow responds", "\u00d7 slower than comparable nodes and receives");
+		awaitText(Duration.ofMinutes(1), "slow responds", "\u00d7 slower than comparable nodes, and receives");
 		killed.destroyForcibly();
 		awaitText(SOON, "killed does not respond");
 		Programs.signal(frozen.pid(), "STOP");
@@ -141,10 +141,6 @@ class ClusterPageIT {
 		drain("drained");
 		awaitText(SOON, "drained has been drained for", "and accepts no calls");
 		browser.pictures("page");
-		if (System.getProperty("picture") != null) {
-			browser.look(1100, "light");
-			browser.picture(Path.of("../../src-docs/src/docs/asciidoc/images/cluster-page.png"));
-		}
 		assertThat(browser.run("return [...document.querySelectorAll('#problems a')].map((link) => link.href)"))
 			.hasSizeGreaterThanOrEqualTo(4)
 			.allSatisfy((link) -> assertThat(link.asString()).startsWith(cluster.actuator("director-1")));

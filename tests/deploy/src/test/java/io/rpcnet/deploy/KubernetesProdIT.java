@@ -92,9 +92,9 @@ class KubernetesProdIT {
 			assertThat(check()).doesNotContain("NO ");
 			assertThat(cluster.kubectl("exec %s -- id -G", pod)).isEqualTo("10001");
 			assertThat(cluster.runbook("scripts", pod)).contains("Workers available: 3", "health: yes",
-					"DNS:rpcnet-worker");
+					"DNS:rpcnet-worker", "No problems found");
 			assertThat(cluster.runbook("log", pod)).isNotEmpty();
-			assertThat(cluster.runbook("threads", pod)).containsPattern("\\d+ \tat java");
+
 			assertThat(cluster.kubectl("exec %s -- sh -c 'drain --wait && resume'", pod)).contains("DRAINED", "ACTIVE");
 			caller.assertNoCallFailed();
 		}

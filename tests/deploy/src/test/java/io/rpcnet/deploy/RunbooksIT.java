@@ -141,32 +141,14 @@ class RunbooksIT {
 	}
 
 	@Test
-	void workerThatComputesShowsInWhichMethods() throws Exception {
-		byte[] text = Document.text(44, 1_000_000);
-		Disposable documents = Flux.range(0, Integer.MAX_VALUE)
-			.flatMap((number) -> client.getBean(PrometheusIT.Analyzer.class)
-				.analyze(Flux.just(text))
-				.then()
-				.onErrorComplete(), 8)
-			.subscribe();
-		String commands = Script.ofGuide("runbooks.sh", "threads")
-			.replace("$(pgrep java)", String.valueOf(nodes.network().process("worker-2")))
-			.replaceFirst("journalctl .* cat", "cat worker-2.log");
-		try {
-			await().atMost(TIMEOUT)
-				.untilAsserted(() -> assertThat(nodes.run(commands).out())
-					.containsPattern(" \\d+ \tat io.rpcnet.sample.worker.WordCountService.count"));
-		}
-		finally {
-			documents.dispose();
-			awaitHealthy(TIMEOUT);
-		}
-	}
-
-	@Test
-	void workerThatRefusesCallsIsNamed() {
-		awaitRunbook("refusing", "limited", (result) -> assertThat(result.out()).containsPattern("limited +\\d+ +[1-9]")
-			.containsPattern("worker-1 +\\d+ +0 "));
+	void workerThatRejectsCallsIsNamed() throws Exception {
+		String command = "java -jar %s/%s --to worker-1:8080 --ca dev/ca.pem --certificate dev/node.pem --key dev/node-key.pem"
+			.formatted(Path.of("../../rpcnet-cli/target").toAbsolutePath(),
+					Script.ofGuide("runbooks.sh", "why").strip());
+		await().atMost(TIMEOUT)
+			.pollInterval(Duration.ofSeconds(1))
+			.untilAsserted(() -> assertThat(nodes.run(command).toString()).contains("to limited fail",
+					"rpcnet.server.max-payload-size"));
 	}
 
 	@Test

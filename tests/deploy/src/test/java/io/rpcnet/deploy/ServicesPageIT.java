@@ -22,8 +22,6 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import tools.jackson.databind.JsonNode;
 
-import io.rpcnet.internal.cli.session.NodeMessages;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -204,31 +202,40 @@ class ServicesPageIT {
 	}
 
 	@Test
-	void deniedCallsPartialMetricsAndNodesThatHaveNotJoinedAreNamed() throws Exception {
+	void partialMetricsAreNamed() throws Exception {
 		assertThat(browser
 			.run("""
 					const node = (label, rpcAddress) => ({ id: label, label, rpcAddress, state: 'UP', contracts: rpcAddress && [{ name: 't.S' }] });
 					known.clear();
 					[0, 10].forEach((requests) => {
 						const time = new Date(requests * 1000).toISOString();
-						learn([{ node: node('web'), view: { time, notJoined: 'No seed.', sent: [{ node: 'old', requests, failures: requests, refusals: requests }] } },
+						learn([{ node: node('web'), view: { time, sent: [{ node: 'old', requests, failures: requests, refusals: requests }] } },
 							{ node: node('old', 'a'), view: { time, received: { requests }, callers: [{ name: 'localhost', requests }] } },
 							{ node: node('new', 'b'), view: { time } }, { node: node('closed', 'c'), status: 'PERMISSION_DENIED' }]);
 					});
 					render();
 					return document.body.textContent;""")
-			.asString())
-			.contains("calls to old are denied access", "web has not joined", "closed denied access",
-					"partial: none are reported by closed, old")
-			.doesNotContain("old fails", "localhostold");
+			.asString()).contains("partial: none are reported by closed, old").doesNotContain("localhostold");
 	}
 
 	@Test
-	void whenNodeDoesNotTrustTheConnectedNodeThenAdviceIsToUseADirector() throws Exception {
-		assertThat(browser.run("""
-				learn([{ node: { label: 'other' }, status: 'UNAUTHENTICATED', failure: arguments[0] }]);
-				return findProblems([]).map((problem) => problem.text).join();""", NodeMessages.UNTRUSTED_DIRECTOR)
-			.asString()).contains("other denied access. Connect to a trusted director");
+	void originVictimsAndFailingEdgesAreDistinct() throws Exception {
+		Shop.StockService stock = shop.node("stock").getBean(Shop.StockService.class);
+		stock.broken = true;
+		try {
+			await(() -> assertThat(texts("#problems li")).first()
+				.asString()
+				.contains("shop.Stock.count fails on stock", "<img src=x>",
+						"Affects orders (shop.Orders.available), then web"));
+			assertThat(texts("#picture .bad title")).containsExactly("stock");
+			assertThat(texts("#picture .affected title")).containsExactlyInAnyOrder("orders", "web");
+			await(() -> assertThat(texts("#picture .failing")).hasSize(2));
+			assertThat(texts("img")).isEmpty();
+		}
+		finally {
+			stock.broken = false;
+			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> texts("#problems li").isEmpty());
+		}
 	}
 
 	@Test

@@ -21,7 +21,9 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcError;
+import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
 
 /**
@@ -163,9 +165,12 @@ final class Shop implements AutoCloseable {
 	@RpcService
 	static class StockService implements Stock {
 
+		volatile boolean broken;
+
 		@Override
 		public Mono<Integer> count(String item) {
-			return Mono.just(item.length());
+			return this.broken ? Mono.error(new RpcException(RpcStatus.INTERNAL, "<img src=x>"))
+					: Mono.just(item.length());
 		}
 
 		@Override
