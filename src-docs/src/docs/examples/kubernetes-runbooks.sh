@@ -6,6 +6,7 @@ pod="$1"
 kubectl -n rpcnet exec deployment/rpcnet-director -- cluster-health # instead of querying director-1
 kubectl -n rpcnet exec "$pod" -- health-check                       # instead of --url=http://worker-2:9090/actuator
 kubectl -n rpcnet exec "$pod" -- curl -sS -m 5 localhost:9090/actuator/rpcnet/certificates
+kubectl -n rpcnet exec "$pod" -- rpcnet why                         # needs components/check
 # end::scripts[]
 
 # tag::forward[]
@@ -20,12 +21,6 @@ kubectl -n rpcnet logs --tail=200 "$pod"
 # tag::kill[]
 kubectl -n rpcnet delete pod "$pod" --grace-period=1
 # end::kill[]
-
-# tag::threads[]
-for try in 1 2 3; do kubectl -n rpcnet exec "$pod" -- sh -c 'kill -QUIT 1'; sleep 2; done
-kubectl -n rpcnet logs --since=15s "$pod" |
-	grep -A 9 '^"rpcnet-handler' | grep -w at | sort | uniq -c | sort -rn | head -n 20
-# end::threads[]
 
 # tag::scale[]
 kubectl -n rpcnet scale deployment/rpcnet-worker --replicas=5

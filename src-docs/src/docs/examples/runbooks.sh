@@ -25,13 +25,6 @@ called-nodes
 curl -sS -m 5 http://worker-2:9090/actuator/prometheus | grep -E '^(process_cpu_usage|system_cpu_usage|jvm_gc_pause_seconds_sum)'
 # end::slow[]
 
-# tag::threads[]
-PID=$(pgrep java)
-for try in 1 2 3; do kill -QUIT "$PID"; sleep 2; done
-journalctl -u rpcnet-worker --since -15s -o cat |
-	grep -A 9 '^"rpcnet-handler' | grep -w at | sort | uniq -c | sort -rn | head -n 20
-# end::threads[]
-
 # tag::relieve[]
 drain --url=http://worker-2:9090/actuator
 # end::relieve[]
@@ -44,10 +37,9 @@ resume --url=http://worker-2:9090/actuator
 grep -hs '^nr_' /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat
 # end::throttled[]
 
-# tag::refusing[]
-curl -sS -m 5 http://worker-2:9090/actuator/prometheus | grep '^rpc_errors_total.*side="server"'
-called-nodes
-# end::refusing[]
+# tag::why[]
+rpcnet why
+# end::why[]
 
 # tag::apart[]
 cluster-health --url=http://director-1:9090/actuator
