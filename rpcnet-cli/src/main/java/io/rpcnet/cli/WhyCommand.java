@@ -34,7 +34,8 @@ record WhyCommand(Session session) {
 			// The exit status must still tell whether calls fail
 		}
 		if (!diagnosis.withoutDetails().isEmpty()) {
-			terminal.warn("Exception messages and stack frames need the 'rpcnet:messages' permission.");
+			terminal.warn(
+					"Exception messages and stack frames need the 'rpcnet:messages' permission. For nodes that you cannot reach directly, the connected node also needs it.");
 		}
 		return diagnosis.check().result();
 	}

@@ -47,11 +47,13 @@ final class FailureCounts extends RecentTable.Entry {
 		long count = this.count.sum(now);
 		long requests = Math.max(calls.sum(MIN_SECONDS, now),
 				Math.min(calls.sum(now), calls.total() - this.callsBefore));
+		int latest = Math.min(WindowCounter.SECONDS, now - this.last + MIN_SECONDS);
 		Example example = this.example;
 		return new RecentReport.Failure(key.method().side.toString(), key.method().route, key.peer(), key.status(),
 				key.reason(), key.subject(), key.handler(), count, Math.max(count, requests),
-				calls.total() - this.callsAtLast, now - this.last, this.millis.sum(now) / Math.max(1, count),
-				example.requestId(), detailed ? example.detail() : "");
+				calls.total() - this.callsAtLast, now - this.last,
+				this.millis.sum(latest, now) / Math.max(1, this.count.sum(latest, now)), example.requestId(),
+				detailed ? example.detail() : "");
 	}
 
 	record Key(CallCounts method, String peer, RpcStatus status, CallFailure.Reason reason, String subject,

@@ -61,7 +61,7 @@ public record RecentReport(long millis, List<Calls> methods, List<Calls> callers
 	 * of five seconds
 	 * @param later the calls of the method since the last failure
 	 * @param age the seconds since the last failure
-	 * @param millis the mean duration
+	 * @param millis the mean duration in the last five seconds of failures
 	 * @param requestId the id of a recent failure
 	 * @param detail its exception
 	 */

@@ -79,6 +79,8 @@ final class CallProblems {
 						caused));
 			}
 		}
+		// A restart has usually erased the origin
+		found.removeIf((problem) -> problem.level == Level.NOTE && problem.reason.equals("unknown"));
 		return found;
 	}
 
@@ -180,7 +182,10 @@ final class CallProblems {
 				.min()
 				.orElse(0);
 			distances.put(failure, distance);
-			if (failure.isOutgoing() && !failure.is("FIELD")) {
+			// The origin may leave no time for its own calls
+			boolean own = !problem.origins.contains(failure) && problem.origins.stream()
+				.anyMatch((origin) -> origin.node == failure.node && origin.route.equals(failure.handler()));
+			if (failure.isOutgoing() && !failure.is("FIELD") && !own) {
 				victims.merge(
 						failure.node.application()
 								+ (failure.handler().isEmpty() ? "" : " (" + failure.handler() + ")"),

@@ -91,13 +91,16 @@ final class FailureGraph {
 		List<Failure> made = madeBy(failure);
 		return switch (failure.reason) {
 			case "NESTED" -> current(nested(failure, made), failure);
-			case "TIMEOUT" -> current(made.stream()
-				.filter((call) -> (2 * call.millis() > failure.millis()
-						&& 4 * Failure.count(call.ofMethod()) >= failure.count) || occupiesHandlers(call))
-				.toList(), failure);
+			case "TIMEOUT" ->
+				made.stream().filter((call) -> usesMostTime(call, failure) || occupiesHandlers(call)).toList();
 			case "LIMIT" -> made.stream().filter(FailureGraph::occupiesHandlers).toList();
 			default -> List.of();
 		};
+	}
+
+	private static boolean usesMostTime(Failure call, Failure handler) {
+		return 2 * call.millis() > handler.millis() && 4 * Failure.count(call.ofMethod()) >= handler.count
+				&& (!call.hasEnded() || handler.hasEnded());
 	}
 
 	// A wrapped failure has another status, and a call on another thread may not know its
@@ -132,7 +135,7 @@ final class FailureGraph {
 	}
 
 	private List<Failure> callersOf(Failure incoming) {
-		return this.callers.getOrDefault(incoming, List.of());
+		return current(this.callers.getOrDefault(incoming, List.of()), incoming);
 	}
 
 	/**
