@@ -130,7 +130,8 @@ final class ClientFailures {
 		CallDeadline deadline = call.deadline();
 		boolean late = deadline.limited() && CallFailure.isTimeout(ending, deadline.begun(), deadline.nanos());
 		RpcStatus status = late ? RpcStatus.DEADLINE_EXCEEDED : ending;
-		if (CallFailure.isUndecodable(status, cause)) {
+		if (cause != null && cause.getCause() instanceof RpcException codec
+				&& CallFailure.isUndecodable(codec.status(), codec)) {
 			return failure(call, status, Reason.PAYLOAD, "", null);
 		}
 		if (CallFailure.isExpected(status, cause)) {

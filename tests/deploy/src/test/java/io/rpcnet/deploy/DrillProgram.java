@@ -108,10 +108,10 @@ public final class DrillProgram {
 
 	}
 
-	record Level(String item, int pieces) {
+	public record Level(String item, int pieces) {
 	}
 
-	record RenamedLevel(String item, int units) {
+	public record RenamedLevel(String item, int units) {
 	}
 
 	@RpcError(type = "sold-out")
@@ -179,7 +179,7 @@ public final class DrillProgram {
 
 	@RpcService
 	@RpcContract(name = "shop.Stock")
-	static class RenamedMethod {
+	public static class RenamedMethod {
 
 		public Level count(String item) {
 			return new Level(item, 7);
@@ -200,7 +200,7 @@ public final class DrillProgram {
 
 	@RpcService
 	@RpcContract(name = "shop.Stock")
-	static class RenamedField {
+	public static class RenamedField {
 
 		public RenamedLevel count(String item) {
 			return new RenamedLevel(item, 7);

@@ -142,6 +142,12 @@ class WhyCommandTests {
 	}
 
 	@Test
+	void undecodableResponseIsNamedWithoutItsContent() {
+		assertExplained(orders::retyped, "shop cannot decode the responses of why.Orders.retyped");
+		assertThat(run("admin", "stock", "call", "rpcnet.Node.views", "summary").out()).doesNotContain("s3cret");
+	}
+
+	@Test
 	void unknownMethodIsNamed() {
 		assertExplained(orders::missing, "shop calls why.Orders.missing, which orders",
 				"lacks on orders: UNIMPLEMENTED");
@@ -240,6 +246,8 @@ class WhyCommandTests {
 
 		void missing();
 
+		int retyped();
+
 		void intercepted();
 
 		void find();
@@ -277,7 +285,7 @@ class WhyCommandTests {
 
 	@RpcService
 	@RpcContract(name = "why.Orders")
-	static class OrderService {
+	public static class OrderService {
 
 		@RpcClient
 		Stock stock;
@@ -288,6 +296,10 @@ class WhyCommandTests {
 
 		public void hang() {
 			this.stock.hang();
+		}
+
+		public String retyped() {
+			return "s3cret";
 		}
 
 		public void find() {
