@@ -144,6 +144,18 @@
 			</dependencies>
 		</profile>
 		<profile>
+			<!-- One drill refreshes a timeout. -->
+			<id>drills</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-context</artifactId>
+					<version>${spring-cloud-commons.version}</version>
+					<scope>test</scope>
+				</dependency>
+			</dependencies>
+		</profile>
+		<profile>
 			<!-- The API of the test module is also compared with the released one. -->
 			<id>released</id>
 			<dependencies>

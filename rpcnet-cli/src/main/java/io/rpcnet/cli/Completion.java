@@ -87,7 +87,7 @@ final class Completion {
 			case "", "help" -> CommandLine.COMMANDS;
 			case "completion" -> SHELLS;
 			case "call", "bench" -> new ClusterNames(line).routes(prefix, ".");
-			case "describe", "callers" -> new ClusterNames(line).routes(prefix, "");
+			case "describe", "callers", "policies" -> new ClusterNames(line).routes(prefix, "");
 			case "drain", "resume", "weight" -> new ClusterNames(line).nodes();
 			default -> List.of();
 		};

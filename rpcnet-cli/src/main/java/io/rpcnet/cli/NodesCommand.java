@@ -109,7 +109,7 @@ final class NodesCommand {
 	 * without a node, and the callers of older nodes.
 	 */
 	private static List<Json> withSummaries(NodeClient node, List<Json> entries) {
-		Map<String, Json> summaries = byId(node.summaries());
+		Map<String, Json> summaries = byId(node.optionalViews("summary"));
 		return entries.stream()
 			.map((entry) -> entry.with("view",
 					NodeCalls.merge(entry.at("view"), summaries.getOrDefault(id(entry), Json.NULL))))

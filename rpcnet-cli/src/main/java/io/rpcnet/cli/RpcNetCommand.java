@@ -107,6 +107,7 @@ public final class RpcNetCommand {
 				return new WhyCommand(session).why().exitStatus();
 			}
 			case "callers" -> new WhyCommand(session).callers();
+			case "policies" -> new PoliciesCommand(session).run();
 			case "describe" -> new DescribeCommand(session).run();
 			case "call" -> new CallCommand(session).run();
 			case "bench" -> {

@@ -1,6 +1,7 @@
 package io.rpcnet.client;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InjectionPoint;
@@ -71,6 +72,7 @@ import io.rpcnet.internal.injection.TaggedClients;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.observability.CallObservers;
+import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.proxy.NodeBroadcast;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.server.route.RouteTable;
@@ -98,6 +100,23 @@ public final class RpcClientAutoConfiguration {
 	ClientSettings rpcClientSettings(RpcClientProperties properties, ObjectProvider<ImportedContract> imported,
 			ObjectProvider<PayloadCodec> codecs, Environment environment, NodeProperties node) {
 		new ClientPropertiesReader(properties).directors(node);
+		return settings(properties, imported, codecs, environment);
+	}
+
+	@Bean
+	@Lazy
+	CallPolicies rpcCallPolicies(ClientSettings settings, ObjectProvider<ImportedContract> imported,
+			ObjectProvider<PayloadCodec> codecs, ConfigurableApplicationContext application) {
+		return new CallPolicies(application, settings,
+				(properties) -> settings(properties, imported, codecs, application.getEnvironment()),
+				() -> Stream.concat(imported.stream().flatMap((contract) -> contract.read().methods().stream()),
+						(application.getBeanFactory()
+							.getSingleton("rpcClientFactory") instanceof ProxyRpcClientFactory created)
+									? created.methods() : Stream.empty()));
+	}
+
+	private static ClientSettings settings(RpcClientProperties properties, ObjectProvider<ImportedContract> imported,
+			ObjectProvider<PayloadCodec> codecs, Environment environment) {
 		return new ContractSettingsReader(properties,
 				RelaxedNameSource.bind(environment, ContractSettingsReader.CONTRACTS,
 						RpcClientProperties.Contract.class),
@@ -192,12 +211,12 @@ public final class RpcClientAutoConfiguration {
 	@Bean
 	@Lazy
 	@ConditionalOnMissingBean(RpcClientFactory.class)
-	RpcClientFactory rpcClientFactory(NodeConnections connections, ClientSettings settings,
+	RpcClientFactory rpcClientFactory(NodeConnections connections, CallPolicies policies,
 			ObjectProvider<PayloadCodec> codecs, ObjectProvider<RpcClientInterceptor> interceptors, ClientTokens tokens,
 			ConfigurableApplicationContext application, ObjectProvider<Regions> regions) {
 		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections,
-				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(application)), settings,
-				interceptors.orderedStream().toList(), CallObservers.monitor(application),
+				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(application)),
+				policies.client(), interceptors.orderedStream().toList(), CallObservers.monitor(application),
 				CallObservers.tracer(application), tokens, regions.getIfAvailable(), application.getBeanFactory());
 		Readiness readiness = new Readiness(factory, new RelayCheck(application.getBeanProvider(RouteTable.class),
 				application instanceof ReactiveWebApplicationContext));
@@ -213,9 +232,9 @@ public final class RpcClientAutoConfiguration {
 	@Bean
 	@Lazy
 	@ImportRuntimeHints(ForwardingRuntimeHints.class)
-	ForwardingClient rpcForwardingClient(NodeConnections connections, ClientSettings settings, ClientTokens tokens,
+	ForwardingClient rpcForwardingClient(NodeConnections connections, CallPolicies policies, ClientTokens tokens,
 			BeanFactory beans, ObjectProvider<Regions> regions) {
-		return new ForwardingClient(connections, settings, tokens.withholding(), CallObservers.monitor(beans),
+		return new ForwardingClient(connections, policies.client(), tokens.withholding(), CallObservers.monitor(beans),
 				CallObservers.tracer(beans), regions.getIfAvailable());
 	}
 

@@ -74,6 +74,7 @@ import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.page.WebUiResponses;
+import io.rpcnet.internal.policy.PoliciesView;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.service.RpcServices;
@@ -130,7 +131,7 @@ public final class RpcEndpointAutoConfiguration {
 	@Bean
 	@Lazy
 	@RegisterReflectionForBinding({ NodeViews.Services.class, NodeViews.Cluster.class, NodeViews.Workers.class,
-			NodeViews.Certificates.class, ClusterSnapshot.class, CallsView.class, NodeSummary.class,
+			NodeViews.Certificates.class, ClusterSnapshot.class, CallsView.class, NodeSummary.class, PoliciesView.class,
 			NodeControl.DrainChange.class, NodeControl.Reload.class, NodeControl.Written.class })
 	NodeReport rpcNodeReport(ConfigurableApplicationContext application, NodeProperties properties,
 			ObjectProvider<NodeDescription> description, ObjectProvider<RpcServer> server,

@@ -14,7 +14,6 @@ import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.server.HandlerScope;
-import io.rpcnet.internal.server.route.HandlerLimits;
 import io.rpcnet.internal.server.route.HandlerSettings;
 import io.rpcnet.internal.server.route.InterruptPolicy;
 import io.rpcnet.internal.server.route.RouteTable;
@@ -41,8 +40,8 @@ record RoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate>
 		routes.checkRequestParameters(this.handlers.enforceRequestParameters(), this.beans);
 		routes.validateArguments(this.beans);
 		HandlerSettings settings = HandlerSettings.read(this.environment, routes);
-		routes.apply(InterruptPolicy.read(this.handlers, settings, this.beans, routes, this.virtual),
-				new HandlerLimits(settings), this.handlers.earlyRejection());
+		routes.apply(InterruptPolicy.read(this.handlers, settings, this.beans, routes, this.virtual), settings,
+				this.handlers.earlyRejection());
 	}
 
 	/** Return the scope of blocking handlers, or null if they have none. */

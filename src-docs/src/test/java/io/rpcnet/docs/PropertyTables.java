@@ -6,8 +6,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
+
+import io.rpcnet.internal.settings.PropertySnapshot;
 
 /**
  * Generates the tables of the properties reference from Spring Boot's configuration
@@ -73,7 +76,19 @@ final class PropertyTables {
 			.replace("|", "\\|");
 		JsonNode value = property.path("defaultValue");
 		String defaultValue = value.isMissingNode() ? "" : code(text(value));
-		return "|%s |%s |%s\n".formatted(code(name(property) + keys), description, defaultValue);
+		return "|%s |%s |%s\n".formatted(code(name(property) + keys), description + refreshable(name(property)),
+				defaultValue);
+	}
+
+	private static String refreshable(String name) {
+		String parts = Stream
+			.of("timeout", "attempt-timeout", "retry.max-attempts", "retry.backoff", "retry.budget-percent",
+					"max-concurrent-requests")
+			.filter((part) -> PropertySnapshot.isPolicy(name + ".name." + part))
+			.map(PropertyTables::code)
+			.collect(Collectors.joining(", "));
+		return PropertySnapshot.isRefreshable(name) ? " *Refreshable.*"
+				: parts.isEmpty() ? "" : " *Refreshable:* " + parts + ".";
 	}
 
 	private static String text(JsonNode value) {

@@ -47,11 +47,11 @@ class ArchitectureTests {
 	 */
 	private static final List<Set<String>> LAYERS = List.of(Set.of("injection", "condition", "http.adapter"),
 			Set.of("http"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
-			Set.of("forward", "operations"), Set.of("client", "server", "cloud"), Set.of("server.route"),
-			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
-			Set.of("readiness", "schema"), Set.of("connection", "cluster"),
-			Set.of("frame", "gossip", "credentials", "dev"), Set.of("codec", "net", "security", "diagnosis"),
-			Set.of("codec.jackson", "call", "tls", "jwt"),
+			Set.of("forward", "operations"), Set.of("policy"), Set.of("client", "server", "cloud"),
+			Set.of("server.route"), Set.of("server.limit", "server.pool"),
+			Set.of("balancer", "export", "observability"), Set.of("readiness", "schema"),
+			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
+			Set.of("codec", "net", "security", "diagnosis"), Set.of("codec.jackson", "call", "tls", "jwt"),
 			Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"), Set.of("log"));
 
 	/**

@@ -30,6 +30,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.settings.Refreshable;
 
 /**
  * A call by a typed client, from the proxy through codec, metadata and the choice of a
@@ -54,8 +55,9 @@ public class ProxyCallBenchmark {
 	private final NodeConnections connections = new NodeConnections(null, (address, format) -> Mono.just(new Mirror()),
 			() -> this.loops, new OpenConnections());
 
-	private final Calls calls = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), settings(),
-			List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
+	private final Calls calls = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
+			new Refreshable<>(settings()), List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null,
+			new DefaultListableBeanFactory())
 		.create(Calls.class);
 
 	@SuppressWarnings("NullAway") // It overlooks that a nested type may be null

@@ -36,15 +36,15 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 	 * @param chosen the context that the caller chose, or null
 	 * @param handled the context of the call being handled, or null
 	 */
-	static CallDeadline of(ClientMethod method, @Nullable RpcContext chosen, @Nullable RpcContext handled) {
+	static CallDeadline of(Interaction interaction, CallSettings settings, @Nullable RpcContext chosen,
+			@Nullable RpcContext handled) {
 		Duration explicit = (chosen != null) ? chosen.remaining() : null;
-		Interaction interaction = method.contractMethod().interaction();
 		boolean single = interaction == Interaction.REQUEST_RESPONSE || interaction == Interaction.FIRE_AND_FORGET;
-		boolean whole = single || explicit != null || method.settings().wholeStream();
-		Duration timeout = (explicit != null) ? explicit : method.settings().timeout();
+		boolean whole = single || explicit != null || settings.wholeStream();
+		Duration timeout = (explicit != null) ? explicit : settings.timeout();
 		Duration inherited = (handled != null) ? handled.remaining() : null;
 		Duration own = (whole && !timeout.equals(ContractMethod.NO_TIMEOUT)) ? timeout : null;
-		boolean byDefault = explicit == null && method.settings().hasDefaultTimeout();
+		boolean byDefault = explicit == null && settings.hasDefaultTimeout();
 		Duration limit = earlier(own, inherited);
 		return in(limit, explicit == null && limit == own, whole ? null : timeout,
 				interaction == Interaction.FIRE_AND_FORGET && byDefault,

@@ -26,8 +26,12 @@ public record CallSettings(Duration timeout, String timeoutKey, boolean wholeStr
 	}
 
 	/** Return whether neither a property nor an annotation has changed the timeout. */
-	boolean hasDefaultTimeout() {
+	public boolean hasDefaultTimeout() {
 		return this.timeoutKey.equals(CLIENT_TIMEOUT) && this.timeout.equals(DEFAULT_TIMEOUT);
+	}
+
+	public CallSettings withTags(Map<String, String> tags) {
+		return new CallSettings(this.timeout, this.timeoutKey, this.wholeStream, tags, this.retry);
 	}
 
 }

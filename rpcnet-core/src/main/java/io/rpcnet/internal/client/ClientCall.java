@@ -41,6 +41,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	private final @Nullable String affinity;
 
+	private final ClientMethod.Policy policy;
+
 	private final CallDeadline deadline;
 
 	/** The context of the incoming call whose handler makes this call. */
@@ -56,14 +58,15 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	/** Null until the call sends a stream. */
 	private volatile @Nullable StreamArgument stream;
 
-	private ClientCall(ClientMethod method, @Nullable Object[] arguments, String requestId, Map<String, String> tags,
-			Map<String, String> metadata, @Nullable String affinity, CallDeadline deadline,
+	private ClientCall(ClientMethod method, ClientMethod.Policy policy, @Nullable Object[] arguments, String requestId,
+			Map<String, String> tags, Map<String, String> metadata, @Nullable String affinity, CallDeadline deadline,
 			@Nullable ClientCall original, @Nullable RpcContext handled, @Nullable CallToken tokens) {
 		super(method, requestId, original);
 		this.arguments = arguments;
 		this.tags = tags;
 		this.metadata = metadata;
 		this.affinity = affinity;
+		this.policy = policy;
 		this.deadline = deadline;
 		this.handled = handled;
 		this.tokens = tokens;
@@ -91,18 +94,21 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		TokenSource tokens = method.tokens();
 		CallToken token = (tokens != null) ? callers.token(route, tokens, caller, reactor) : null;
 		RpcContext chosen = callers.withValues(route, caller, (given != null) ? given : own, reactor);
+		ClientMethod.Policy policy = method.policy().get();
 		Map<String, String> tags = (chosen != null && !chosen.tags().isEmpty()) ? chosen.tags()
-				: method.settings().tags();
-		return new ClientCall(method, arguments, requestId(chosen, handled), tags,
+				: policy.settings().tags();
+		return new ClientCall(method, policy, arguments, requestId(chosen, handled), tags,
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
-				CallDeadline.of(method, chosen, handled), null, handled, token);
+				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, handled), null,
+				handled, token);
 	}
 
 	/** Create a call that forwards another application's request. */
 	public static ClientCall of(ClientMethod method, @Nullable Object[] arguments, ForwardedRequest request) {
 		CallMetadata received = request.metadata();
-		ClientCall call = new ClientCall(method, arguments, received.requestId(), received.tags(), request.entries(),
-				null, CallDeadline.of(received), null, null, CallToken.of(request.token()));
+		ClientCall call = new ClientCall(method, method.policy().get(), arguments, received.requestId(),
+				received.tags(), request.entries(), null, CallDeadline.of(received), null, null,
+				CallToken.of(request.token()));
 		call.forwarded = request;
 		return call;
 	}
@@ -122,7 +128,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	/** Return a copy of this call with the context that an interceptor has set. */
 	ClientCall with(RpcContext context) {
-		return new ClientCall(clientMethod(), this.arguments,
+		return new ClientCall(clientMethod(), this.policy, this.arguments,
 				(context.requestId() != null) ? context.requestId() : requestId(), context.tags(), context.metadata(),
 				context.affinity(), this.deadline.with(context), this, this.handled, this.tokens);
 	}
@@ -233,8 +239,12 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		return this.tokens;
 	}
 
+	ClientMethod.Policy policy() {
+		return this.policy;
+	}
+
 	RetryPolicy retryPolicy() {
-		return clientMethod().settings().retry();
+		return this.policy.settings().retry();
 	}
 
 	/** Return whether the call is for one node only, and so must not be retried. */

@@ -91,7 +91,8 @@ final class ClientFailures {
 		String text = call.hasItems() ? "The stream of '%s' did not complete within %s.%s"
 				: "No response from '%s' within %s.%s";
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,
-				text.formatted(call.printableRoute(), call.deadline().describe(method.settings()), missing), cause);
+				text.formatted(call.printableRoute(), call.deadline().describe(call.policy().settings()), missing),
+				cause);
 	}
 
 	/** Return the failure of an attempt that has reached the attempt timeout. */
@@ -105,7 +106,7 @@ final class ClientFailures {
 	static RpcException heldBy(ClientCall call, RpcClientInterceptor interceptor) {
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,
 				"'%s' was not called within %s, because the interceptor %s has not passed the call on.".formatted(
-						call.printableRoute(), call.deadline().describe(call.clientMethod().settings()),
+						call.printableRoute(), call.deadline().describe(call.policy().settings()),
 						interceptor.getClass().getName()),
 				null);
 	}
@@ -147,7 +148,7 @@ final class ClientFailures {
 		if (status == RpcStatus.DEADLINE_EXCEEDED
 				&& (call.node() != null || (late && deadline.nanos() - deadline.begun() < NO_TIME))) {
 			boolean own = (late && deadline.configured()) || (!deadline.limited() && !remote);
-			return failure(call, status, Reason.TIMEOUT, own ? call.clientMethod().settings().timeoutKey() : "", null);
+			return failure(call, status, Reason.TIMEOUT, own ? call.policy().settings().timeoutKey() : "", null);
 		}
 		// The called node decides who may read its messages
 		return remote

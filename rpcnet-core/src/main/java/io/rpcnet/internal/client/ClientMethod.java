@@ -1,6 +1,7 @@
 package io.rpcnet.internal.client;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +25,8 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param contractMethod the method of the contract
  * @param version the contract's version
  * @param codec encodes arguments and decodes results
- * @param metadata writes the metadata of requests
  * @param selector chooses the node
- * @param settings the settings of its calls
+ * @param policy returns the policy of a new call
  * @param interceptors the interceptors, outermost first
  * @param monitor records each call that is sent
  * @param tracer creates the spans of calls, or null without tracing
@@ -40,8 +40,8 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param latency the mean latency of its calls, which all copies share
  * @param sharedResults warns of calls that may get the context of another caller
  */
-public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, RouteMetadata metadata,
-		NodeSelector selector, CallSettings settings, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
+public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, NodeSelector selector,
+		Supplier<Policy> policy, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
 		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerSource callers, @Nullable CachedToken ownToken,
 		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, SharedResults sharedResults) {
 
@@ -59,16 +59,26 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 		return common && this.selector.workers().withholdsToken(names);
 	}
 
-	public ClientMethod with(CallSettings settings) {
-		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, this.selector, settings,
-				this.interceptors, this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers,
-				this.budget, this.latency, this.sharedResults);
+	public ClientMethod with(Supplier<Policy> policy) {
+		return new ClientMethod(this.contractMethod, this.version, this.codec, this.selector, policy, this.interceptors,
+				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
+				this.latency, this.sharedResults);
 	}
 
 	public ClientMethod with(NodeSelector selector) {
-		return new ClientMethod(this.contractMethod, this.version, this.codec, this.metadata, selector, this.settings,
-				this.interceptors, this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers,
-				this.budget, this.latency, this.sharedResults);
+		return new ClientMethod(this.contractMethod, this.version, this.codec, selector, this.policy, this.interceptors,
+				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
+				this.latency, this.sharedResults);
+	}
+
+	/**
+	 * What a refresh may change. A call reads it once, and keeps it for all its attempts.
+	 *
+	 * @param settings the timeout, tags and retries
+	 * @param metadata writes the metadata of requests, which tells directors whether they
+	 * may retry
+	 */
+	public record Policy(CallSettings settings, RouteMetadata metadata) {
 	}
 
 }

@@ -43,7 +43,7 @@ final class ClientPayloads {
 		NodeConnection chosen = attempt.chosen();
 		DirectorNodes directors = (chosen != null) ? chosen.directors() : null;
 		return OwnedPayload.of(data,
-				call.clientMethod()
+				call.policy()
 					.metadata()
 					.encode(call.requestId(), call.deadline().remainingMillis(now), call.traceHeader(),
 							(directors != null) ? call.tags() : Map.of(), entries(call, attempt), attempt.token(),

@@ -15,8 +15,6 @@ public final class RetryBudget {
 
 	private static final long SLICE = TimeUnit.SECONDS.toNanos(1);
 
-	private final int percent;
-
 	/**
 	 * The calls of the present slice. Written by all event loops without a lock: an
 	 * accurate counter would cost more than it is worth.
@@ -32,8 +30,7 @@ public final class RetryBudget {
 	/** When the present slice began, in nanoseconds of {@code System.nanoTime()}. */
 	private volatile long began;
 
-	public RetryBudget(int percent, long now) {
-		this.percent = percent;
+	public RetryBudget(long now) {
 		this.began = now;
 	}
 
@@ -50,10 +47,11 @@ public final class RetryBudget {
 
 	/**
 	 * Take one repetition from the budget.
+	 * @param percent the share of calls that may be retried
 	 * @param now the time in nanoseconds of {@code System.nanoTime()}
 	 * @return false if it is spent
 	 */
-	synchronized boolean tryTake(long now) {
+	synchronized boolean tryTake(int percent, long now) {
 		turn(now);
 		long recent = this.calls;
 		long taken = 0;
@@ -61,7 +59,7 @@ public final class RetryBudget {
 			recent += this.pastCalls[i];
 			taken += this.repeats[i];
 		}
-		if (taken >= Math.max(ALWAYS, recent * this.percent / 100)) {
+		if (taken >= Math.max(ALWAYS, recent * percent / 100)) {
 			return false;
 		}
 		this.repeats[this.slice]++;

@@ -155,7 +155,8 @@ final class RetryCoordinator {
 			return (++this.lost < MAX_LOST) ? 0 : -1;
 		}
 		long delay = inTime(this.policy.delay(this.sent, retryAfter(failure)));
-		return (delay >= 0 && this.budget.tryTake(System.nanoTime())) ? delay : -1;
+		return (delay >= 0 && this.budget.tryTake(this.call.retryPolicy().budgetPercent(), System.nanoTime())) ? delay
+				: -1;
 	}
 
 	/** Return a delay, or -1 if the call has ended by then. */
@@ -281,7 +282,7 @@ final class RetryCoordinator {
 			Set<String> avoided = new HashSet<>(this.rejecting);
 			avoided.addAll(this.failing);
 			other = selector().pickResponsive(this.call.tags(), avoided);
-			if (other == null || !this.budget.tryTake(System.nanoTime())) {
+			if (other == null || !this.budget.tryTake(this.call.retryPolicy().budgetPercent(), System.nanoTime())) {
 				this.failing.remove(chosen.node().id());
 				return;
 			}

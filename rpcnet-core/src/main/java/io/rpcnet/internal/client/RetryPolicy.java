@@ -39,6 +39,11 @@ public record RetryPolicy(int maxAttempts, Duration backoff, int budgetPercent, 
 		return new RetryPolicy(Math.min(attempts, this.maxAttempts), this.backoff, this.budgetPercent, null, "");
 	}
 
+	/** Return the policy of a director, whose caller also retries the call. */
+	public RetryPolicy forwarded() {
+		return limitedTo(2);
+	}
+
 	/**
 	 * Return whether any call is retried.
 	 */

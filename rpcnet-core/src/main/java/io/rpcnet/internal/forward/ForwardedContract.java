@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.client.CallSettings;
 import io.rpcnet.internal.client.ClientMethod;
+import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.RetryBudget;
 import io.rpcnet.internal.client.RetryPolicy;
 import io.rpcnet.internal.client.SharedResults;
@@ -26,6 +28,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.security.VoucherSource;
+import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.RouteMetadata;
 
@@ -38,9 +41,7 @@ final class ForwardedContract {
 
 	private final NodeSelector immediateSelector;
 
-	private final CallSettings settings;
-
-	private final CallSettings repeatable;
+	private final Refreshable<ClientSettings> settings;
 
 	private final CallTracer tracer;
 
@@ -58,22 +59,20 @@ final class ForwardedContract {
 	 * Create the contract.
 	 * @param name the name of the contract
 	 * @param selector finds the node for each call of this region's clients
-	 * @param retry determines when repeatable calls are retried. Others are retried only
-	 * if they were not executed
+	 * @param settings determine when repeatable calls are retried. Others are retried
+	 * only if they were not executed
 	 * @param tracer creates the spans of its calls
 	 * @param vouchers supplies what attached workers get instead of a token, or null if
 	 * they get the token
 	 */
-	ForwardedContract(String name, NodeSelector selector, RetryPolicy retry, CallMonitor monitor, CallTracer tracer,
-			@Nullable VoucherSource vouchers) {
+	ForwardedContract(String name, NodeSelector selector, Refreshable<ClientSettings> settings, CallMonitor monitor,
+			CallTracer tracer, @Nullable VoucherSource vouchers) {
 		this.selector = selector;
 		this.immediateSelector = new ImmediateSelector(selector.workers());
-		this.settings = settings(retry.limitedTo(1));
-		// The caller also retries the call
-		this.repeatable = settings(retry.limitedTo(2));
+		this.settings = settings;
 		this.tracer = tracer;
 		this.vouchers = vouchers;
-		this.budget = new RetryBudget(retry.budgetPercent(), System.nanoTime());
+		this.budget = new RetryBudget(System.nanoTime());
 		this.methods = AnyContract.methods(name);
 		this.methods
 			.forEach((interaction, method) -> this.monitors.put(interaction, monitor.monitor(Side.FORWARD, method)));
@@ -104,8 +103,15 @@ final class ForwardedContract {
 		this.monitors.values().forEach(MethodMonitor::forget);
 	}
 
-	private static CallSettings settings(RetryPolicy retry) {
-		return new CallSettings(Duration.ZERO, "", false, Map.of(), retry);
+	private Supplier<ClientMethod.Policy> policy(CallMetadata request, @Nullable String dataMimeType) {
+		boolean repeatable = request.repeatable();
+		RouteMetadata metadata = new RouteMetadata(request.route(), request.version(), dataMimeType, repeatable,
+				request.arguments());
+		return this.settings.derive((current) -> {
+			RetryPolicy retry = current.contract(workers().contract()).retry();
+			return new ClientMethod.Policy(new CallSettings(Duration.ZERO, "", false, Map.of(),
+					repeatable ? retry.forwarded() : retry.limitedTo(1)), metadata);
+		});
 	}
 
 	/**
@@ -115,14 +121,11 @@ final class ForwardedContract {
 	ClientMethod method(CallMetadata request, @Nullable String dataMimeType, Interaction interaction,
 			MethodCodec codec) {
 		return new ClientMethod(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
-				new RouteMetadata(request.route(), request.version(), dataMimeType, request.repeatable(),
-						request.arguments()),
 				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, request.route(),
 						request.version(), interaction == Interaction.FIRE_AND_FORGET),
-				request.repeatable() ? this.repeatable : this.settings, List.of(),
-				Objects.requireNonNull(this.monitors.get(interaction)), this.tracer, null, CallerSource.THREAD, null,
-				this.vouchers, this.budget, new MethodLatency(interaction != Interaction.FIRE_AND_FORGET),
-				new SharedResults());
+				policy(request, dataMimeType), List.of(), Objects.requireNonNull(this.monitors.get(interaction)),
+				this.tracer, null, CallerSource.THREAD, null, this.vouchers, this.budget,
+				new MethodLatency(interaction != Interaction.FIRE_AND_FORGET), new SharedResults());
 	}
 
 }

@@ -31,6 +31,7 @@ import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.TraceParent;
@@ -57,7 +58,7 @@ public final class ForwardingClient {
 
 	private final NodeConnections connections;
 
-	private final ClientSettings settings;
+	private final Refreshable<ClientSettings> settings;
 
 	private final TokenWithholding withholding;
 
@@ -80,8 +81,8 @@ public final class ForwardingClient {
 	 * @param tracer creates the spans of calls, or null without tracing
 	 * @param regions the other regions, or null if calls never leave this one
 	 */
-	public ForwardingClient(NodeConnections connections, ClientSettings settings, TokenWithholding withholding,
-			CallMonitor monitor, @Nullable CallTracer tracer, @Nullable Regions regions) {
+	public ForwardingClient(NodeConnections connections, Refreshable<ClientSettings> settings,
+			TokenWithholding withholding, CallMonitor monitor, @Nullable CallTracer tracer, @Nullable Regions regions) {
 		this.connections = connections;
 		this.settings = settings;
 		this.withholding = withholding;
@@ -209,7 +210,7 @@ public final class ForwardingClient {
 		ForwardedContract contract = contract(exported ? requested : new NodeContract(
 				follows(request.contract()) ? request.contract() : UNKNOWN, LoadBalancingSelector.ANY_VERSION));
 		contract.use();
-		String announced = dataMimeType.equals(this.settings.dataMimeType()) ? null : dataMimeType;
+		String announced = dataMimeType.equals(this.settings.initial().dataMimeType()) ? null : dataMimeType;
 		ClientMethod prepared = contract.method(request.metadata(), announced, interaction,
 				Objects.requireNonNull(this.codecs.get(interaction)));
 		if (exported && (this.routes.size() < MAX_ROUTES || knows(route))) {
@@ -235,13 +236,13 @@ public final class ForwardingClient {
 	}
 
 	private ForwardedContract open(NodeContract contract) {
-		ContractSettings own = this.settings.contract(contract.name());
+		ContractSettings own = this.settings.initial().contract(contract.name());
 		LoadBalancingSelector balancer = new LoadBalancingSelector(contract, this.connections, own.waitForWorker(),
 				own.fixedAddresses());
 		this.connections.add(balancer);
 		NodeSelector selector = (this.regions != null && contract.name().equals(UNKNOWN))
 				? new OverflowSelector(balancer, this.regions) : OverflowSelector.of(balancer, this.regions);
-		return new ForwardedContract(contract.name(), selector, own.retry(), this.monitor,
+		return new ForwardedContract(contract.name(), selector, this.settings, this.monitor,
 				(this.tracer != null) ? this.tracer : PropagatedSpan.TRACER, this.withholding.of(contract.name()));
 	}
 

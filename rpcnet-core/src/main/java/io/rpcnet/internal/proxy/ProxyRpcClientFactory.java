@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +59,7 @@ import io.rpcnet.internal.forward.OverflowSelector;
 import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.log.StartupWarnings;
+import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.internal.wire.RouteMetadata;
 
 /**
@@ -71,6 +74,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	private final List<PayloadCodec> formats;
 
 	private final ClientSettings settings;
+
+	private final Refreshable<ClientSettings> policies;
 
 	private final List<RpcClientInterceptor> interceptors;
 
@@ -100,12 +105,14 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 * @param regions the other regions, or null if there is none
 	 * @param beans the beans of the application
 	 */
-	public ProxyRpcClientFactory(NodeConnections connections, List<PayloadCodec> formats, ClientSettings settings,
-			List<RpcClientInterceptor> interceptors, CallMonitor monitor, @Nullable CallTracer tracer,
-			ClientTokens tokens, @Nullable Regions regions, ConfigurableListableBeanFactory beans) {
+	public ProxyRpcClientFactory(NodeConnections connections, List<PayloadCodec> formats,
+			Refreshable<ClientSettings> settings, List<RpcClientInterceptor> interceptors, CallMonitor monitor,
+			@Nullable CallTracer tracer, ClientTokens tokens, @Nullable Regions regions,
+			ConfigurableListableBeanFactory beans) {
 		this.connections = connections;
 		this.formats = List.copyOf(formats);
-		this.settings = settings;
+		this.settings = settings.initial();
+		this.policies = settings;
 		this.interceptors = List.copyOf(interceptors);
 		this.monitor = monitor;
 		this.tracer = tracer;
@@ -192,6 +199,14 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		this.clients.values().forEach((client) -> check.accept(client.methods().values()));
 	}
 
+	/** Return the methods of the clients that were created so far. */
+	public Stream<ContractMethod> methods() {
+		return this.clients.values()
+			.stream()
+			.flatMap((client) -> client.methods().values().stream())
+			.map(ClientMethod::contractMethod);
+	}
+
 	private Client prepare(Class<?> type) {
 		Contract contract = Contract.of(type);
 		this.names.add(type);
@@ -200,7 +215,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				new NodeContract(contract.name(), contract.version()), this.connections, own.waitForWorker(),
 				own.fixedAddresses());
 		NodeSelector selector = OverflowSelector.of(balancer, this.regions);
-		RetryBudget budget = new RetryBudget(own.retry().budgetPercent(), System.nanoTime());
+		RetryBudget budget = new RetryBudget(System.nanoTime());
 		Map<String, ClientMethod> methods = new HashMap<>();
 		for (ContractMethod method : contract.methods()) {
 			if (NonPublicResultCheck.isHidden(type, method.javaMethod())) {
@@ -228,17 +243,25 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		MethodCodec codec = new MethodCodecs(method, this.formats).preferred(own.dataMimeType());
 		codec.check(Side.CLIENT, method.route());
 		boolean fixed = !own.addresses().isEmpty();
-		String announced = fixed ? own.dataMimeType() : this.settings.dataMimeType();
-		String mimeType = codec.mimeType().equals(announced) ? null : codec.mimeType();
 		String contract = method.service();
-		CallSettings settings = own.of(method, Map.of());
-		return new ClientMethod(method, version, codec,
-				new RouteMetadata(method.route(), version, mimeType, settings.retry().allowsRetries(),
-						codec.argumentForm()),
-				selector, settings, this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
+		return new ClientMethod(method, version, codec, selector, policy(method, version, codec, Map.of()),
+				this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
 				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract),
 				this.tokens.ofApplication(contract, fixed), this.tokens.withholding().of(contract), budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new SharedResults());
+	}
+
+	private Supplier<ClientMethod.Policy> policy(ContractMethod method, int version, MethodCodec codec,
+			Map<String, String> chosen) {
+		ContractSettings own = this.settings.contract(method.service());
+		String announced = own.addresses().isEmpty() ? this.settings.dataMimeType() : own.dataMimeType();
+		String mimeType = codec.mimeType().equals(announced) ? null : codec.mimeType();
+		Map<String, String> tags = own.of(method, chosen).tags();
+		return this.policies.derive((current) -> {
+			CallSettings settings = current.contract(method.service()).of(method, chosen).withTags(tags);
+			return new ClientMethod.Policy(settings, new RouteMetadata(method.route(), version, mimeType,
+					settings.retry().allowsRetries(), codec.argumentForm()));
+		});
 	}
 
 	private Client tagged(Client plain, Map<String, String> tags) {
@@ -250,7 +273,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 					"Remove the tags of @RpcClient, or the addresses of '%s' under 'rpcnet.client.contracts'."
 						.formatted(plain.name()));
 		}
-		return plain.with((method) -> method.with(own.of(method.contractMethod(), tags)));
+		return plain
+			.with((method) -> method.with(policy(method.contractMethod(), method.version(), method.codec(), tags)));
 	}
 
 	/**

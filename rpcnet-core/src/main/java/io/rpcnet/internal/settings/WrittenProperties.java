@@ -61,10 +61,10 @@ public final class WrittenProperties {
 	 * @return the properties
 	 */
 	public static <T> T bind(String prefix, Class<T> type, Environment environment) {
-		ConfigurationPropertyName name = ConfigurationPropertyName.of(prefix);
+		RawPropertyText texts = new RawPropertyText(environment, List.of(ConfigurationPropertyName.of(prefix)));
 		return Binder.get(environment)
 			.bindOrCreate(prefix, Bindable.of(type),
-					new EmptySettingsBindHandler(BindHandler.DEFAULT, new RawPropertyText(environment, List.of(name))));
+					new EmptySettingsBindHandler(new UnitlessDurationBindHandler(BindHandler.DEFAULT, texts), texts));
 	}
 
 	private static @Nullable Written read(ConfigurationPropertyName name, ConfigurationPropertyName parent,

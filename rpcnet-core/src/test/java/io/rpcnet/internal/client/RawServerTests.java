@@ -39,6 +39,7 @@ import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.settings.Refreshable;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -85,7 +86,8 @@ class RawServerTests {
 
 	private Contract remote(Duration waitForWorker) {
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
-				new ClientSettings(CALL_TIMEOUT, waitForWorker, PayloadCodecs.CBOR, RetryPolicy.DEFAULT, Map.of()),
+				new Refreshable<>(new ClientSettings(CALL_TIMEOUT, waitForWorker, PayloadCodecs.CBOR,
+						RetryPolicy.DEFAULT, Map.of())),
 				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Contract.class);
 	}

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RetryBudgetTests {
 
-	private final RetryBudget budget = new RetryBudget(20, 0);
+	private final RetryBudget budget = new RetryBudget(0);
 
 	@Test
 	void fewCallsMayBeRepeatedTenTimes() {
@@ -41,7 +41,7 @@ class RetryBudgetTests {
 	}
 
 	private int take(int second, int times) {
-		return (int) IntStream.range(0, times).filter((i) -> this.budget.tryTake(at(second))).count();
+		return (int) IntStream.range(0, times).filter((i) -> this.budget.tryTake(20, at(second))).count();
 	}
 
 	private static long at(int second) {

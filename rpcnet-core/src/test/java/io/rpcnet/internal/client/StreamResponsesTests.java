@@ -34,6 +34,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -117,8 +118,8 @@ class StreamResponsesTests {
 				List.of());
 		ClientSettings settings = new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, RetryPolicy.DEFAULT,
 				Map.of("test.Echo", contract));
-		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), settings, List.of(),
-				CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
+		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), new Refreshable<>(settings),
+				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Echo.class);
 	}
 

@@ -52,57 +52,58 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 			.fromCallable(
 					() -> new NodeResponse(this.report.get().self(), this.report.get().find(view, caller), null, null))
 			.subscribeOn(RpcScheduler.REQUESTS.get())
-			.flatMapMany((own) -> (view.equals(NodeReport.SUMMARY) ? otherSummaries(caller)
+			.flatMapMany((own) -> (NodeReport.COMPLETE_VIEWS.contains(view) ? askAll(view, caller)
 					: ask(this.report.get().cluster().others(), view, caller))
 				.startWith(own))
 			.collectSortedList(Comparator.comparing((NodeResponse response) -> response.node().label())
 				.thenComparing((response) -> String.valueOf(response.node().id())));
 	}
 
-	Mono<List<NodeResponse>> attached(Caller caller) {
-		return Flux.defer(() -> ask(this.report.get().cluster().attached(), NodeReport.SUMMARY, caller))
+	Mono<List<NodeResponse>> attached(String view, Caller caller) {
+		return Flux.defer(() -> ask(this.report.get().cluster().attached(), view, caller))
 			.subscribeOn(RpcScheduler.REQUESTS.get())
 			.doOnNext((response) -> restrict(response, caller))
 			.collectList();
 	}
 
-	private Flux<NodeResponse> otherSummaries(@Nullable Caller caller) {
+	private Flux<NodeResponse> askAll(String view, @Nullable Caller caller) {
 		Map<@Nullable String, Node> nodes = new HashMap<>();
 		this.report.get().cluster().others().forEach((node) -> nodes.put(node.id(), node));
-		return ask(List.copyOf(nodes.values()), NodeReport.SUMMARY, caller)
-			.flatMap((response) -> complete(Objects.requireNonNull(nodes.get(response.node().id())), response, caller),
-					Integer.MAX_VALUE)
+		return ask(List.copyOf(nodes.values()), view, caller)
+			.flatMap((response) -> complete(Objects.requireNonNull(nodes.get(response.node().id())), response, view,
+					caller), Integer.MAX_VALUE)
 			// A worker attaches to several directors
 			.distinct((response) -> String.valueOf(response.node().id()))
 			.doOnNext((response) -> restrict(response, caller));
 	}
 
 	/**
-	 * Add the attached workers of a director, or the summary that only the gossip port
+	 * Add the attached workers of a director, or the view that only the gossip port
 	 * gives.
 	 */
-	private Flux<NodeResponse> complete(Node node, NodeResponse response, @Nullable Caller caller) {
-		if (response.view() instanceof JsonNode view && view.path("attached").asLong(0) > 0
+	private Flux<NodeResponse> complete(Node node, NodeResponse response, String view, @Nullable Caller caller) {
+		if (response.view() instanceof JsonNode content && content.path("attached").asLong(0) > 0
 				&& !AttachedMembers.isAttached(node)) {
 			return this.others.get()
-				.ask(node, NodeService.ATTACHED, new byte[0], caller, RemoteNodeClient.PATIENCE.plusMillis(300))
+				.ask(node, NodeService.ATTACHED, this.json.get().writeValueAsBytes(view), caller,
+						RemoteNodeClient.PATIENCE.plusMillis(300))
 				.publishOn(RpcScheduler.REQUESTS.get())
-				.flatMapIterable((content) -> this.json.get().readTree(content))
+				.flatMapIterable((entries) -> this.json.get().readTree(entries))
 				.map((entry) -> NodeResponse.read(this.json.get().treeToValue(entry.path("node"), Member.class), entry))
-				// Readers compare the number of workers with that in the summary
+				// Readers compare the number of workers with that in the view
 				.onErrorComplete()
 				.startWith(response);
 		}
 		if (node.rpcAddress() == null) {
 			return new GossipReports(this.report, this.json)
-				.request(node, caller, RemoteNodeClient.PATIENCE.multipliedBy(2))
+				.request(node, view, caller, RemoteNodeClient.PATIENCE.multipliedBy(2))
 				.defaultIfEmpty(response)
 				.flux();
 		}
 		if (!AttachedMembers.isAttached(node)
 				&& (response.status() == RpcStatus.DEADLINE_EXCEEDED || response.status() == RpcStatus.UNAVAILABLE)) {
 			return new GossipReports(this.report, this.json)
-				.request(node, caller, RemoteNodeClient.PATIENCE.minusMillis(300))
+				.request(node, view, caller, RemoteNodeClient.PATIENCE.minusMillis(300))
 				.map((gossiped) -> new NodeResponse(response.node(), gossiped.view(), response.status(),
 						response.failure()))
 				.defaultIfEmpty(response)

@@ -30,13 +30,12 @@ import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.security.SecurityProperties;
 
 /**
- * Requests and serves summaries over the gossip port, with the permissions of an
- * operator. Tokens are never sent, because a node without an RPC listener cannot verify
- * them.
+ * Requests and serves views over the gossip port, with the permissions of an operator.
+ * Tokens are never sent, because a node without an RPC listener cannot verify them.
  * <p>
- * A query is empty if a node asks for itself. Otherwise, its first line is
- * {@code certificate}, or {@code token} with the token's permissions. The operator's
- * names follow.
+ * A query begins with the name of the view and a colon. The rest is empty if a node asks
+ * for itself. Otherwise, its first line is {@code certificate}, or {@code token} with the
+ * token's permissions. The operator's names follow.
  *
  * @param report returns the views of this node
  * @param json reads and writes JSON
@@ -45,12 +44,12 @@ public record GossipReports(Supplier<NodeReport> report,
 		Supplier<ObjectMapper> json) implements ReportExchange.Responder {
 
 	/** Return the response of a member, or nothing if it cannot report over gossip. */
-	Mono<NodeResponse> request(Node node, @Nullable Caller caller, Duration timeout) {
+	Mono<NodeResponse> request(Node node, String view, @Nullable Caller caller, Duration timeout) {
 		if (!(this.report.get().cluster().membership() instanceof ScaleCubeMembership gossip)) {
 			return Mono.empty();
 		}
 		Member member = Member.of(node);
-		return gossip.requestReport(node, query(caller))
+		return gossip.requestReport(node, view + ":" + query(caller))
 			.timeout(timeout, Mono.error(() -> new TimeoutException("it did not respond in time")),
 					RpcScheduler.TIMERS.get())
 			.publishOn(RpcScheduler.REQUESTS.get())
@@ -76,16 +75,19 @@ public record GossipReports(Supplier<NodeReport> report,
 
 	@Override
 	public Mono<byte[]> respond(String peer, String query) {
-		return Mono.fromCallable(() -> this.json.get().writeValueAsBytes(response(peer, query)))
+		return Mono
+			.fromCallable(() -> this.json.get()
+				.writeValueAsBytes(response(peer, query.split(":", 2)[0], query.substring(query.indexOf(':') + 1))))
 			.subscribeOn(RpcScheduler.REQUESTS.get());
 	}
 
-	private Map<String, Object> response(String peer, String query) {
+	private Map<String, Object> response(String peer, String view, String query) {
 		ApplicationContext application = this.report.get().application();
 		Caller caller = ClassUtils.isPresent("org.springframework.security.core.Authentication",
 				application.getClassLoader()) ? caller(application, peer, query) : Caller.NOBODY;
 		if (OperatorRule.READ.allows(caller)) {
-			return Map.of("view", this.report.get().find(NodeReport.SUMMARY, caller));
+			return NodeReport.COMPLETE_VIEWS.contains(view) ? Map.of("view", this.report.get().find(view, caller))
+					: Map.of("status", RpcStatus.NOT_FOUND);
 		}
 		String reason = peer.isEmpty() ? "Without TLS, the gossip port cannot identify callers."
 				: "The permission 'rpcnet:read' is required of '%s' and of the forwarder '%s'.".formatted(caller.name(),

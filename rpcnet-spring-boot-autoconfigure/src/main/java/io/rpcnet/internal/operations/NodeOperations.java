@@ -38,12 +38,13 @@ interface NodeOperations {
 	Mono<List<NodeResponse>> views(String view, RpcContext context);
 
 	/**
-	 * Return the summary of each worker that is attached to this node.
+	 * Return a view of each worker that is attached to this node.
+	 * @param view the name of the view
 	 * @param context the caller, on whose behalf this node asks the workers
 	 * @return a response for each worker
 	 */
 	@RpcMethod(idempotent = true)
-	Mono<List<NodeResponse>> attached(RpcContext context);
+	Mono<List<NodeResponse>> attached(String view, RpcContext context);
 
 	/**
 	 * Run an action, or change what other nodes are told about a node.
@@ -54,8 +55,9 @@ interface NodeOperations {
 	Mono<Object> change(Change change, RpcContext context);
 
 	/**
-	 * The response of a node. A node without a listener gives only its summary. A summary
-	 * that came over the gossip port may accompany the failure of the RPC port.
+	 * The response of a node. A node without a listener gives only
+	 * {@link NodeReport#COMPLETE_VIEWS}. A view that came over the gossip port may
+	 * accompany the failure of the RPC port.
 	 *
 	 * @param node the node, as this node sees it
 	 * @param view its view

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -28,6 +29,7 @@ import io.rpcnet.internal.operations.NodeViews.Overview;
 import io.rpcnet.internal.operations.NodeViews.Services;
 import io.rpcnet.internal.operations.NodeViews.Worker;
 import io.rpcnet.internal.operations.NodeViews.Workers;
+import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.ForwardedOperator;
 import io.rpcnet.internal.settings.DevelopmentMode;
@@ -59,7 +61,13 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 
 	/** The names of the views. */
 	static final List<String> VIEWS = List.of("node", "services", "cluster", "workers", "certificates", "snapshot",
-			"calls", SUMMARY);
+			"calls", SUMMARY, "policies");
+
+	/**
+	 * The views that include members without a listener, and all attached workers.
+	 * Released checks expect neither in others.
+	 */
+	static final List<String> COMPLETE_VIEWS = List.of(SUMMARY, "policies");
 
 	/**
 	 * Return a view of this node.
@@ -77,6 +85,7 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 			case "snapshot" -> ClusterSnapshot.of(this.cluster.membership(), this.cluster.namespace(), Map.of());
 			case "calls" -> CallsView.of(this.traffic);
 			case SUMMARY -> NodeSummary.of(this, showsDetails(null));
+			case "policies" -> policies().map((policies) -> policies.view(this.cluster.attached().size())).orElse(null);
 			default -> null;
 		};
 	}
@@ -126,6 +135,10 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 							.filter((contract) -> !Contract.isBuiltIn(contract.name()))
 							.map((contract) -> new NodeContract(contract.name(), contract.version()))
 							.toList());
+	}
+
+	Optional<CallPolicies> policies() {
+		return Optional.ofNullable(this.application.getBeanProvider(CallPolicies.class).getIfAvailable());
 	}
 
 	Overview overview() {

@@ -83,8 +83,8 @@ public final class NodeService implements NodeOperations {
 	}
 
 	@Override
-	public Mono<List<NodeResponse>> attached(RpcContext context) {
-		return this.nodes.attached(OperatorRule.READ.require(context, ATTACHED));
+	public Mono<List<NodeResponse>> attached(String view, RpcContext context) {
+		return this.nodes.attached(view, OperatorRule.READ.require(context, ATTACHED));
 	}
 
 	/**

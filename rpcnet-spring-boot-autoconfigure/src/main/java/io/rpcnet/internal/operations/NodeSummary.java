@@ -15,6 +15,7 @@ import io.rpcnet.internal.cluster.OtherRegions;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.observability.CountedCalls;
+import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.lifecycle.RpcDrain;
 
@@ -41,13 +42,14 @@ import io.rpcnet.lifecycle.RpcDrain;
  * @param joinFailures why other nodes could not join through this one
  * @param attached the number of attached workers
  * @param recent the calls and failures of the last 30 seconds
+ * @param rejectedProperties why the last refresh was not applied, or null
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State drain, @Nullable Instant drainSince,
 		Received received, List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers,
 		List<Expiring> expiring, List<Rejected> refused, List<OtherRegions.Region> regions,
 		List<NodeViews.Unreachable> unreachable, List<Failed> failed, @Nullable String notJoined,
-		List<String> joinFailures, long attached, RecentReport recent) {
+		List<String> joinFailures, long attached, RecentReport recent, @Nullable String rejectedProperties) {
 
 	static NodeSummary of(NodeReport report, boolean detailed) {
 		CountedCalls.Calls calls = report.traffic().calls();
@@ -69,7 +71,8 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 				cluster.unreachable(), cluster.failedWorkers().all().stream().map(Failed::of).toList(),
 				(cluster.membership() instanceof Joining joining) ? joining.obstacle() : null,
 				(cluster.membership() instanceof ScaleCubeMembership gossip) ? gossip.joinFailures() : List.of(),
-				cluster.attached().size(), report.traffic().recent(detailed));
+				cluster.attached().size(), report.traffic().recent(detailed),
+				report.policies().map(CallPolicies::rejection).orElse(null));
 	}
 
 	/**

@@ -1,5 +1,10 @@
 package io.rpcnet.deploy;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -182,11 +187,30 @@ class DrillsIT {
 	}
 
 	@Test
-	void timeoutIsTooShort() throws Exception {
-		cluster.replace("orders", OrderService.class, "--rpcnet.client.contracts[shop.Stock].timeout=200ms");
+	void timeoutIsTooShortAndIsRaisedWithoutARestart() throws Exception {
+		Path libraries = cluster.directory.resolve("cloud");
+		SampleJars.extractLibraries(Path.of("../.."), libraries);
+		Files.copy(Path.of(Class.forName("org.springframework.cloud.context.refresh.ContextRefresher")
+			.getProtectionDomain()
+			.getCodeSource()
+			.getLocation()
+			.toURI()), libraries.resolve("cloud.jar"));
+		Path policies = Files.writeString(cluster.directory.resolve("policies.properties"),
+				"rpcnet.client.contracts[shop.Stock].timeout=200ms");
+		cluster.replace("orders", OrderService.class, "--libraries=cloud", "--spring.config.import=file:" + policies,
+				"--management.endpoints.web.exposure.include=prometheus,refresh");
 		cluster.inject("slow", "stock-1", "stock-2");
 		assertOutage(ORDERS_FAIL, "shop.Stock.count times out", "orders gives up after 2", "[shop.Stock].timeout'",
 				VICTIMS);
+		Files.writeString(policies, "rpcnet.client.contracts[shop.Stock].timeout=3s");
+		HttpClient.newHttpClient()
+			.send(HttpRequest
+				.newBuilder(URI.create("http://127.0.0.1:%d/actuator/refresh".formatted(cluster.port("orders", "web"))))
+				.POST(HttpRequest.BodyPublishers.noBody())
+				.build(), HttpResponse.BodyHandlers.discarding());
+		cluster.awaitFirstProblem("No problems found");
+		assertThat(cluster.rpcnet("policies", "shop.Stock.count").out()).containsPattern("timeout +3s +orders ")
+			.containsPattern("timeout +5s +shop ");
 	}
 
 	@Test

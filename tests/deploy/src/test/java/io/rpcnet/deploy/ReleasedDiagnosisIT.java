@@ -29,6 +29,8 @@ class ReleasedDiagnosisIT {
 				.awaitFirstProblem("Calls of shop.Stock.count from orders to stock fail",
 						"Origin unknown: stock (older RpcNet version)", "then shop")
 				.out()).contains("? Unknown (older RpcNet version): shop, stock").doesNotContain("fails on orders");
+			assertThat(cluster.rpcnet("policies").toString()).contains("rpcnet.client.timeout",
+					"Unknown (older RpcNet version): shop, stock");
 			assertThat(directory.resolve("shop.log")).content().doesNotContain("Closed the gossip connection");
 		}
 	}

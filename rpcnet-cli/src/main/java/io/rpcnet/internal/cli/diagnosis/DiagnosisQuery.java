@@ -32,7 +32,7 @@ public record DiagnosisQuery(Target target) {
 	 */
 	public Diagnosis run(NodeClient node) {
 		long deadline = System.nanoTime() + PATIENCE.toNanos();
-		return complete(node.summaries(), deadline);
+		return complete(node.optionalViews("summary"), deadline);
 	}
 
 	/**

@@ -59,6 +59,7 @@ final class NodeProblems {
 			versions(equals);
 		}
 		slowMethods();
+		rejectedProperties();
 		return List.copyOf(this.found.values());
 	}
 
@@ -205,6 +206,17 @@ final class NodeProblems {
 				add(Level.NOTE, "slow", SLOW, "%s takes %s ms on average on %s", route, mean,
 						Lists.names(served, Seen::label)).details
 					.addAll(Waits.describe(served.stream().flatMap((seen) -> seen.by().recent("waits", route))));
+			}
+		});
+	}
+
+	private void rejectedProperties() {
+		Lists.group(this.reports, (report) -> report.view.at("rejectedProperties").text()).forEach((reason, same) -> {
+			if (!reason.isEmpty()) {
+				Problem problem = add(Level.ERROR, "configuration", OriginText.RUNBOOK,
+						"%s rejected new properties, and uses the previous ones", Lists.labels(same));
+				same.forEach((report) -> problem.on(report.label));
+				problem.details.add(reason);
 			}
 		});
 	}

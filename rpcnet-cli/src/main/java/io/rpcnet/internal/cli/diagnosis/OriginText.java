@@ -75,7 +75,7 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 							(origin) -> (origin.node.application() + " " + origin.node.version()).strip()),
 					nodes, first.status);
 			case "NO_NODE" -> (isServed(first.contract()) || first.node.node.at("gossipAddress").isNull())
-					? "%s finds no node for %s%s".formatted(applications(), first.contract(), outcome())
+					? "No node of %s is available to %s%s".formatted(first.contract(), applications(), outcome())
 					: "No member of the cluster serves %s%s".formatted(first.contract(), outcome());
 			default -> (first.isOutgoing() ? "Calls of %s fail in the caller, on %s%s" : "%s fails on %s%s")
 				.formatted(first.route, nodes, outcome());

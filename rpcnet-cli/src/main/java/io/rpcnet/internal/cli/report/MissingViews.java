@@ -52,7 +52,7 @@ public final class MissingViews {
 		if (CallFailedException.isRefusal(status)) {
 			return "access denied";
 		}
-		return status.equals("UNIMPLEMENTED") ? "older RpcNet version" : "no response";
+		return List.of("", "UNIMPLEMENTED", "NOT_FOUND").contains(status) ? "older RpcNet version" : "no response";
 	}
 
 }

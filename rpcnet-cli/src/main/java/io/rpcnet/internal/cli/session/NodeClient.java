@@ -55,12 +55,12 @@ public record NodeClient(Connection connection, Duration timeout) implements Aut
 	}
 
 	/**
-	 * Return the summary of each node. If this node is too old for that, return an entry
-	 * with its failure.
+	 * Return a view of each node. If this node is too old for that, return an entry with
+	 * its failure.
 	 */
-	public List<Json> summaries() {
+	public List<Json> optionalViews(String name) {
 		try {
-			return views("summary").get(0);
+			return views(name).get(0);
 		}
 		catch (CallFailedException ex) {
 			if (!ex.isUnimplemented() && !ex.status().equals("NOT_FOUND")) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record CommandLine(String command, List<String> words, Map<String, List<String>> options) {
 
-	public static final List<String> COMMANDS = List.of("top", "ui", "check", "why", "callers", "describe", "call",
-			"drain", "resume", "weight", "bench", "completion", "help");
+	public static final List<String> COMMANDS = List.of("top", "ui", "check", "why", "callers", "policies", "describe",
+			"call", "drain", "resume", "weight", "bench", "completion", "help");
 
 	public static CommandLine parse(List<String> arguments) {
 		CommandLine line = read(arguments);

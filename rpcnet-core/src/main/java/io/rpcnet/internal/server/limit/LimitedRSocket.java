@@ -28,7 +28,7 @@ public final class LimitedRSocket extends RSocketProxy {
 
 	private final Slots own;
 
-	private final @Nullable Slots shared;
+	private final Slots shared;
 
 	private final ConnectionCalls calls;
 
@@ -37,11 +37,10 @@ public final class LimitedRSocket extends RSocketProxy {
 	/**
 	 * Create the limited side of a connection.
 	 * @param own the slots of the connection
-	 * @param shared the slots of all connections, or null without such a limit
+	 * @param shared the slots of all connections
 	 * @param rejector creates the errors for rejected requests
 	 */
-	public LimitedRSocket(RSocket responder, Slots own, @Nullable Slots shared, ConnectionCalls calls,
-			Rejector rejector) {
+	public LimitedRSocket(RSocket responder, Slots own, Slots shared, ConnectionCalls calls, Rejector rejector) {
 		super(responder);
 		this.own = own;
 		this.shared = shared;
@@ -174,7 +173,7 @@ public final class LimitedRSocket extends RSocketProxy {
 	}
 
 	private @Nullable Slots shared(Payload payload) {
-		return (this.shared != null && !isBuiltIn(payload)) ? this.shared : null;
+		return (this.shared.isLimited() && !isBuiltIn(payload)) ? this.shared : null;
 	}
 
 	private static boolean isBuiltIn(Payload payload) {

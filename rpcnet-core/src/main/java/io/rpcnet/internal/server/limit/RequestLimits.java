@@ -19,7 +19,7 @@ public final class RequestLimits {
 
 	private final int maxPerConnection;
 
-	private final @Nullable Slots concurrent;
+	private final Slots concurrent = new Slots(Slots.UNLIMITED);
 
 	private final InFlightCalls open;
 
@@ -32,8 +32,20 @@ public final class RequestLimits {
 	 */
 	public RequestLimits(int maxPerConnection, @Nullable Integer maxConcurrent, InFlightCalls open) {
 		this.maxPerConnection = maxPerConnection;
-		this.concurrent = (maxConcurrent != null) ? new Slots(maxConcurrent) : null;
+		setMaxConcurrent(maxConcurrent);
 		this.open = open;
+	}
+
+	/**
+	 * Change the limit of all connections. Requests that began without a limit do not
+	 * count.
+	 */
+	public void setMaxConcurrent(@Nullable Integer maxConcurrent) {
+		this.concurrent.resize((maxConcurrent != null) ? maxConcurrent : Slots.UNLIMITED);
+	}
+
+	public @Nullable Integer maxConcurrent() {
+		return this.concurrent.isLimited() ? this.concurrent.size() : null;
 	}
 
 	/** Return whether the node drains, so that it rejects new requests. */
@@ -50,9 +62,9 @@ public final class RequestLimits {
 	 * The limits of one connection.
 	 *
 	 * @param own the slots of the connection
-	 * @param shared the slots of all connections, or null without such a limit
+	 * @param shared the slots of all connections
 	 */
-	public record Connection(Slots own, @Nullable Slots shared, InFlightCalls open) {
+	public record Connection(Slots own, Slots shared, InFlightCalls open) {
 
 		/**
 		 * Wrap the responder of the connection, so that it gets only requests within the
@@ -82,7 +94,7 @@ public final class RequestLimits {
 		}
 
 		private Runnable hold(ContractMethod method, @Nullable HandlerLimit limit, List<Slots> held) {
-			if (this.shared != null && method.interaction() != Interaction.REQUEST_CHANNEL
+			if (this.shared.isLimited() && method.interaction() != Interaction.REQUEST_CHANNEL
 					&& !Contract.isBuiltIn(method.route())) {
 				held.add(this.shared);
 			}
@@ -105,7 +117,9 @@ public final class RequestLimits {
 	 */
 	public static final class Slots {
 
-		private final int size;
+		private static final int UNLIMITED = Integer.MAX_VALUE;
+
+		private volatile int size;
 
 		private final AtomicInteger taken = new AtomicInteger();
 
@@ -113,7 +127,16 @@ public final class RequestLimits {
 			this.size = size;
 		}
 
-		int size() {
+		/** Change the number of slots. Those that are taken stay taken. */
+		public void resize(int size) {
+			this.size = size;
+		}
+
+		boolean isLimited() {
+			return this.size != UNLIMITED;
+		}
+
+		public int size() {
 			return this.size;
 		}
 

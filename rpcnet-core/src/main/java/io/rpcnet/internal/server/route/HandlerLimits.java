@@ -12,24 +12,18 @@ import io.rpcnet.internal.server.limit.RequestLimits.Slots;
 /**
  * The concurrency limits of contracts and methods. All versions of a contract share them.
  */
-public final class HandlerLimits {
-
-	private final HandlerSettings settings;
+final class HandlerLimits {
 
 	/** By the name of the property. */
 	private final Map<String, Slots> slots = new HashMap<>();
 
-	public HandlerLimits(HandlerSettings settings) {
-		this.settings = settings;
-	}
-
 	/** Return the limits that apply to a method, or null if there are none. */
-	@Nullable HandlerLimit of(ContractMethod method) {
+	@Nullable HandlerLimit of(ContractMethod method, HandlerSettings settings) {
 		String contract = HandlerSettings.CONTRACTS + "[" + method.service() + "]";
 		HandlerLimit ofContract = limit(method.service(), contract,
-				this.settings.contract(method.service()).maxConcurrentRequests(), null);
+				settings.contract(method.service()).maxConcurrentRequests(), null);
 		return limit(method.route(), contract + ".methods." + method.name(),
-				this.settings.method(method.service(), method.name()).maxConcurrentRequests(), ofContract);
+				settings.method(method.service(), method.name()).maxConcurrentRequests(), ofContract);
 	}
 
 	private @Nullable HandlerLimit limit(String subject, String path, @Nullable Integer size,
@@ -37,7 +31,10 @@ public final class HandlerLimits {
 		if (size == null) {
 			return parent;
 		}
-		return new HandlerLimit(this.slots.computeIfAbsent(path, (key) -> new Slots(size)),
+		// After a refresh, the in-flight calls still count
+		Slots kept = this.slots.computeIfAbsent(path, (key) -> new Slots(size));
+		kept.resize(size);
+		return new HandlerLimit(kept, path + ".max-concurrent-requests",
 				("'%s' is handling %d requests, the limit set by '%s.max-concurrent-requests': try again later, or on "
 						+ "another node.")
 					.formatted(subject, size, path),

@@ -66,6 +66,8 @@ public final class RouteTable {
 
 	private final CallMonitor monitor;
 
+	private final HandlerLimits limits = new HandlerLimits();
+
 	private final MethodMonitor unknownRoute;
 
 	/**
@@ -228,9 +230,14 @@ public final class RouteTable {
 	 * Choose which blocking handlers are interrupted when their call is cancelled, how
 	 * many calls each method handles at once, and whether slow queues reject calls.
 	 */
-	public void apply(InterruptPolicy policy, HandlerLimits limits, boolean earlyRejection) {
-		methods().forEach((method) -> method.configure(policy.interrupts(method.contractMethod()),
-				limits.of(method.contractMethod()), earlyRejection));
+	public void apply(InterruptPolicy policy, HandlerSettings settings, boolean earlyRejection) {
+		methods().forEach((method) -> method.configure(policy.interrupts(method.contractMethod()), earlyRejection));
+		limit(settings);
+	}
+
+	/** Set how many calls each method handles at once. */
+	public synchronized void limit(HandlerSettings settings) {
+		methods().forEach((method) -> method.setLimit(this.limits.of(method.contractMethod(), settings)));
 	}
 
 	/**
@@ -267,7 +274,7 @@ public final class RouteTable {
 	}
 
 	/** Return the methods of the application's services. */
-	Stream<ServiceMethod> applicationMethods() {
+	public Stream<ServiceMethod> applicationMethods() {
 		return methods().filter((method) -> !Contract.isBuiltIn(method.contractMethod().route()));
 	}
 

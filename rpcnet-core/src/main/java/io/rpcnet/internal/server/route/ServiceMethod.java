@@ -170,6 +170,10 @@ public final class ServiceMethod {
 		return this.limit;
 	}
 
+	void setLimit(@Nullable HandlerLimit limit) {
+		this.limit = limit;
+	}
+
 	void enforce(List<RequestParameter> parameters) {
 		this.requestParameters = parameters.toArray(RequestParameter[]::new);
 		this.codecs = this.codecFactory.apply(this.method
@@ -198,9 +202,8 @@ public final class ServiceMethod {
 	}
 
 	/** Apply the properties below {@code rpcnet.server.handlers}. */
-	void configure(boolean interruptedOnCancel, @Nullable HandlerLimit limit, boolean rejectedEarly) {
+	void configure(boolean interruptedOnCancel, boolean rejectedEarly) {
 		this.interruptedOnCancel = interruptedOnCancel;
-		this.limit = limit;
 		this.rejectedEarly = rejectedEarly;
 	}
 

@@ -61,6 +61,7 @@ import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -126,8 +127,9 @@ class NodeConnectionTests {
 
 	private Contract remote(Duration waitForWorker) {
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
-				new ClientSettings(SOON, waitForWorker, PayloadCodecs.CBOR, RetryPolicy.DEFAULT, Map.of()), List.of(),
-				CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
+				new Refreshable<>(
+						new ClientSettings(SOON, waitForWorker, PayloadCodecs.CBOR, RetryPolicy.DEFAULT, Map.of())),
+				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Contract.class);
 	}
 

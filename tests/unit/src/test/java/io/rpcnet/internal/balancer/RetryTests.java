@@ -57,6 +57,7 @@ import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.settings.Refreshable;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -274,8 +275,8 @@ class RetryTests {
 	private Contract remote(RetryPolicy policy) {
 		CallMonitor monitor = (side, service, method, interaction) -> new Reasons();
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
-				new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, policy, Map.of()), List.of(), monitor, null,
-				ClientTokens.NONE, null, new DefaultListableBeanFactory())
+				new Refreshable<>(new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, policy, Map.of())), List.of(),
+				monitor, null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
 			.create(Contract.class);
 	}
 

@@ -36,6 +36,7 @@ import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -91,8 +92,9 @@ class ReplacedConnectionTests {
 		ClientSettings settings = new ClientSettings(SOON, Duration.ZERO, PayloadCodecs.CBOR, RetryPolicy.DEFAULT,
 				Map.of());
 		this.membership.join(FixedMembership.node("worker", address, Map.of(), "test.Aging"));
-		Contract remote = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), settings,
-				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
+		Contract remote = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
+				new Refreshable<>(settings), List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null,
+				new DefaultListableBeanFactory())
 			.create(Contract.class);
 		Awaitility.await().atMost(SOON).until(() -> this.connections.all().get(0).connected());
 		return remote;

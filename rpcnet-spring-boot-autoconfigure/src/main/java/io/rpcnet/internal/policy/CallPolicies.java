@@ -1,0 +1,212 @@
+package io.rpcnet.internal.policy;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+
+import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.observability.AuditTrail;
+import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.server.route.HandlerSettings;
+import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.settings.PropertyChecks;
+import io.rpcnet.internal.settings.PropertySnapshot;
+import io.rpcnet.internal.settings.Refreshable;
+import io.rpcnet.internal.settings.WrittenProperties;
+import io.rpcnet.internal.settings.WrittenProperties.Written;
+
+/**
+ * The timeouts, retries and concurrency limits that apply now. A refresh validates all of
+ * them with the code of the startup, and applies none if one is invalid. Thread-safe.
+ */
+public final class CallPolicies {
+
+	static final String SERVER_LIMIT = "rpcnet.server.max-concurrent-requests";
+
+	private static final Logger logger = LoggerFactory.getLogger(CallPolicies.class);
+
+	private final ApplicationContext application;
+
+	private final Refreshable<ClientSettings> client;
+
+	private final Function<RpcClientProperties, ClientSettings> reader;
+
+	private final Supplier<Stream<ContractMethod>> called;
+
+	/** Null until it is needed, because most applications never refresh. */
+	private @Nullable State state;
+
+	private volatile @Nullable String rejection;
+
+	/**
+	 * Create the policies of the startup.
+	 * @param reader validates the properties of clients
+	 * @param called returns the methods that the application can call
+	 */
+	public CallPolicies(ApplicationContext application, ClientSettings client,
+			Function<RpcClientProperties, ClientSettings> reader, Supplier<Stream<ContractMethod>> called) {
+		this.application = application;
+		this.client = new Refreshable<>(client);
+		this.reader = reader;
+		this.called = called;
+	}
+
+	public Refreshable<ClientSettings> client() {
+		return this.client;
+	}
+
+	/** Return why the current properties are not applied, or null if they are. */
+	public @Nullable String rejection() {
+		return this.rejection;
+	}
+
+	/** Remember the properties, before a refresh can change them. */
+	public void expectRefresh() {
+		state();
+	}
+
+	private synchronized State state() {
+		if (this.state == null) {
+			PropertySnapshot now = new PropertySnapshot(this.application.getEnvironment());
+			this.state = new State(now, now, now, Instant.ofEpochMilli(this.application.getStartupDate()));
+		}
+		return this.state;
+	}
+
+	/** Apply the current properties, and warn about each change that has no effect. */
+	public synchronized void refresh() {
+		State before = state();
+		try {
+			PropertySnapshot now = new PropertySnapshot(this.application.getEnvironment());
+			this.state = new State(before.startup(), now, before.applied(), before.appliedAt());
+			now.edited(before.seen()).forEach((key) -> warnIfIneffective(key, before, now));
+			EmptiedFiles.in(this.application.getEnvironment())
+				.forEach((file) -> logger.warn(
+						"{} is empty or missing, so Spring Cloud keeps its previous properties. To remove them, write any other property to the file",
+						Printable.text(file)));
+			List<String> changed = now.changed(before.applied()).stream().filter(PropertySnapshot::isPolicy).toList();
+			if (!now.changed(before.applied()).isEmpty()) {
+				apply();
+				this.state = new State(before.startup(), now, now,
+						changed.isEmpty() ? before.appliedAt() : Instant.now());
+			}
+			this.rejection = null;
+			changed.forEach((key) -> report(key, before.applied().value(key), now.value(key)));
+		}
+		catch (RuntimeException ex) {
+			reject(reason(ex));
+		}
+	}
+
+	// Never logs the value, which may be a secret
+	private static void warnIfIneffective(String key, State before, PropertySnapshot now) {
+		Written decisive = now.get(key);
+		if (decisive != null && now.value(key).equals(before.seen().value(key))) {
+			logger.warn("'{}' has changed, but its value from {} takes precedence", Printable.text(key),
+					Printable.text(decisive.origin()));
+		}
+		else if (!PropertySnapshot.isRefreshable(key) && !now.value(key).equals(before.startup().value(key))) {
+			String correction = PropertySnapshot.correction(key);
+			logger.warn("'{}' has changed, but {}", Printable.text(key),
+					(correction != null) ? "does not exist. Did you mean '" + correction + "'?" : "needs a restart");
+		}
+	}
+
+	private void apply() {
+		Environment environment = this.application.getEnvironment();
+		ClientSettings settings = this.reader
+			.apply(WrittenProperties.bind(ContractSettingsReader.CLIENT, RpcClientProperties.class, environment));
+		List<String> stopped = this.called.get()
+			.filter((method) -> finishesOneWay(this.client.current(), method) && !finishesOneWay(settings, method))
+			.map(ContractMethod::route)
+			.distinct()
+			.toList();
+		this.application.getBeanProvider(RouteTable.class).ifAvailable((routes) -> {
+			Integer limit = Binder.get(environment)
+				.bind(SERVER_LIMIT, Integer.class)
+				.map((size) -> PropertyChecks.positive(size, SERVER_LIMIT))
+				.orElse(null);
+			HandlerSettings handlers = HandlerSettings.read(environment, routes);
+			// All is valid from here on
+			routes.limit(handlers);
+			this.application.getBean(RequestLimits.class).setMaxConcurrent(limit);
+		});
+		this.client.replace(settings);
+		if (!stopped.isEmpty()) {
+			logger.warn(
+					"The one-way methods {} now have a timeout, which cancels their running handlers. The default timeout lets them finish",
+					stopped);
+		}
+	}
+
+	private static boolean finishesOneWay(ClientSettings settings, ContractMethod method) {
+		return method.interaction() == Interaction.FIRE_AND_FORGET
+				&& settings.contract(method.service()).of(method, Map.of()).hasDefaultTimeout();
+	}
+
+	private void report(String key, String before, String now) {
+		logger.info("Applied '{}': {} -> {}", Printable.text(key), Printable.text(before), Printable.text(now));
+		this.application.getBeanProvider(AuditTrail.class)
+			.ifAvailable((audit) -> audit.done(null, null, "policy", Map.of("property", key, "value", now)));
+	}
+
+	private void reject(String reason) {
+		if (!reason.equals(this.rejection)) {
+			logger.warn(
+					"The changed properties are invalid, so the previous timeouts, retries and limits still apply: {}",
+					Printable.text(reason));
+		}
+		this.rejection = reason;
+	}
+
+	// Operators with rpcnet:read see this, so it quotes no value
+	private static String reason(RuntimeException failure) {
+		if (failure instanceof InvalidConfigurationPropertyValueException invalid) {
+			return "'%s' is invalid. %s".formatted(invalid.getName(), invalid.getReason());
+		}
+		if (failure instanceof BindException unbound) {
+			return "'%s' is not a valid %s.".formatted(unbound.getName(),
+					unbound.getTarget().getType().toClass().getSimpleName());
+		}
+		return (failure instanceof FailureAnalyzedException analyzed) ? analyzed.analysis().getDescription()
+				: String.valueOf(failure.getMessage());
+	}
+
+	/**
+	 * Return the effective values.
+	 * @param attached the number of attached workers
+	 */
+	public synchronized PoliciesView view(int attached) {
+		State now = state();
+		return new PoliciesView(now.appliedAt(), this.rejection,
+				now.seen()
+					.changed(now.startup())
+					.stream()
+					.filter((key) -> !PropertySnapshot.isRefreshable(key) && PropertySnapshot.correction(key) == null)
+					.toList(),
+				new EffectiveValues(this.client.current(), now.applied()).of(this.called.get(), this.application),
+				attached);
+	}
+
+	private record State(PropertySnapshot startup, PropertySnapshot seen, PropertySnapshot applied, Instant appliedAt) {
+	}
+
+}

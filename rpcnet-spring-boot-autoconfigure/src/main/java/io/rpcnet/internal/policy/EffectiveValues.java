@@ -1,0 +1,128 @@
+package io.rpcnet.internal.policy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.BeanFactory;
+
+import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.client.CallSettings;
+import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.RetryPolicy;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.policy.PoliciesView.Value;
+import io.rpcnet.internal.server.limit.HandlerLimit;
+import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.server.route.ServiceMethod;
+import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.internal.settings.PropertySnapshot;
+
+/**
+ * Lists the policies of each method with their sources.
+ *
+ * @param settings the current settings of clients
+ * @param properties the properties that they were read from
+ */
+record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
+
+	private static final String DEFAULT = "default";
+
+	private static final String ATTEMPTS = "retry.max-attempts";
+
+	private static final String LIMIT = "max-concurrent-requests";
+
+	List<Value> of(Stream<ContractMethod> called, BeanFactory beans) {
+		return Stream
+			.of(called.flatMap(this::called),
+					beans.getBeanProvider(RouteForwarder.class)
+						.stream()
+						.flatMap((forwarder) -> forwarder.contracts().stream())
+						.flatMap(this::forwarded),
+					beans.getBeanProvider(RouteTable.class)
+						.stream()
+						.flatMap(RouteTable::applicationMethods)
+						.flatMap((method) -> served(method, beans.getBean(RequestLimits.class))))
+			.flatMap(Function.identity())
+			.distinct()
+			.sorted(Comparator.comparing(Value::method))
+			.toList();
+	}
+
+	private Stream<Value> called(ContractMethod method) {
+		CallSettings call = this.settings.contract(method.service()).of(method, Map.of());
+		boolean annotated = call.timeoutKey().startsWith("@");
+		String source = (annotated || this.properties.get(call.timeoutKey()) != null) ? call.timeoutKey() : DEFAULT;
+		Duration declared = method.timeout();
+		Value timeout = new Value("client", method.route(), "timeout", text(call.timeout()),
+				(declared != null && !annotated)
+						? "%s, which overrides @RpcMethod(timeout = %s)".formatted(source, text(declared)) : source);
+		boolean oneWay = method.interaction() == Interaction.FIRE_AND_FORGET;
+		return Stream.concat(Stream.of(timeout),
+				(method.idempotent() && !oneWay)
+						? retries("client", method.route(), call.retry(),
+								(policy) -> source(method.service(), method.javaMethod().getName(), policy))
+						: Stream.of(new Value("client", method.route(), ATTEMPTS, "1",
+								oneWay ? "one-way method" : "not idempotent")));
+	}
+
+	private Stream<Value> forwarded(String contract) {
+		RetryPolicy retry = this.settings.contract(contract).retry();
+		return retries("forward", contract + ".*", retry.forwarded(),
+				(policy) -> (policy.equals(ATTEMPTS) && retry.maxAttempts() > retry.forwarded().maxAttempts())
+						? "maximum of directors" : source(contract, "", policy));
+	}
+
+	private static Stream<Value> retries(String side, String route, RetryPolicy retry, UnaryOperator<String> source) {
+		Map<String, Object> values = new LinkedHashMap<>(Map.of(ATTEMPTS, retry.maxAttempts()));
+		values.put("retry.backoff", text(retry.backoff()));
+		values.put("retry.budget-percent", retry.budgetPercent());
+		Optional.ofNullable(retry.attemptTimeout())
+			.ifPresent((timeout) -> values.put("attempt-timeout", text(timeout)));
+		return values.entrySet()
+			.stream()
+			.map((value) -> new Value(side, route, value.getKey(), value.getValue().toString(),
+					source.apply(value.getKey())));
+	}
+
+	private String source(String contract, String method, String policy) {
+		String ofContract = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, contract);
+		return Stream.of(ofContract + ".methods." + method, ofContract, ContractSettingsReader.CLIENT)
+			.map((path) -> path + "." + policy)
+			.filter((key) -> this.properties.get(key) != null)
+			.findFirst()
+			.orElse(DEFAULT);
+	}
+
+	// The limits of the method, its contract and the node all apply
+	private static Stream<Value> served(ServiceMethod method, RequestLimits node) {
+		String route = method.contractMethod().route();
+		List<Value> limits = new ArrayList<>();
+		for (HandlerLimit limit = method.limit(); limit != null; limit = limit.parent()) {
+			limits.add(new Value("server", route, LIMIT, String.valueOf(limit.slots().size()), limit.property()));
+		}
+		Interaction interaction = method.contractMethod().interaction();
+		if (node.maxConcurrent() != null
+				&& (interaction == Interaction.REQUEST_RESPONSE || interaction == Interaction.FIRE_AND_FORGET)) {
+			limits.add(
+					new Value("server", route, LIMIT, String.valueOf(node.maxConcurrent()), CallPolicies.SERVER_LIMIT));
+		}
+		return limits.isEmpty() ? Stream.of(new Value("server", route, LIMIT, "none", DEFAULT)) : limits.stream();
+	}
+
+	private static String text(Duration time) {
+		return time.equals(ContractMethod.NO_TIMEOUT) ? "none"
+				: (time.toMillisPart() != 0) ? time.toMillis() + "ms" : time.toSeconds() + "s";
+	}
+
+}
