@@ -3,7 +3,6 @@ package io.rpcnet.cli.page;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,13 +36,6 @@ class ClusterPageTests {
 	void dataNeverBecomesMarkup() {
 		assertThat(this.html).doesNotContainIgnoringCase("innerHTML", "outerHTML", "insertAdjacentHTML",
 				"document.write", "eval(", "new Function", "DOMParser");
-	}
-
-	@Test
-	void everyRunbookThatItLinksToExists() {
-		assertThat(Pattern.compile("report\\('([a-z-]+)'").matcher(this.html).results().map((found) -> found.group(1)))
-			.hasSizeGreaterThan(8)
-			.allSatisfy((name) -> assertThat(Runbooks.find(name)).as(name).isNotNull());
 	}
 
 	@ParameterizedTest

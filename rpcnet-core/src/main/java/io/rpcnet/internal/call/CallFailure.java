@@ -13,11 +13,12 @@ import io.rpcnet.internal.log.Causes;
  * @param reason the kind of failure
  * @param subject the property, exception class or token source that the reason refers to,
  * or an empty string
- * @param handler the route of the incoming call whose handler has made this call, or an
- * empty string
  * @param thrown the exception whose message explains the failure, or null
  */
-public record CallFailure(RpcStatus status, Reason reason, String subject, String handler, @Nullable Throwable thrown) {
+public record CallFailure(RpcStatus status, Reason reason, String subject, @Nullable Throwable thrown) {
+
+	/** A shorter wait is not attributed to what the call has waited for. */
+	public static final long NOTICEABLE_MILLIS = 100;
 
 	/** Return whether a failure is a normal outcome, such as a business error. */
 	public static boolean isExpected(RpcStatus status, @Nullable Throwable cause) {
@@ -55,6 +56,12 @@ public record CallFailure(RpcStatus status, Reason reason, String subject, Strin
 
 		/** The deadline has passed. */
 		TIMEOUT,
+
+		/**
+		 * The caller has stopped waiting before the deadline, which is normal if it is
+		 * rare.
+		 */
+		CANCELLED,
 
 		/** This node has reached a limit. */
 		LIMIT,

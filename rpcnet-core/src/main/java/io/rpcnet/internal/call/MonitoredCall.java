@@ -60,6 +60,11 @@ public interface MonitoredCall {
 		return null;
 	}
 
+	/** Return the labels of the incoming call whose handler makes this call, or null. */
+	default @Nullable CallLabels handler() {
+		return null;
+	}
+
 	/**
 	 * Classify the failure of this call.
 	 * @return the failure, or null if it is a normal outcome

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.CallLabels;
 import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
@@ -146,6 +147,11 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	@Override
 	public RpcPeer.@Nullable Name callerName() {
 		return (this.forwarded != null) ? this.forwarded.peer().name() : null;
+	}
+
+	@Override
+	public @Nullable CallLabels handler() {
+		return (this.handled != null) ? InternalRpcContext.labels(this.handled) : null;
 	}
 
 	@Override

@@ -7,9 +7,6 @@ import java.util.concurrent.TimeoutException;
 import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.CallLabels;
-import io.rpcnet.InternalRpcContext;
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientInterceptor;
@@ -133,9 +130,10 @@ final class ClientFailures {
 		RpcStatus status = late ? RpcStatus.DEADLINE_EXCEEDED : ending;
 		if (cause != null && cause.getCause() instanceof RpcException codec
 				&& CallFailure.isUndecodable(codec.status(), codec)) {
-			return failure(call, status, Reason.PAYLOAD, "", null);
+			return new CallFailure(status, Reason.PAYLOAD, "", null);
 		}
-		if (CallFailure.isExpected(status, cause)) {
+		// A caller may use its deadline to end a stream
+		if (CallFailure.isExpected(status, cause) || (late && call.hasItems() && !deadline.configured())) {
 			return null;
 		}
 		boolean remote = Causes.find(cause, RSocketErrorException.class) != null;
@@ -143,16 +141,16 @@ final class ClientFailures {
 		Throwable renewal = (token != null) ? token.lastFailure() : null;
 		if (token != null && renewal != null
 				&& (status == RpcStatus.UNAUTHENTICATED || (call.node() == null && token.now() == null))) {
-			return failure(call, status, Reason.TOKEN, token.origin(), renewal);
+			return new CallFailure(status, Reason.TOKEN, token.origin(), renewal);
 		}
 		if (status == RpcStatus.DEADLINE_EXCEEDED
 				&& (call.node() != null || (late && deadline.nanos() - deadline.begun() < NO_TIME))) {
 			boolean own = (late && deadline.configured()) || (!deadline.limited() && !remote);
-			return failure(call, status, Reason.TIMEOUT, own ? call.policy().settings().timeoutKey() : "", null);
+			return new CallFailure(status, Reason.TIMEOUT, own ? call.policy().settings().timeoutKey() : "", null);
 		}
 		// The called node decides who may read its messages
 		return remote
-				? failure(call, status, Reason.REMOTE,
+				? new CallFailure(status, Reason.REMOTE,
 						(status != RpcStatus.RESOURCE_EXHAUSTED) ? "" : CallFailure.property(cause), null)
 				: classifyLocal(call, status, cause);
 	}
@@ -164,16 +162,8 @@ final class ClientFailures {
 			case ABORTED -> Reason.LOST;
 			default -> Reason.EXCEPTION;
 		};
-		return failure(call, status, reason,
+		return new CallFailure(status, reason,
 				(reason == Reason.EXCEPTION && cause != null) ? cause.getClass().getName() : "", cause);
-	}
-
-	private static CallFailure failure(ClientCall call, RpcStatus status, Reason reason, String subject,
-			@Nullable Throwable thrown) {
-		RpcContext handled = call.handled();
-		CallLabels handler = (handled != null) ? InternalRpcContext.labels(handled) : null;
-		return new CallFailure(status, reason, subject,
-				(handler != null) ? handler.service() + "." + handler.method() : "", thrown);
 	}
 
 }

@@ -41,8 +41,12 @@ final class CallCounts extends RecentTable.Entry {
 	}
 
 	RecentReport.Calls report(int now) {
+		return report(0, "", now);
+	}
+
+	RecentReport.Calls report(long inFlight, String handler, int now) {
 		return new RecentReport.Calls(this.side.toString(), this.route, this.peer, this.nodeId, this.requests.sum(now),
-				this.failures.sum(now), this.millis.sum(now));
+				this.failures.sum(now), this.millis.sum(now), (inFlight > 0) ? inFlight : null, handler);
 	}
 
 }

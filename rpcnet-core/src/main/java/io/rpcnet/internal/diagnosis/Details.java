@@ -23,9 +23,10 @@ final class Details {
 
 	private static final int MAX_FRAMES = 200;
 
-	/** Decoders and token parsers, whose messages quote their input. */
+	/** Decoders, token parsers and validators, whose messages quote their input. */
 	private static final Pattern QUOTING = Pattern.compile(
-			"(?i)jackson|json|gson|yaml|xml|protobuf|nimbusds|jwt|oauth2|codec|decod|pars(e|ing)|NumberFormat|NotReadable");
+			"(?i)jackson|json|gson|yaml|xml|protobuf|nimbusds|jwt|oauth2|codec|decod|pars(e|ing)|NumberFormat|NotReadable"
+					+ "|SQLData|DataException|Integrity|DuplicateKey|ConstraintViolation");
 
 	private static final Pattern OWN_DECODERS = Pattern.compile("io\\.rpcnet\\.internal\\.(codec|cbor|jwt)\\.");
 
@@ -33,15 +34,19 @@ final class Details {
 	 * JWTs, credentials of HTTP and of URLs, and anything that looks like an opaque
 	 * token.
 	 */
-	private static final Pattern SECRET = Pattern.compile(
-			"eyJ[\\w.-]+|(?<=Bearer |Basic |password=|secret=|token=)\\S+|(?<=://)[^/@\\s]+(?=@)|(?=[\\w+=-]*\\d)[\\w+=-]{32,}");
+	private static final Pattern SECRET = Pattern
+		.compile("eyJ[\\w.-]+|(?<=Bearer |Basic )\\S+|(?<=/)[^/@\\s]+(?=@)|(?=[\\w+=-]*\\d)[\\w+=-]{32,}");
 
 	/**
 	 * The frames between a handler and what it waits for, or between RpcNet and the
 	 * handler.
 	 */
 	private static final Pattern PLUMBING = Pattern.compile(
-			"^(javax?|jdk|sun|kotlinx?|reactor|io\\.(netty|rsocket|micrometer|rpcnet\\.internal)|org\\.springframework)\\.|\\$\\$|\\$Proxy");
+			"^(javax?|jdk|sun|kotlinx?|reactor|io\\.(netty|rsocket|micrometer|rpcnet\\.internal)|org\\.springframework)\\.|^io\\.rpcnet\\.[A-Z]|\\$\\$|\\$Proxy");
+
+	/** A secret may contain any character, so all that follows its name is masked. */
+	private static final Pattern NAMED_SECRET = Pattern.compile(
+			"(?is)((passw(or)?d|pwd|secret|token|api.?key|session.?id|cookie|credentials?|authorization)[\\\\\"' ]{0,3}[:=>\\[]).*");
 
 	private Details() {
 	}
@@ -57,7 +62,7 @@ final class Details {
 		boolean quoting = causes.stream().anyMatch(Details::quotesInput);
 		String outer = describe(causes.get(0), quoting);
 		String root = describe(causes.get(causes.size() - 1), quoting);
-		String text = outer.contains(root) ? outer : shorten(outer, MAX_MESSAGE / 2) + ", caused by " + root;
+		String text = outer.contains(root) ? outer : shorten(outer, MAX_MESSAGE / 2) + " (cause: " + root + ")";
 		String place = (thrown instanceof RpcException) ? "" : of(thrown.getStackTrace());
 		return shorten(text, MAX_MESSAGE) + (place.isEmpty() ? "" : ", in " + place);
 	}
@@ -74,7 +79,8 @@ final class Details {
 				|| (quoting && !(thrown instanceof SocketException || thrown instanceof UnknownHostException))) {
 			return type;
 		}
-		String safe = SECRET.matcher(shorten(message, 2 * MAX_MESSAGE)).replaceAll("***");
+		String safe = SECRET.matcher(NAMED_SECRET.matcher(shorten(message, 2 * MAX_MESSAGE)).replaceFirst("$1***"))
+			.replaceAll("***");
 		return (thrown instanceof RpcException) ? safe : type + ": " + safe;
 	}
 

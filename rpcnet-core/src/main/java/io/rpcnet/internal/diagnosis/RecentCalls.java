@@ -8,12 +8,14 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.CallLabels;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.call.CallFailure;
@@ -116,12 +118,15 @@ public final class RecentCalls implements CallMonitor {
 			.stream()
 			.flatMap((table) -> table.values(now))
 			.map((counts) -> counts.report(detailed, now))
+			.filter((row) -> row.reason() != Reason.CANCELLED || 20 * row.count() > row.requests())
 			.sorted(Comparator.comparingLong(RecentReport.Failure::count).reversed())
 			.toList();
 		boolean truncated = failed.size() > MAX_REPORTED_FAILURES || this.lost >= now - WindowCounter.SECONDS
 				|| this.failures.values().stream().anyMatch((table) -> table.hasOverflowed(now));
 		return new RecentReport(Math.min(millis, WindowCounter.SECONDS * 1000 + millis % 1000),
-				report(methods(now).map((method) -> method.counts), now),
+				methods(now).map((method) -> method.report(now))
+					.filter((calls) -> calls.requests() > 0 || calls.inFlight() != null)
+					.toList(),
 				report(methods(now).flatMap((method) -> method.callers.values(now)), now),
 				report(this.peers.values(now), now), failed.stream().limit(MAX_REPORTED_FAILURES).toList(),
 				this.stacks.report(detailed, now), truncated, this.forwarded.hasOverflowed(now)
@@ -131,6 +136,10 @@ public final class RecentCalls implements CallMonitor {
 
 	private static List<RecentReport.Calls> report(Stream<CallCounts> counts, int now) {
 		return counts.map((each) -> each.report(now)).filter((calls) -> calls.requests() > 0).toList();
+	}
+
+	private static String route(@Nullable CallLabels labels) {
+		return (labels != null) ? labels.service() + "." + labels.method() : "";
 	}
 
 	// Methods that are no longer called may hold the capacity
@@ -148,10 +157,18 @@ public final class RecentCalls implements CallMonitor {
 
 		private final RecentTable<RpcPeer.Name, CallCounts> callers;
 
+		private final LongAdder arrived = new LongAdder();
+
+		private volatile @Nullable CallLabels waiting;
+
 		private Method(Side side, String route) {
 			this.counts = new CallCounts(side, route, "", null);
 			this.callers = new RecentTable<>(RecentCalls.this.callerCapacity,
 					(name) -> new CallCounts(side, route, name.certificate(), name.nodeId()));
+		}
+
+		private RecentReport.Calls report(int now) {
+			return this.counts.report(this.arrived.sum() - this.counts.requests.total(), route(this.waiting), now);
 		}
 
 		private void count(RpcPeer.@Nullable Name caller, boolean failed, long millis, int now) {
@@ -165,10 +182,10 @@ public final class RecentCalls implements CallMonitor {
 			}
 		}
 
-		private void record(CallFailure failure, String peer, String requestId, long millis, int now) {
+		private void record(CallFailure failure, String peer, String handler, String requestId, long millis, int now) {
 			FailureCounts equal = Objects.requireNonNull(RecentCalls.this.failures.get(this.counts.side))
 				.use(new FailureCounts.Key(this.counts, Details.name(peer), failure.status(), failure.reason(),
-						Details.name(failure.subject()), failure.handler()), now);
+						Details.name(failure.subject()), handler), now);
 			if (equal != null) {
 				equal.add(requestId, failure.thrown(), millis, now);
 			}
@@ -203,6 +220,18 @@ public final class RecentCalls implements CallMonitor {
 		}
 
 		@Override
+		public void begun() {
+			if (this.timed && this.declared != null && this.declared.counts.side == Side.SERVER) {
+				this.declared.arrived.increment();
+			}
+		}
+
+		@Override
+		public void rejected(MonitoredCall call, RpcStatus failure) {
+			begun();
+		}
+
+		@Override
 		public void ended(MonitoredCall call, @Nullable RpcStatus failure, long nanos) {
 			if (failure != null) {
 				return;
@@ -212,6 +241,9 @@ public final class RecentCalls implements CallMonitor {
 			Method method = method(call, now);
 			if (method != null) {
 				method.count(call.callerName(), false, millis, now);
+				if (millis >= CallFailure.NOTICEABLE_MILLIS && call.handler() != null) {
+					method.waiting = call.handler();
+				}
 			}
 			Node node = this.timed ? call.node() : null;
 			CallCounts peer = (node != null) ? RecentCalls.this.peers.use(node.id(), now) : null;
@@ -233,10 +265,16 @@ public final class RecentCalls implements CallMonitor {
 			}
 			CallFailure failure = call.classify(status, cause);
 			long millis = (call.started() != 0) ? TimeUnit.NANOSECONDS.toMillis(nanos - call.started()) : 0;
-			method.count(call.callerName(), failure != null, this.timed ? millis : 0, now);
+			method.count(call.callerName(), failure != null, (this.timed && status != RpcStatus.CANCELLED) ? millis : 0,
+					now);
+			if (failure == null && status == RpcStatus.CANCELLED && this.timed
+					&& millis >= CallFailure.NOTICEABLE_MILLIS) {
+				failure = new CallFailure(status, Reason.CANCELLED, "", null);
+			}
 			if (failure != null) {
 				Node node = call.node();
-				method.record(failure, (node != null) ? node.label() : "", call.requestId(), millis, now);
+				method.record(failure, (node != null) ? node.label() : "", route(call.handler()), call.requestId(),
+						millis, now);
 			}
 		}
 
@@ -250,7 +288,7 @@ public final class RecentCalls implements CallMonitor {
 		@Override
 		public void mismatched(String description) {
 			if (this.declared != null) {
-				this.declared.record(new CallFailure(RpcStatus.INVALID_ARGUMENT, Reason.FIELD, description, "", null),
+				this.declared.record(new CallFailure(RpcStatus.INVALID_ARGUMENT, Reason.FIELD, description, null), "",
 						"", "", 0, now());
 			}
 		}

@@ -40,10 +40,13 @@ public record RecentReport(long millis, List<Calls> methods, List<Calls> callers
 	 * @param requests the calls that have ended
 	 * @param failures those that have failed
 	 * @param millis the total duration of those with a single response
+	 * @param inFlight the incoming calls with a single response that have not ended, or
+	 * null for none
+	 * @param handler the last method whose handler has waited long for one of these calls
 	 */
 	@JsonInclude(JsonInclude.Include.NON_EMPTY)
 	public record Calls(String side, String route, String peer, @Nullable String nodeId, long requests, long failures,
-			long millis) {
+			long millis, @Nullable Long inFlight, String handler) {
 	}
 
 	/**

@@ -114,6 +114,10 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 		return this.progress == Progress.HANDLER_STARTED || this.argumentsRead;
 	}
 
+	final boolean hasItems() {
+		return this.hasItems;
+	}
+
 	final boolean hasReadArguments() {
 		return this.argumentsRead;
 	}

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.server;
 
+import java.util.concurrent.TimeUnit;
+
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcException;
@@ -21,25 +23,33 @@ final class ServerFailureClassifier {
 
 	static @Nullable CallFailure classify(ServerCall call, RpcStatus status, @Nullable Throwable cause) {
 		if (call.isLimited() && CallFailure.isTimeout(status, call.started(), call.deadline())) {
-			return failure(RpcStatus.DEADLINE_EXCEEDED, Reason.TIMEOUT, "", null);
+			// Only its caller knows whether a stream was meant to end at its deadline
+			return call.hasItems() ? null : timeout(call);
 		}
 		if (CallFailure.isUndecodable(status, cause) && !call.hasReadArguments()) {
-			return failure(status, Reason.PAYLOAD, "", null);
+			return new CallFailure(status, Reason.PAYLOAD, "", null);
 		}
 		if (cause == null || CallFailure.isExpected(status, cause)) {
 			return null;
 		}
 		if (call.hasBegun() && hasFailedNestedCall(cause)) {
-			return failure(status, Reason.NESTED, "", null);
+			return new CallFailure(status, Reason.NESTED, "", null);
 		}
 		if (call.isHandlerRejected() || cause instanceof NotExecutedException) {
 			return rejection(status, cause);
 		}
 		if (status == RpcStatus.UNAUTHENTICATED || status == RpcStatus.PERMISSION_DENIED) {
-			return failure(status, Reason.DENIED, "", cause);
+			return new CallFailure(status, Reason.DENIED, "", cause);
 		}
 		Throwable thrown = (status == RpcStatus.INTERNAL && cause.getCause() != null) ? cause.getCause() : cause;
-		return failure(status, Reason.EXCEPTION, thrown.getClass().getName(), thrown);
+		return new CallFailure(status, Reason.EXCEPTION, thrown.getClass().getName(), thrown);
+	}
+
+	private static CallFailure timeout(ServerCall call) {
+		boolean queued = !call.hasEndedBeforeHandler() && !call.hasReachedHandler() && call.serviceMethod().mayBlock()
+				&& TimeUnit.NANOSECONDS.toMillis(call.deadline() - call.started()) >= CallFailure.NOTICEABLE_MILLIS;
+		return new CallFailure(RpcStatus.DEADLINE_EXCEEDED, queued ? Reason.LIMIT : Reason.TIMEOUT,
+				queued ? THREADS : "", null);
 	}
 
 	// The handler may have wrapped the failure
@@ -56,14 +66,10 @@ final class ServerFailureClassifier {
 	private static @Nullable CallFailure rejection(RpcStatus status, Throwable cause) {
 		if (status == RpcStatus.RESOURCE_EXHAUSTED) {
 			String property = CallFailure.property(cause);
-			return failure(status, Reason.LIMIT, property.isEmpty() ? THREADS : property, null);
+			return new CallFailure(status, Reason.LIMIT, property.isEmpty() ? THREADS : property, null);
 		}
 		// Otherwise, the node drains, and another one takes the call
-		return (status != RpcStatus.UNIMPLEMENTED) ? null : failure(status, Reason.UNKNOWN_METHOD, "", cause);
-	}
-
-	private static CallFailure failure(RpcStatus status, Reason reason, String subject, @Nullable Throwable thrown) {
-		return new CallFailure(status, reason, subject, "", thrown);
+		return (status != RpcStatus.UNIMPLEMENTED) ? null : new CallFailure(status, Reason.UNKNOWN_METHOD, "", cause);
 	}
 
 }

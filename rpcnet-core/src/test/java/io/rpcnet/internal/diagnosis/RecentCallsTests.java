@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
+import java.sql.SQLDataException;
 import java.time.Instant;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -93,7 +94,10 @@ class RecentCallsTests {
 	static Stream<Throwable> quotingExceptions() {
 		return Stream.of(catchThrowable(() -> JsonMapper.shared().readValue("\"s3cret\"", int.class)),
 				catchThrowable(() -> Integer.parseInt("s3cret")), catchThrowable(() -> Instant.parse("s3cret")),
-				new BadJwtException("s3cret"), new IOException("401 for Bearer s3cret"),
+				new BadJwtException("s3cret"), new SQLDataException("Too long: s3cret"),
+				new IOException("{\"access_token\": \"s3cret\"}"), new IOException("Login[password=a s3cret]"),
+				new IOException("X-Api-Key: s3cret"), new IOException("<password>s3cret"),
+				new IOException("jdbc:oracle:thin:ada/s3cret@db"), new IOException("401 for Bearer s3cret"),
 				new IOException("eyJhbGciOiJIUzI1NiJ9.s3cret.abc"),
 				new IOException("jdbc:postgresql://ada:s3cret@db/shop"), new IOException("s3cret".repeat(6)));
 	}
@@ -201,7 +205,7 @@ class RecentCallsTests {
 
 		@Override
 		public CallFailure classify(RpcStatus status, Throwable cause) {
-			return new CallFailure(status, CallFailure.Reason.EXCEPTION, "type" + this.requestedRoute, "", cause);
+			return new CallFailure(status, CallFailure.Reason.EXCEPTION, "type" + this.requestedRoute, cause);
 		}
 
 	}

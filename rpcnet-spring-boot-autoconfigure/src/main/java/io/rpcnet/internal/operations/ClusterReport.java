@@ -35,6 +35,10 @@ public record ClusterReport(@Nullable ClusterMembership membership, Reachability
 		return this.membership.nodes().all().stream().filter((node) -> !node.id().equals(self)).toList();
 	}
 
+	List<Node> suspected() {
+		return (this.membership instanceof Suspects suspects) ? suspects.suspected() : List.of();
+	}
+
 	List<Node> attached() {
 		return others().stream().filter(AttachedMembers::isAttached).toList();
 	}
@@ -43,10 +47,9 @@ public record ClusterReport(@Nullable ClusterMembership membership, Reachability
 		if (this.membership == null) {
 			return new Cluster(0, List.of(), List.of(), List.of(), List.of());
 		}
-		List<Node> suspected = (this.membership instanceof Suspects suspects) ? suspects.suspected() : List.of();
 		return new Cluster(this.reachability.among(this.membership.workers().all()).size(),
 				this.membership.nodes().all().stream().map(Member::of).toList(), unreachable(),
-				suspected.stream().map((node) -> new Suspected(node.id(), node.label())).toList(),
+				suspected().stream().map((node) -> new Suspected(node.id(), node.label())).toList(),
 				this.failedWorkers.all().stream().map(Failed::of).toList());
 	}
 

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.cluster.OtherRegions;
@@ -40,6 +41,7 @@ import io.rpcnet.lifecycle.RpcDrain;
  * back nor been replaced
  * @param notJoined why the node has not joined the cluster, or null
  * @param joinFailures why other nodes could not join through this one
+ * @param suspected the ids of the members that do not respond to gossip
  * @param attached the number of attached workers
  * @param recent the calls and failures of the last 30 seconds
  * @param rejectedProperties why the last refresh was not applied, or null
@@ -49,7 +51,8 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 		Received received, List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers,
 		List<Expiring> expiring, List<Rejected> refused, List<OtherRegions.Region> regions,
 		List<NodeViews.Unreachable> unreachable, List<Failed> failed, @Nullable String notJoined,
-		List<String> joinFailures, long attached, RecentReport recent, @Nullable String rejectedProperties) {
+		List<String> joinFailures, List<String> suspected, long attached, RecentReport recent,
+		@Nullable String rejectedProperties) {
 
 	static NodeSummary of(NodeReport report, boolean detailed) {
 		CountedCalls.Calls calls = report.traffic().calls();
@@ -71,8 +74,8 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 				cluster.unreachable(), cluster.failedWorkers().all().stream().map(Failed::of).toList(),
 				(cluster.membership() instanceof Joining joining) ? joining.obstacle() : null,
 				(cluster.membership() instanceof ScaleCubeMembership gossip) ? gossip.joinFailures() : List.of(),
-				cluster.attached().size(), report.traffic().recent(detailed),
-				report.policies().map(CallPolicies::rejection).orElse(null));
+				cluster.suspected().stream().map(Node::id).toList(), cluster.attached().size(),
+				report.traffic().recent(detailed), report.policies().map(CallPolicies::rejection).orElse(null));
 	}
 
 	/**

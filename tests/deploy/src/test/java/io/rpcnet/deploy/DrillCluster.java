@@ -253,9 +253,6 @@ final class DrillCluster implements AutoCloseable {
 								"rpc"),
 						"--ca", this.directory + "/ca.pem", "--certificate", this.directory + "/cert.pem", "--key",
 						this.directory + "/key.pem"));
-		if (List.of(arguments).contains("--to")) {
-			command.subList(command.indexOf("--to"), command.indexOf("--ca")).clear();
-		}
 		command.addAll(List.of(arguments));
 		return new ProcessBuilder(command);
 	}

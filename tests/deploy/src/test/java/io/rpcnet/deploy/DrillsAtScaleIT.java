@@ -41,8 +41,9 @@ class DrillsAtScaleIT {
 				.pollInterval(Duration.ofSeconds(2))
 				.until(() -> suspicions(cluster).equals(before));
 			cluster.freeze("stock-2");
-			assertThat(why(cluster, "with a frozen member and new connections")).startsWith("\u2715 stock-2 ")
-				.containsOnlyOnce("\u2715");
+			assertThat(why(cluster, "with a frozen member and new connections"))
+				.contains("? Unknown (no response): stock-2\n");
+			cluster.awaitFirstProblem("\u2715 stock-2 ");
 		}
 	}
 

@@ -122,8 +122,8 @@ class DrillsIT {
 	void callerFloodsService() throws Exception {
 		replaceStock(StockService.class, "--rpcnet.server.max-concurrent-requests=5");
 		cluster.inject("flood", "shop");
-		cluster.awaitFirstProblem("rejected at a limit on stock-1, stock-2",
-				"Limit: rpcnet.server.max-concurrent-requests", "shop sends", "(shop.Stock.price,");
+		cluster.awaitFirstProblem("fail at a limit on stock-1, stock-2", "Limit: rpcnet.server.max-concurrent-requests",
+				"shop sends", "(shop.Stock.price,");
 		assertThat(cluster.rpcnet("callers", "shop.Stock").out().lines()).element(1)
 			.asString()
 			.matches("shop +shop.Stock.price .*");

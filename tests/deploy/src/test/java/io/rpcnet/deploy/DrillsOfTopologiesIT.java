@@ -88,10 +88,11 @@ class DrillsOfTopologiesIT {
 	void attachedWorkerFails() throws Exception {
 		cluster.inject("unavailable", "stock");
 		assertOnlyProblem("shop.Stock.price fails on stock", "Affects director, then localhost");
-		assertThat(cluster.rpcnet("why").out()).as("the connected node lacks rpcnet:messages")
+		assertThat(cluster.rpcnet("call", "rpcnet.Node.views", "summary").out())
+			.as("the connected node lacks rpcnet:messages")
+			.contains("EXCEPTION")
 			.doesNotContain("price list");
-		assertThat(cluster.rpcnet("why", "--to", cluster.addresses(List.of("director"), "rpc")).out())
-			.contains("price list");
+		cluster.awaitFirstProblem("The price list is being rebuilt");
 		assertThat(cluster.rpcnet("callers", "shop.Stock").out()).hasLineCount(2)
 			.containsPattern("localhost +shop.Stock.price");
 	}

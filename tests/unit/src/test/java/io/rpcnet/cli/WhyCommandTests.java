@@ -1,10 +1,13 @@
 package io.rpcnet.cli;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
@@ -16,6 +19,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.NonNull;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,7 +31,10 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
@@ -44,6 +51,7 @@ import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.diagnosis.RecentCalls;
 import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.RemoteNodeClient;
@@ -77,7 +85,7 @@ class WhyCommandTests {
 
 	@BeforeAll
 	static void start() {
-		start("stock", StockNode.class);
+		start("stock", StockNode.class, "--rpcnet.server.handlers.max-threads=4");
 		String seed = NodesExtension.seed(started.get("stock"));
 		start("orders", OrdersNode.class, seed, "--" + IDENTITY.formatted("guest", "rpcnet:read"));
 		start("director", Empty.class, seed, "--rpcnet.server.enabled=true");
@@ -148,6 +156,43 @@ class WhyCommandTests {
 	}
 
 	@Test
+	void timeoutOperatorOfAHandlerLeadsToTheCalledMethod() {
+		assertExplained(orders::impatient, "\u2715 Callers stop waiting for why.Stock.never on stock",
+				"orders (why.Orders.impatient), then shop");
+	}
+
+	@Test
+	@Tag("whole")
+	void successfulCallThatUsesUpTheDeadlineIsNamed() {
+		assertExplained(orders::late, "why.Orders.late times out on orders", "on average for why.Stock.slow");
+	}
+
+	@Test
+	@Tag("whole")
+	void methodThatOccupiesAllThreadsIsNamed() {
+		Stock stock = started.get("orders").getBean(OrderService.class).stock;
+		IntStream.range(0, 4).forEach((call) -> stock.occupy());
+		try {
+			assertExplained(stock::queued, "Calls fail at a limit on stock", "max-threads",
+					"4 calls of why.Stock.occupy are in flight");
+		}
+		finally {
+			started.get("stock").getBean(StockService.class).released.complete(1);
+		}
+	}
+
+	@Test
+	@Tag("whole")
+	void streamThatItsCallerEndsWithADeadlineIsNoFailure() {
+		Stock stock = started.get("orders").getBean(OrderService.class).stock;
+		stock.slow().block();
+		assertThat(stock.watch(RpcContext.ofDeadlineAfter(Duration.ofSeconds(3))).onErrorComplete().blockLast())
+			.isOne();
+		assertThat(started.values()).flatMap((node) -> node.getBean(RecentCalls.class).report(false).failures())
+			.noneMatch((row) -> row.route().endsWith("watch"));
+	}
+
+	@Test
 	void unknownMethodIsNamed() {
 		assertExplained(orders::missing, "shop calls why.Orders.missing, which orders",
 				"lacks on orders: UNIMPLEMENTED");
@@ -197,6 +242,17 @@ class WhyCommandTests {
 			.containsExactly(expected.split(" ")));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "messages, stock, true", "read, stock, false", "messages, orders, false",
+			"messages, director, PERMISSION_DENIED" })
+	void nodeWithoutAListenerGrantsWhatBothTokenAndForwarderHave(String token, String forwarder, String expected) {
+		eventually(() -> assertThat(JsonReader
+			.read(run("guest", forwarder, "call", "rpcnet.Node.views", "summary", "--json", "--token", token).out())
+			.items()).map((entry) -> entry.at("status").text() + entry.at("view").at("recent").at("detailed").text())
+			.element(2)
+			.isEqualTo(expected));
+	}
+
 	@Test
 	void auditTrailNamesTheForwarder(CapturedOutput output) {
 		eventually(() -> {
@@ -230,6 +286,17 @@ class WhyCommandTests {
 	@RpcContract(name = "why.Stock")
 	interface Stock {
 
+		Mono<Integer> never();
+
+		Mono<Long> slow();
+
+		CompletableFuture<Integer> occupy();
+
+		@RpcMethod(timeout = "500ms")
+		void queued();
+
+		Flux<Integer> watch(RpcContext context);
+
 		void crash();
 
 		void hang();
@@ -245,6 +312,11 @@ class WhyCommandTests {
 		void hang();
 
 		void missing();
+
+		int impatient();
+
+		@RpcMethod(timeout = "700ms")
+		int late();
 
 		int retyped();
 
@@ -266,6 +338,32 @@ class WhyCommandTests {
 
 	@RpcService
 	static class StockService implements Stock {
+
+		private final CompletableFuture<Integer> released = new CompletableFuture<>();
+
+		@Override
+		public Mono<Integer> never() {
+			return Mono.never();
+		}
+
+		@Override
+		public Mono<Long> slow() {
+			return Mono.delay(Duration.ofMillis(400));
+		}
+
+		@Override
+		public CompletableFuture<Integer> occupy() {
+			return CompletableFuture.completedFuture(this.released.join());
+		}
+
+		@Override
+		public void queued() {
+		}
+
+		@Override
+		public Flux<Integer> watch(RpcContext context) {
+			return Flux.just(1).concatWith(Mono.never());
+		}
 
 		@Override
 		public void crash() {
@@ -302,6 +400,14 @@ class WhyCommandTests {
 			return "s3cret";
 		}
 
+		public Mono<Integer> impatient() {
+			return this.stock.never().timeout(Duration.ofMillis(300));
+		}
+
+		public Mono<Integer> late() {
+			return this.stock.slow().then(Mono.never());
+		}
+
 		public void find() {
 			throw new RpcException(RpcStatus.NOT_FOUND, "No such order");
 		}
@@ -314,6 +420,16 @@ class WhyCommandTests {
 
 	@EnableAutoConfiguration
 	static class Empty {
+
+		/** Each token is the name of its permission. */
+		@Bean
+		JwtDecoder decoder() {
+			return (token) -> Jwt.withTokenValue(token)
+				.header("alg", "none")
+				.subject("ada")
+				.claim("scope", "rpcnet:read rpcnet:" + token)
+				.build();
+		}
 
 	}
 

@@ -96,7 +96,8 @@ final class CallProblems {
 	private Object key(Failure origin) {
 		return SILENT.stream()
 			.flatMap((reason) -> this.ofNodes.stream().filter((problem) -> problem.reason.equals(reason)))
-			.filter((problem) -> origin.is("TIMEOUT", "LOST") && problem.level != Level.NOTE)
+			.filter((problem) -> origin.is("TIMEOUT", "LOST")
+					&& (problem.level != Level.NOTE || problem.reason.equals("no response")))
 			.filter((problem) -> problem.nodes.contains(origin.peer)
 					|| (problem.reason.equals("blocked") && problem.nodes.contains(origin.node.label)))
 			.<Object>map((problem) -> problem)
@@ -136,7 +137,7 @@ final class CallProblems {
 	}
 
 	private static Problem describeCycle(List<Failure> cycle) {
-		Problem problem = new Problem(Level.ERROR, "cycle", OriginText.RUNBOOK,
+		Problem problem = new Problem(Level.ERROR, "cycle", Runbook.CALLS,
 				"Calls fail in a cycle of %s on %s: %s".formatted(Lists.names(cycle, (step) -> step.route),
 						Lists.names(cycle, (step) -> step.node.label), cycle.get(0).status));
 		cycle.forEach((step) -> problem.on(step.node.label));
@@ -162,8 +163,10 @@ final class CallProblems {
 		// Callers send a rejected call to another node
 		boolean retried = victims.isEmpty() && origins.get(0).is("LIMIT", "UNKNOWN_METHOD")
 				&& this.reports.stream().allMatch((report) -> report.gap().isEmpty());
+		// Cancelling may be intended, as for long polling
 		problem.level = ended ? Level.NOTE
-				: !retried ? Level.ERROR : origins.get(0).is("LIMIT") ? Level.WARNING : Level.NOTE;
+				: (caused.stream().allMatch(Failure::isCancellation) && !this.ofNodes.contains(problem)) ? Level.WARNING
+						: !retried ? Level.ERROR : origins.get(0).is("LIMIT") ? Level.WARNING : Level.NOTE;
 		return problem;
 	}
 
@@ -197,6 +200,9 @@ final class CallProblems {
 			failure.node.recent("callers", failure.route)
 				.filter((calls) -> failure.isIncoming() && calls.at("failures").number() > 0)
 				.flatMap((calls) -> CallerRates.unreported(calls, this.reports).stream())
+				// A director knows an attached worker only by its certificate
+				.filter((name) -> problem.failures.stream()
+					.noneMatch((call) -> call.isOutgoing() && call.node.id().startsWith("attached/" + name + "/")))
 				.forEach((name) -> {
 					victims.merge(name, distance + 1, Math::max);
 					problem.edges.add(List.of(name, failure.node.label));

@@ -10,6 +10,7 @@ import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.diagnosis.Problem.Level;
 import io.rpcnet.internal.cli.report.Check;
 import io.rpcnet.internal.cli.report.ClusterChecks;
+import io.rpcnet.internal.cli.report.MissingViews;
 import io.rpcnet.internal.cli.session.NodeIds;
 
 /**
@@ -80,9 +81,7 @@ public final class Diagnosis {
 		List<String> gaps = new ArrayList<>();
 		Lists.group(this.reports, Report::gap).forEach((gap, nodes) -> {
 			if (!gap.isEmpty()) {
-				gaps.add("Unknown (%s): %s%s"
-					.formatted(gap, Lists.labels(nodes), !ClusterChecks.deniesAccess(nodes.get(0).entry) ? ""
-							: ". In their 'rpcnet.security.identities', grant 'rpcnet:read' to you and to the connected node"));
+				gaps.add("Unknown (%s): %s%s".formatted(gap, Lists.labels(nodes), advice(nodes)));
 			}
 		});
 		long attached = this.reports.stream().filter((report) -> NodeIds.isAttached(report.id())).count();
@@ -90,9 +89,17 @@ public final class Diagnosis {
 			.filter((report) -> report.view.at("attached").number() > attached)
 			.toList();
 		if (!directors.isEmpty()) {
-			gaps.add("Unknown (no response): the attached workers of " + Lists.labels(directors));
+			gaps.add("Unknown (no report): the attached workers of " + Lists.labels(directors));
 		}
 		return gaps;
+	}
+
+	private static String advice(List<Report> unknown) {
+		if (ClusterChecks.deniesAccess(unknown.get(0).entry)) {
+			return ". In their 'rpcnet.security.identities', grant 'rpcnet:read' to you and to the connected node";
+		}
+		return unknown.stream().anyMatch((node) -> MissingViews.hasNoListener(node.entry))
+				? ". For nodes without an RPC listener, the connected node may be the older one" : "";
 	}
 
 	/**

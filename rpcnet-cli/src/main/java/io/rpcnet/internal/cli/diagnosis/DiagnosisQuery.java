@@ -2,7 +2,7 @@ package io.rpcnet.internal.cli.diagnosis;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.session.NodeClient;
+import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.Target;
 
 /**
@@ -23,6 +24,9 @@ public record DiagnosisQuery(Target target) {
 
 	/** Direct connections must not delay the command beyond this time. */
 	private static final Duration PATIENCE = Duration.ofMillis(2500);
+
+	/** Unless the first query has taken too long already. */
+	private static final Duration MIN_PATIENCE = Duration.ofMillis(700);
 
 	private static final int MAX_DIRECT = 32;
 
@@ -41,23 +45,44 @@ public record DiagnosisQuery(Target target) {
 	 */
 	public Diagnosis complete(List<Json> entries, long deadline) {
 		Diagnosis diagnosis = new Diagnosis(entries, Instant.now());
-		Map<Json, CompletableFuture<Json>> direct = new IdentityHashMap<>();
-		Stream.concat(diagnosis.withoutDetails().stream(), entries.stream().filter(ClusterChecks::deniesAccess))
+		List<Json> incomplete = Stream
+			.concat(diagnosis.withoutDetails().stream(), entries.stream().filter(ClusterChecks::deniesAccess))
+			.toList();
+		boolean attached = incomplete.stream().anyMatch((entry) -> NodeIds.isAttached(id(entry)));
+		long patience = Math.max(deadline - System.nanoTime(), MIN_PATIENCE.toNanos());
+		List<CompletableFuture<List<Json>>> direct = Stream
+			.concat(entries.stream().filter((entry) -> attached && entry.at("view").at("attached").number() > 0),
+					incomplete.stream())
+			.distinct()
 			.limit(MAX_DIRECT)
-			.forEach((entry) -> direct.put(entry,
-					CompletableFuture.supplyAsync(() -> queryDirectly(entry), DiagnosisQuery::startDaemon)
-						.exceptionally((unreachable) -> entry)
-						.completeOnTimeout(entry, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)));
-		return direct.isEmpty() ? diagnosis
-				: new Diagnosis(entries.stream()
-					.map((entry) -> direct.getOrDefault(entry, CompletableFuture.completedFuture(entry)).join())
-					.toList(), Instant.now());
+			.map((entry) -> CompletableFuture.supplyAsync(() -> queryDirectly(entry), DiagnosisQuery::startDaemon)
+				.exceptionally((unreachable) -> List.of())
+				.completeOnTimeout(List.of(), patience, TimeUnit.NANOSECONDS))
+			.toList();
+		Map<String, Json> all = new LinkedHashMap<>();
+		Stream.concat(entries.stream(), direct.stream().flatMap((query) -> query.join().stream()))
+			.forEach((entry) -> all.merge(id(entry), entry,
+					(forwarded, own) -> own.at("view").isNull() ? forwarded : own));
+		return direct.isEmpty() ? diagnosis : new Diagnosis(List.copyOf(all.values()), Instant.now());
 	}
 
-	private Json queryDirectly(Json entry) {
+	private static String id(Json entry) {
+		return entry.at("node").at("id").text();
+	}
+
+	/** Return the entries of a node and of its attached workers. */
+	private List<Json> queryDirectly(Json entry) {
 		try (NodeClient node = this.target.connectDirectly(entry.at("node"))) {
-			return (node != null) ? Json.EMPTY.with("node", entry.at("node")).with("view", node.view("summary"))
-					: entry;
+			if (node == null) {
+				return List.of();
+			}
+			Json view = node.view("summary");
+			Json attached = (view.at("attached").number() > 0)
+					? node.request("rpcnet.Node.attached", Json.of("summary")) : Json.NULL;
+			return Stream
+				.concat(Stream.of(Json.EMPTY.with("node", entry.at("node")).with("view", view)),
+						attached.items().stream())
+				.toList();
 		}
 	}
 

@@ -41,7 +41,8 @@ final class Failure {
 		this.side = row.at("side").text();
 		this.route = row.at("route").text();
 		this.status = row.at("status").text();
-		this.reason = row.at("reason").text();
+		// A caller that cancels most calls has a timeout of its own
+		this.reason = row.at("reason").text().replace("CANCELLED", "TIMEOUT");
 		this.subject = row.at("subject").text();
 		this.peer = row.at("peer").text();
 		this.count = row.at("count").number();
@@ -49,6 +50,10 @@ final class Failure {
 
 	boolean is(String... reasons) {
 		return List.of(reasons).contains(this.reason);
+	}
+
+	boolean isCancellation() {
+		return this.status.equals("CANCELLED");
 	}
 
 	boolean isOutgoing() {

@@ -93,6 +93,9 @@ final class FailureGraph {
 			case "NESTED" -> current(nested(failure, made), failure);
 			case "TIMEOUT" ->
 				made.stream().filter((call) -> usesMostTime(call, failure) || occupiesHandlers(call)).toList();
+			case "EXCEPTION" -> made.stream()
+				.filter((call) -> failure.subject.endsWith("TimeoutException") && usesMostTime(call, failure))
+				.toList();
 			case "LIMIT" -> made.stream().filter(FailureGraph::occupiesHandlers).toList();
 			default -> List.of();
 		};
@@ -152,7 +155,7 @@ final class FailureGraph {
 				? !callersOf(failure).isEmpty() && callersOf(failure).stream().allMatch(this::isDoomed)
 				: failure.is("TOKEN") || (failure.is("TIMEOUT") && failure.subject.isEmpty()
 						&& !occupiesHandlers(failure) && ofHandler(failure, "TIMEOUT").stream()
-							.anyMatch((handler) -> 2 * failure.millis() <= handler.millis() || isDoomed(handler)));
+							.anyMatch((handler) -> 4 * failure.millis() <= handler.millis() || isDoomed(handler)));
 		this.doomed.put(failure, found);
 		return found;
 	}

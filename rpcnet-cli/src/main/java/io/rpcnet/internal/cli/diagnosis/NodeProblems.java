@@ -6,12 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.diagnosis.Problem.Level;
+import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.NodeMessages;
 import io.rpcnet.internal.cli.terminal.Times;
 
@@ -24,16 +26,6 @@ final class NodeProblems {
 
 	/** A method that takes longer on average is worth a note. */
 	private static final long SLOW_MILLIS = 300;
-
-	private static final String DOWN = "a-node-is-down";
-
-	private static final String SLOW = "a-worker-is-slow";
-
-	private static final String NOT_READY = "a-node-is-not-ready";
-
-	private static final String APART = "nodes-do-not-find-each-other";
-
-	private static final String CERTIFICATE = "a-certificate-expires";
 
 	private final List<Report> reports;
 
@@ -49,6 +41,7 @@ final class NodeProblems {
 	List<Problem> find() {
 		blockedLoops();
 		this.reports.forEach(this::availability);
+		unservedContracts();
 		certificates();
 		this.reports.forEach(this::connections);
 		unreachable();
@@ -63,7 +56,7 @@ final class NodeProblems {
 		return List.copyOf(this.found.values());
 	}
 
-	private Problem add(Level level, String reason, String runbook, String format, Object... values) {
+	private Problem add(Level level, String reason, Runbook runbook, String format, Object... values) {
 		return this.found.computeIfAbsent(format.formatted(values),
 				(text) -> new Problem(level, reason, runbook, text));
 	}
@@ -77,7 +70,7 @@ final class NodeProblems {
 
 	private void blockedLoops() {
 		seen(NodeProblems::blocking, "route").forEach((route, same) -> {
-			Problem problem = add(Level.WARNING, "blocked", SLOW, "%s blocks an event loop on %s", route,
+			Problem problem = add(Level.WARNING, "blocked", Runbook.SLOW, "%s blocks an event loop on %s", route,
 					Lists.names(same, Seen::label));
 			same.forEach((seen) -> problem.on(seen.label()));
 			problem.details.addAll(Waits.describe(same.stream().map(Seen::entry)));
@@ -95,19 +88,36 @@ final class NodeProblems {
 	}
 
 	private void availability(Report report) {
-		// A node closes its ports before all others know that it has left
+		// A node may be just too busy for this query, or about to leave
 		if (report.isUnresponsive()) {
-			add((report.isUp() && report.view.isNull()) ? Level.ERROR : Level.NOTE,
-					report.view.isNull() ? "no response" : "no RPC response", DOWN, "%s does not respond%s: %s",
+			boolean confirmed = NodeIds.isAttached(report.id()) || this.reports.stream()
+				.anyMatch((other) -> other.view.at("suspected").items().contains(report.node.at("id")));
+			add((confirmed && report.isUp() && report.view.isNull()) ? Level.ERROR : Level.NOTE,
+					report.view.isNull() ? "no response" : "no RPC response", Runbook.DOWN, "%s does not respond%s: %s",
 					report.label, report.view.isNull() ? "" : " on its RPC port", report.entry.at("failure").text())
 				.on(report.label);
 		}
 		for (Json failed : report.view.at("failed").items()) {
 			String label = failed.at("label").text();
 			if (this.reports.stream().noneMatch((other) -> other.label.equals(label))) {
-				add(Level.ERROR, "failed", DOWN, "%s has failed and has not rejoined", label).on(label);
+				add(Level.ERROR, "failed", Runbook.DOWN, "%s has failed and has not rejoined", label).on(label);
 			}
 		}
+	}
+
+	// A contract that is called has a problem of its own
+	private void unservedContracts() {
+		Map<String, String> last = new TreeMap<>();
+		seen((report) -> report.view.at("failed"), "label").forEach((label,
+				same) -> same.get(0).entry().at("contracts").items().forEach((name) -> last.put(name.text(), label)));
+		this.reports.forEach((report) -> report.contracts().forEach((name) -> last.put(name, report.label)));
+		this.reports.stream().filter(Report::isUp).forEach((report) -> report.contracts().forEach(last::remove));
+		this.reports.stream()
+			.flatMap((report) -> report.failures.stream())
+			.filter((call) -> call.is("NO_NODE") && call.isOfFailingMethod())
+			.forEach((call) -> last.remove(call.contract()));
+		last.forEach((name, label) -> add(Level.WARNING, "no node", Runbook.NO_WORKERS,
+				"No node serves %s. It was last served by %s", name, label));
 	}
 
 	private void readiness(Report report) {
@@ -116,13 +126,13 @@ final class NodeProblems {
 			Json since = report.view.at("drainSince");
 			Duration time = since.isNull() ? Duration.ZERO
 					: Duration.between(Times.read(since), Times.read(report.view.at("time")));
-			add((time.compareTo(LONG_DRAIN) > 0) ? Level.WARNING : Level.NOTE, "drained", NOT_READY,
+			add((time.compareTo(LONG_DRAIN) > 0) ? Level.WARNING : Level.NOTE, "drained", Runbook.NOT_READY,
 					"%s has been %s for %s and accepts no calls", report.label, drain.toLowerCase(Locale.ROOT),
 					Times.describe(time))
 				.on(report.label);
 		}
 		else if (report.view.at("ready").text().equals("false")) {
-			add(Level.NOTE, "not ready", NOT_READY, "%s is not ready, so callers avoid it", report.label)
+			add(Level.NOTE, "not ready", Runbook.NOT_READY, "%s is not ready, so callers avoid it", report.label)
 				.on(report.label);
 		}
 	}
@@ -130,30 +140,29 @@ final class NodeProblems {
 	private void certificates() {
 		for (List<Seen> same : seen((report) -> report.view.at("expiring"), "notAfter").values()) {
 			Duration left = Duration.between(this.now, Times.read(same.get(0).entry().at("notAfter")));
-			Problem problem = add(left.isNegative() ? Level.ERROR : Level.WARNING, "certificate", CERTIFICATE,
+			Problem problem = add(left.isNegative() ? Level.ERROR : Level.WARNING, "certificate", Runbook.CERTIFICATE,
 					"The certificate of %s %s (bundle %s)", Lists.names(same, Seen::label),
 					left.isNegative() ? "has expired" : "expires in " + Times.describe(left),
 					Lists.names(same, (seen) -> seen.entry().at("bundle").text()));
 			same.stream().filter((seen) -> left.isNegative()).forEach((seen) -> problem.on(seen.label()));
 		}
 		seen((report) -> report.view.at("refused"), "problem").forEach((reason, same) -> add(Level.WARNING,
-				"certificate", CERTIFICATE, "%s rejected the updated files of bundle %s: %s",
+				"certificate", Runbook.CERTIFICATE, "%s rejected the updated files of bundle %s: %s",
 				Lists.names(same, Seen::label), same.get(0).entry().at("bundle").text(), reason));
 	}
 
 	private void connections(Report report) {
 		if (!report.view.at("notJoined").isNull()) {
-			add(Level.ERROR, "not joined", APART, "%s has not joined the cluster. %s", report.label,
+			add(Level.ERROR, "not joined", Runbook.APART, "%s has not joined the cluster. %s", report.label,
 					report.view.at("notJoined").text())
 				.on(report.label);
 		}
 		report.view.at("joinFailures")
 			.items()
-			.forEach((failure) -> add(Level.WARNING, "cannot join", APART, "%s", failure.text()));
+			.forEach((failure) -> add(Level.WARNING, "cannot join", Runbook.APART, "%s", failure.text()));
 		for (Json region : report.view.at("regions").items()) {
-			add(Level.WARNING, "region", "calls-leave-the-region", "Region %s is not connected to %s%s",
-					region.at("name").text(), report.label,
-					region.at("obstacle").isNull() ? "" : ": " + region.at("obstacle").text());
+			add(Level.WARNING, "region", Runbook.REGION, "Region %s is not connected to %s%s", region.at("name").text(),
+					report.label, region.at("obstacle").isNull() ? "" : ": " + region.at("obstacle").text());
 		}
 	}
 
@@ -167,9 +176,9 @@ final class NodeProblems {
 					.filter((reason) -> !NodeMessages.CONNECTING.matcher(reason).find())
 					.toList();
 				boolean up = this.reports.stream().anyMatch((report) -> report.label.equals(label) && report.isUp());
-				add((reasons.isEmpty() || !up) ? Level.NOTE : Level.ERROR, "unreachable",
-						"calls-are-blocked-but-gossip-works", "%s cannot connect to %s%s",
-						Lists.names(same, Seen::label), label, reasons.isEmpty() ? " yet" : ": " + reasons.get(0))
+				add((reasons.isEmpty() || !up) ? Level.NOTE : Level.ERROR, "unreachable", Runbook.BLOCKED,
+						"%s cannot connect to %s%s", Lists.names(same, Seen::label), label,
+						reasons.isEmpty() ? " yet" : ": " + reasons.get(0))
 					.on(label);
 			});
 	}
@@ -188,7 +197,7 @@ final class NodeProblems {
 			long usual = Math.max(1, (allMillis - Lists.sum(own, "millis")) / Math.max(1, allRequests - requests));
 			if (requests >= Failure.MIN_COUNT && allRequests - requests >= Failure.MIN_COUNT && mean > 3 * usual
 					&& mean > usual + 50) {
-				add(Level.WARNING, "slow", SLOW,
+				add(Level.WARNING, "slow", Runbook.SLOW,
 						"%s responds in %s ms, %s \u00d7 slower than comparable nodes, and receives %s of the calls",
 						node.label, mean, mean / usual, Diagnosis.percent((double) requests / allRequests))
 					.on(node.label).details.addAll(Waits.describe(node.recent.at("waits").items().stream()));
@@ -203,7 +212,7 @@ final class NodeProblems {
 			long requests = Lists.sum(calls, "requests");
 			long mean = Lists.sum(calls, "millis") / Math.max(1, requests);
 			if (requests >= Failure.MIN_COUNT && mean >= SLOW_MILLIS && 20 * Lists.sum(calls, "failures") <= requests) {
-				add(Level.NOTE, "slow", SLOW, "%s takes %s ms on average on %s", route, mean,
+				add(Level.NOTE, "slow", Runbook.SLOW, "%s takes %s ms on average on %s", route, mean,
 						Lists.names(served, Seen::label)).details
 					.addAll(Waits.describe(served.stream().flatMap((seen) -> seen.by().recent("waits", route))));
 			}
@@ -213,7 +222,7 @@ final class NodeProblems {
 	private void rejectedProperties() {
 		Lists.group(this.reports, (report) -> report.view.at("rejectedProperties").text()).forEach((reason, same) -> {
 			if (!reason.isEmpty()) {
-				Problem problem = add(Level.ERROR, "configuration", OriginText.RUNBOOK,
+				Problem problem = add(Level.ERROR, "configuration", Runbook.CALLS,
 						"%s rejected new properties, and uses the previous ones", Lists.labels(same));
 				same.forEach((report) -> problem.on(report.label));
 				problem.details.add(reason);
@@ -225,7 +234,7 @@ final class NodeProblems {
 		Map<String, List<Report>> versions = Lists.group(equals, Report::version);
 		versions.remove("");
 		if (versions.size() > 1) {
-			add(Level.NOTE, "versions", "update-and-roll-back", "Versions differ: %s",
+			add(Level.NOTE, "versions", Runbook.UPDATE, "Versions differ: %s",
 					versions.entrySet()
 						.stream()
 						.map((same) -> same.getKey() + " on " + Lists.labels(same.getValue()))

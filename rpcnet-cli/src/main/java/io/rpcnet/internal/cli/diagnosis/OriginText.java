@@ -1,11 +1,15 @@
 package io.rpcnet.internal.cli.diagnosis;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
+import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.diagnosis.Problem.Level;
 
 /**
@@ -17,14 +21,12 @@ import io.rpcnet.internal.cli.diagnosis.Problem.Level;
  */
 record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origins) {
 
-	static final String RUNBOOK = "a-worker-refuses-calls";
-
 	/** Return a key that is equal for the origins of one problem. */
 	static List<Object> key(Failure origin) {
 		return switch (origin.reason) {
 			case "NO_NODE" -> List.of(origin.reason, origin.contract());
 			case "TOKEN", "LIMIT" -> List.of(origin.reason, origin.node.application(), origin.subject);
-			case "TIMEOUT" -> List.of(origin.reason, origin.isOutgoing(), origin.route);
+			case "TIMEOUT" -> List.of(origin.reason, origin.status, origin.isOutgoing(), origin.route);
 			default -> List.of(origin.reason, origin.isOutgoing(), origin.route, origin.status, origin.subject);
 		};
 	}
@@ -34,7 +36,7 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 		boolean elsewhere = first.isOutgoing() && first.is("REMOTE", "TIMEOUT", "LOST");
 		boolean unknown = elsewhere || first.is("NESTED");
 		Problem problem = new Problem(Level.ERROR,
-				unknown ? "unknown" : first.reason.toLowerCase(Locale.ROOT).replace('_', ' '), RUNBOOK,
+				unknown ? "unknown" : first.reason.toLowerCase(Locale.ROOT).replace('_', ' '), Runbook.CALLS,
 				elsewhere ? "Calls of %s from %s to %s fail%s".formatted(first.route, applications(),
 						Lists.names(this.origins, (one) -> one.peer), outcome()) : headline(first, caused));
 		if (unknown) {
@@ -57,8 +59,9 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 	private String headline(Failure first, Set<Failure> caused) {
 		String nodes = Lists.names(this.origins, (origin) -> origin.node.label);
 		return switch (first.reason) {
-			case "TIMEOUT" -> "%s times out on %s%s".formatted(first.route, nodes, outcome());
-			case "LIMIT" -> "Calls are rejected at a limit on %s%s".formatted(nodes, outcome());
+			case "TIMEOUT" -> (first.isCancellation() ? "Callers stop waiting for %s on %s%s" : "%s times out on %s%s")
+				.formatted(first.route, nodes, outcome());
+			case "LIMIT" -> "Calls fail at a limit on %s%s".formatted(nodes, outcome());
 			case "DENIED" -> "%s denies access on %s%s".formatted(first.route, nodes, outcome());
 			case "TOKEN" ->
 				"%s cannot get a token from %s, on %s%s".formatted(applications(), first.subject, nodes, outcome());
@@ -95,20 +98,45 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 				.flatMap((node) -> first.is("LIMIT") ? node.recent.at("waits").items().stream()
 						: node.recent("waits", first.route))));
 		}
+		lines.addAll(otherMethods(first));
 		caused.stream()
 			.filter((call) -> first.is("TIMEOUT") && call.is("TIMEOUT") && !call.subject.isEmpty())
 			.findFirst()
 			.ifPresent((call) -> lines
 				.add("%s gives up after %s ms: '%s'".formatted(call.node.application(), call.millis(), call.subject)));
 		List<Failure> made = this.origins.stream().flatMap((origin) -> FailureGraph.madeBy(origin).stream()).toList();
-		if (first.is("EXCEPTION") && !made.isEmpty()) {
-			lines.add("Its own calls of %s also fail, which may be the cause"
-				.formatted(Lists.names(made, (call) -> call.route)));
+		if (first.is("EXCEPTION", "TIMEOUT") && !made.isEmpty()) {
+			lines.add("Its own calls of %s also fail, %s".formatted(Lists.names(made, (call) -> call.route),
+					first.is("TIMEOUT") ? "after " + made.get(0).millis() + " ms" : "which may be the cause"));
 		}
 		if (first.is("EXCEPTION", "PAYLOAD", "REMOTE")) {
 			lines.add("Example: request id %s on %s".formatted(first.row.at("requestId").text(), first.node.label));
 		}
 		return lines;
+	}
+
+	/**
+	 * Describe the method that occupies a limit, or the successful calls that use up a
+	 * deadline.
+	 */
+	private static List<String> otherMethods(Failure origin) {
+		Stream<Json> methods = origin.node.recent.at("methods").items().stream();
+		if (origin.is("LIMIT")) {
+			return methods.filter((method) -> method.at("inFlight").number() > 1)
+				.max(Comparator.comparingLong((method) -> method.at("inFlight").number()))
+				.stream()
+				.map((method) -> "%s calls of %s are in flight on %s".formatted(method.at("inFlight").text(),
+						method.at("route").text(), origin.node.label))
+				.toList();
+		}
+		ToLongFunction<Json> mean = (method) -> method.at("millis").number()
+				/ Math.max(1, method.at("requests").number());
+		return methods
+			.filter((method) -> origin.is("TIMEOUT") && method.at("handler").text().equals(origin.route)
+					&& 4 * mean.applyAsLong(method) > origin.millis())
+			.map((method) -> "It waits %s ms on average for %s".formatted(mean.applyAsLong(method),
+					method.at("route").text()))
+			.toList();
 	}
 
 	private String gap(Failure outgoing) {
@@ -117,8 +145,9 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 			.map(Report::gap)
 			.filter((reason) -> !reason.isEmpty())
 			.findFirst()
-			.orElse("it has recorded no such failures");
-		return "%s (%s)".formatted(outgoing.peer, called.isEmpty() ? "not a member of the cluster" : gap);
+			.orElse(called.stream().anyMatch((node) -> node.recent.at("millis").number() < 1000 * outgoing.age())
+					? "it has restarted since" : "it has recorded no such failures");
+		return "%s (%s)".formatted(outgoing.peer, called.isEmpty() ? "not among the visible nodes" : gap);
 	}
 
 	private boolean isServed(String contract) {

@@ -21,7 +21,7 @@ final class Problem {
 
 	final String text;
 
-	final String runbook;
+	final Runbook runbook;
 
 	final List<String> details = new ArrayList<>();
 
@@ -39,7 +39,7 @@ final class Problem {
 	 */
 	final Set<List<String>> edges = new LinkedHashSet<>();
 
-	Problem(Level level, String reason, String runbook, String text) {
+	Problem(Level level, String reason, Runbook runbook, String text) {
 		this.level = level;
 		this.reason = reason;
 		this.runbook = runbook;
@@ -88,7 +88,7 @@ final class Problem {
 						.distinct()
 						.toList()))
 			.with("edges", Json.of(this.edges.stream().filter((edge) -> edge.size() > 1).map(Lists::json).toList()))
-			.with("runbook", this.runbook);
+			.with("runbook", this.runbook.id);
 	}
 
 	enum Level {

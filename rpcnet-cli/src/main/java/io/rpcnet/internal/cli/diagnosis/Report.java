@@ -1,6 +1,7 @@
 package io.rpcnet.internal.cli.diagnosis;
 
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -31,7 +32,13 @@ final class Report {
 		this.view = entry.at("view");
 		this.recent = this.view.at("recent");
 		this.label = this.node.at("label").text();
-		this.failures = this.recent.at("failures").items().stream().map((row) -> new Failure(this, row)).toList();
+		List<Failure> all = this.recent.at("failures").items().stream().map((row) -> new Failure(this, row)).toList();
+		Map<String, List<Failure>> cancelled = Lists.group(all.stream().filter(Failure::isCancellation).toList(),
+				(row) -> row.side + row.route);
+		this.failures = all.stream()
+			.filter((row) -> !row.isCancellation()
+					|| Failure.share(cancelled.getOrDefault(row.side + row.route, List.of())) > 0.5)
+			.toList();
 	}
 
 	String id() {

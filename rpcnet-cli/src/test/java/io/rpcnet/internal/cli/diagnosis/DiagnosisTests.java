@@ -8,9 +8,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.cli.page.Runbooks;
 import io.rpcnet.internal.cli.report.Check;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,6 +68,47 @@ class DiagnosisTests {
 		assertThat(of(node("a", served("a", "TIMEOUT", LATE, 2000), served("a", "LIMIT", "RESOURCE_EXHAUSTED", 0),
 				made("a", "b", "TIMEOUT", LATE, 300)), node("b", served("b", "TIMEOUT", LATE, 300)))
 			.lines()).containsExactly("\u2715 b.m times out on b: 100%, DEADLINE_EXCEEDED", "  Affects a (a.m)");
+	}
+
+	@Test
+	void nodesThatShareTheDeadlineAreBothNamed() {
+		assertThat(of(node("a", served("a", "TIMEOUT", LATE, 2000), made("a", "b", "TIMEOUT", LATE, 800)),
+				node("b", served("b", "TIMEOUT", LATE, 800)))
+			.lines()
+			.toString()).contains("a.m times out", "b.m times out", "Its own calls of b.m also fail, after 800 ms");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10, ! Callers stop waiting", "20, No problems" })
+	void cancellationsAreAWarningIfTheyAreTheRule(int requests, String line) {
+		assertThat(of(node("a", served("a", "CANCELLED", "CANCELLED", 500).with("requests", requests))).lines()).first()
+			.asString()
+			.startsWith(line);
+	}
+
+	@Test
+	void nodeThatMissesTheQueryIsOnlyUnknownUntilGossipSuspectsIt() {
+		Json suspicious = absent("a", "").with("view", Json.EMPTY.with("suspected", Lists.json(List.of("b"))));
+		assertThat(of(node("a"), absent("b", LATE)).lines()).first()
+			.asString()
+			.startsWith("No problems found on 1 of 2");
+		assertThat(of(suspicious, absent("b", LATE)).lines()).first()
+			.asString()
+			.startsWith("\u2715 b does not respond");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void runbookExists(Runbook runbook) {
+		assertThat(Runbooks.find(runbook.id)).isNotNull();
+	}
+
+	@Test
+	void contractOfAFailedNodeIsNamedWithoutCalls() {
+		assertThat(of(absent("a", "").with("view",
+				JsonReader.read("{\"failed\": [{\"label\": \"b\", \"contracts\": [\"Stock\"]}]}")))
+			.lines())
+			.startsWith("\u2715 b has failed and has not rejoined", "! No node serves Stock. It was last served by b");
 	}
 
 	@Test

@@ -15,6 +15,20 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CallFlowsTests {
 
+	@Test
+	void nodeWithoutAListenerShowsDeniedCallsAndThoseWithoutANode() {
+		Json summary = JsonReader
+			.read("""
+					{"time": "2026-01-01T00:00:01Z", "sent": [{"node": "stock", "requests": 10, "failures": 5, "refusals": 5}],
+					"recent": {"millis": 30000, "failures": [{"side": "client", "reason": "NO_NODE", "count": 90}]}}""");
+		NodeCalls calls = new NodeCalls(Json.EMPTY.with("time", "2026-01-01T00:00:00Z"),
+				NodeCalls.merge(Json.NULL, summary));
+		assertThat(new CallFlows(List.of(Json.EMPTY.with("node", Json.EMPTY.with("label", "shop"))), (entry) -> calls)
+			.table()
+			.lines()).map((line) -> line.replaceAll(" +", " "))
+			.contains("shop stock 10 50 % -", "shop (no node) 3 100 % -");
+	}
+
 	private static final String ORDERS = node("orders", """
 			"callers": [{"name": "shop", "requests": 10,
 			"nodes": [{"id": "id-web", "requests": 5}, {"id": "id-unknown", "requests": 1}]}]""");
