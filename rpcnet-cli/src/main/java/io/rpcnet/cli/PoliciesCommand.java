@@ -48,10 +48,10 @@ record PoliciesCommand(Session session) {
 		MissingViews.of(entries).forEach((gap) -> terminal.warn("%s", gap.replaceFirst("Not checked", "Unknown")));
 	}
 
-	// A director has one entry for all methods of a contract
+	// Forwarded calls and calls over HTTP have one entry for many methods
 	private static boolean matches(String method, String name) {
 		return name.isEmpty() || method.equals(name) || method.startsWith(name + ".")
-				|| method.equals(name.replaceFirst("[^.]*$", "*"));
+				|| (method.endsWith("*") && name.startsWith(method.substring(0, method.length() - 1)));
 	}
 
 	private void print(Map<Json, List<String>> nodes) {
@@ -70,7 +70,7 @@ record PoliciesCommand(Session session) {
 				}
 			});
 		if (nodes.isEmpty()) {
-			this.session.terminal().warn("No node reports such a method. 'rpcnet describe' lists the full names.");
+			this.session.terminal().warn("No values were found. 'rpcnet describe' lists the full names.");
 		}
 		else if (!this.session.json()) {
 			this.session.terminal().print(table);

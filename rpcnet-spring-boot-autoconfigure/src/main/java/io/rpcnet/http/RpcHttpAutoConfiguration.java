@@ -28,6 +28,7 @@ import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.condition.OnHttpContractsCondition;
@@ -49,6 +50,7 @@ import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.page.WebControl;
+import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.FilterChainCallers;
 import io.rpcnet.internal.server.HttpAcceptor;
@@ -78,8 +80,11 @@ public final class RpcHttpAutoConfiguration {
 	private static final String WEBFLUX_ROUTES = "rpcHttpReactiveRoutes";
 
 	@Bean
-	HttpSettings rpcHttpSettings(HttpProperties properties, ServerProperties server, RpcClientProperties client) {
-		return HttpSettings.of(properties, server.maxPayloadSize(), client.timeout());
+	HttpSettings rpcHttpSettings(HttpProperties properties, ServerProperties server, RpcClientProperties client,
+			ObjectProvider<CallPolicies> policies) {
+		CallPolicies refreshed = policies.getIfAvailable();
+		return HttpSettings.of(properties, server.maxPayloadSize(),
+				(refreshed != null) ? refreshed.client().derive(ClientSettings::timeout) : client::timeout);
 	}
 
 	// Not a failure, because tests may start the application without its web server

@@ -3,6 +3,8 @@ package io.rpcnet.internal.client;
 import java.time.Duration;
 import java.util.Map;
 
+import io.rpcnet.internal.contract.ContractMethod;
+
 /**
  * The settings of one method. A call may override them.
  *
@@ -21,8 +23,16 @@ public record CallSettings(Duration timeout, String timeoutKey, boolean wholeStr
 	/** The property of the timeout that applies last. */
 	static final String CLIENT_TIMEOUT = ContractSettingsReader.CLIENT + ".timeout";
 
+	private static final Duration LONGEST = Duration.ofDays(36_500);
+
 	public CallSettings {
+		timeout = timeout.equals(ContractMethod.NO_TIMEOUT) ? timeout : capped(timeout);
 		tags = Map.copyOf(tags);
+	}
+
+	/** Return a duration that does not overflow in nanoseconds. */
+	static Duration capped(Duration time) {
+		return (time.compareTo(LONGEST) > 0) ? LONGEST : time;
 	}
 
 	/** Return whether neither a property nor an annotation has changed the timeout. */

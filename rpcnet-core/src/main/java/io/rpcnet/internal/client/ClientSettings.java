@@ -19,6 +19,7 @@ public record ClientSettings(Duration timeout, @Nullable Duration waitForWorker,
 		Map<String, ContractSettings> contracts) {
 
 	public ClientSettings {
+		timeout = CallSettings.capped(timeout);
 		contracts = Map.copyOf(contracts);
 	}
 

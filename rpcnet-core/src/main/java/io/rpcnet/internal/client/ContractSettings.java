@@ -1,6 +1,7 @@
 package io.rpcnet.internal.client;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -60,6 +61,16 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		Duration annotated = method.timeout();
 		return (annotated != null) ? new CallSettings(annotated, "@RpcMethod(timeout)", true, used, policy)
 				: new CallSettings(this.clientTimeout, CallSettings.CLIENT_TIMEOUT, false, used, policy);
+	}
+
+	/**
+	 * Add the methods that are configured under another spelling of the contract's name.
+	 */
+	ContractSettings withMethodsOf(ContractSettings other) {
+		Map<String, RpcClientProperties.Method> all = new HashMap<>(this.methods);
+		all.putAll(other.methods);
+		return new ContractSettings(this.clientTimeout, this.timeout, this.waitForWorker, this.dataMimeType, this.tags,
+				this.addresses, all, this.token, this.serviceId, this.port, this.retry, this.peerIdentities);
 	}
 
 	private static String key(ContractMethod method) {

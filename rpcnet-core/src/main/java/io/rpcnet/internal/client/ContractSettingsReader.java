@@ -70,8 +70,9 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 						+ "\"[text.WordCount]\". In an environment variable, write it as TEXTWORDCOUNT.");
 		Map<String, ContractSettings> contracts = new HashMap<>();
 		names.namesByKey(keys.keySet())
-			.forEach((key, name) -> contracts.put(name,
-					read(common, name, key, methods.getOrDefault(name, Map.of()), keys.get(key))));
+			.forEach((key, name) -> contracts.merge(name,
+					read(common, name, key, methods.getOrDefault(name, Map.of()), keys.get(key)),
+					ContractSettings::withMethodsOf));
 		return new ClientSettings(common.timeout(), common.waitForWorker(), common.dataMimeType(), common.retry(),
 				contracts);
 	}

@@ -52,9 +52,9 @@ final class RetryPolicyReader {
 			PropertyChecks.positive(attemptTimeout, path + ATTEMPT_TIMEOUT);
 		}
 		return new RetryPolicy((maxAttempts != null) ? maxAttempts : common.maxAttempts(),
-				(backoff != null) ? backoff : common.backoff(),
+				(backoff != null) ? CallSettings.capped(backoff) : common.backoff(),
 				(budgetPercent != null) ? budgetPercent : common.budgetPercent(),
-				(attemptTimeout != null) ? attemptTimeout : common.attemptTimeout(),
+				(attemptTimeout != null) ? CallSettings.capped(attemptTimeout) : common.attemptTimeout(),
 				(attemptTimeout != null) ? path + ATTEMPT_TIMEOUT : common.attemptTimeoutKey());
 	}
 

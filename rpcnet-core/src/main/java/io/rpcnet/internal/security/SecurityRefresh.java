@@ -30,7 +30,7 @@ public final class SecurityRefresh {
 
 	private SecurityProperties last;
 
-	private @Nullable String problem;
+	private volatile @Nullable String problem;
 
 	public SecurityRefresh(SecurityProperties start, Supplier<RuleSettings> settings, AccessRules rules,
 			ObjectProvider<TokenGate> gates, ObjectProvider<LocalIssuer> localIssuer) {
@@ -73,6 +73,11 @@ public final class SecurityRefresh {
 		catch (RuntimeException ex) {
 			warn(ex.getMessage() + ": " + NestedExceptionUtils.getMostSpecificCause(ex).getMessage());
 		}
+	}
+
+	/** Return why the current properties are not applied, or null if they are. */
+	public @Nullable String problem() {
+		return this.problem;
 	}
 
 	// Spring Cloud sends two events for one refresh

@@ -35,9 +35,10 @@ public final class PropertySnapshot {
 		// A placeholder such as ${random.uuid} has a new value each time
 		Set<Written> stable = new HashSet<>(WrittenProperties.below("rpcnet", environment));
 		for (Written written : WrittenProperties.below("rpcnet", environment)) {
-			if (!written.value().isEmpty() && stable.contains(written)) {
+			if (!written.value().isEmpty()) {
 				this.properties.computeIfAbsent(RelaxedName.of(written.key()).letters(), (letters) -> new ArrayList<>())
-					.add(written);
+					.add(stable.contains(written) ? written : new Written(written.name(), written.elements(),
+							"(random)", written.variable(), written.origin()));
 			}
 		}
 	}

@@ -134,7 +134,7 @@ final class HttpCall {
 
 	// Authentication, the description and the upload count towards the deadline
 	private Duration remaining() {
-		Duration limit = (this.timeout != null) ? this.timeout : this.parts.settings().timeout();
+		Duration limit = (this.timeout != null) ? this.timeout : this.parts.settings().timeout().get();
 		Duration remaining = limit.minusNanos(System.nanoTime() - this.started);
 		return remaining.isNegative() ? Duration.ZERO : remaining;
 	}
@@ -145,7 +145,7 @@ final class HttpCall {
 
 	private boolean hasDefaultTimeout(OfferedMethod method) {
 		return method.interaction() == Interaction.FIRE_AND_FORGET && this.timeout == null
-				&& this.parts.settings().timeout().equals(CallSettings.DEFAULT_TIMEOUT);
+				&& this.parts.settings().timeout().get().equals(CallSettings.DEFAULT_TIMEOUT);
 	}
 
 	private Mono<Request> readRequest(OfferedMethod method) {

@@ -60,14 +60,15 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 			.flatMap((contract) -> contract.methods().stream())
 			.filter((method) -> this.settings.offers(method.service())
 					&& method.interaction() == Interaction.REQUEST_RESPONSE)
-			.filter((method) -> method.timeout() != null && method.timeout().compareTo(this.settings.timeout()) > 0)
+			.filter((method) -> method.timeout() != null
+					&& method.timeout().compareTo(this.settings.timeout().get()) > 0)
 			.map(ContractMethod::route)
 			.toList();
 		if (!routes.isEmpty()) {
 			StartupWarning.HTTP_TIMEOUT.report(logger,
 					"HTTP calls to {} time out after {} ms, because @RpcMethod(timeout) applies only to typed "
 							+ "clients. Raise 'rpcnet.client.timeout', or let callers send the Rpcnet-Timeout header",
-					routes, this.settings.timeout().toMillis());
+					routes, this.settings.timeout().get().toMillis());
 		}
 	}
 

@@ -24,12 +24,14 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.observability.AuditTrail;
+import io.rpcnet.internal.security.SecurityRefresh;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.HandlerSettings;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.PropertySnapshot;
 import io.rpcnet.internal.settings.Refreshable;
+import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.internal.settings.WrittenProperties.Written;
 
@@ -50,6 +52,8 @@ public final class CallPolicies {
 	private final Function<RpcClientProperties, ClientSettings> reader;
 
 	private final Supplier<Stream<ContractMethod>> called;
+
+	private final StaleFiles files = new StaleFiles();
 
 	/** Null until it is needed, because most applications never refresh. */
 	private @Nullable State state;
@@ -75,12 +79,14 @@ public final class CallPolicies {
 
 	/** Return why the current properties are not applied, or null if they are. */
 	public @Nullable String rejection() {
-		return this.rejection;
+		SecurityRefresh security = this.application.getBeanProvider(SecurityRefresh.class).getIfAvailable();
+		return (this.rejection == null && security != null) ? security.problem() : this.rejection;
 	}
 
 	/** Remember the properties, before a refresh can change them. */
-	public void expectRefresh() {
+	public synchronized void expectRefresh() {
 		state();
+		this.files.find(this.application.getEnvironment());
 	}
 
 	private synchronized State state() {
@@ -98,9 +104,9 @@ public final class CallPolicies {
 			PropertySnapshot now = new PropertySnapshot(this.application.getEnvironment());
 			this.state = new State(before.startup(), now, before.applied(), before.appliedAt());
 			now.edited(before.seen()).forEach((key) -> warnIfIneffective(key, before, now));
-			EmptiedFiles.in(this.application.getEnvironment())
-				.forEach((file) -> logger.warn(
-						"{} is empty or missing, so Spring Cloud keeps its previous properties. To remove them, write any other property to the file",
+			this.files.find(this.application.getEnvironment())
+				.forEach((file) -> logger.warn("{} has changed, but Spring Cloud has kept its previous properties. "
+						+ "Instead of emptying or removing a file or a YAML document, leave any other property in it",
 						Printable.text(file)));
 			List<String> changed = now.changed(before.applied()).stream().filter(PropertySnapshot::isPolicy).toList();
 			if (!now.changed(before.applied()).isEmpty()) {
@@ -110,6 +116,7 @@ public final class CallPolicies {
 			}
 			this.rejection = null;
 			changed.forEach((key) -> report(key, before.applied().value(key), now.value(key)));
+			warnIfUnused(changed.stream().filter((key) -> now.get(key) != null).toList());
 		}
 		catch (RuntimeException ex) {
 			reject(reason(ex));
@@ -126,7 +133,8 @@ public final class CallPolicies {
 		else if (!PropertySnapshot.isRefreshable(key) && !now.value(key).equals(before.startup().value(key))) {
 			String correction = PropertySnapshot.correction(key);
 			logger.warn("'{}' has changed, but {}", Printable.text(key),
-					(correction != null) ? "does not exist. Did you mean '" + correction + "'?" : "needs a restart");
+					(correction != null) ? "does not exist. Did you mean '" + correction + "'?"
+							: "needs a restart, which fails if the property is invalid");
 		}
 	}
 
@@ -168,6 +176,16 @@ public final class CallPolicies {
 			.ifAvailable((audit) -> audit.done(null, null, "policy", Map.of("property", key, "value", now)));
 	}
 
+	private void warnIfUnused(List<String> keys) {
+		List<String> sources = keys.isEmpty() ? List.of()
+				: view(0).values().stream().map((value) -> value.source().split(",")[0]).toList();
+		keys.stream()
+			.filter((key) -> RelaxedName.of(key).among(sources).isEmpty())
+			.forEach((key) -> logger.warn(
+					"'{}' has changed, but applies to no method on this node. 'rpcnet policies' shows what applies instead",
+					Printable.text(key)));
+	}
+
 	private void reject(String reason) {
 		if (!reason.equals(this.rejection)) {
 			logger.warn(
@@ -186,7 +204,8 @@ public final class CallPolicies {
 			return "'%s' is not a valid %s.".formatted(unbound.getName(),
 					unbound.getTarget().getType().toClass().getSimpleName());
 		}
-		return (failure instanceof FailureAnalyzedException analyzed) ? analyzed.analysis().getDescription()
+		return (failure instanceof FailureAnalyzedException analyzed)
+				? analyzed.analysis().getDescription() + " " + analyzed.analysis().getAction()
 				: String.valueOf(failure.getMessage());
 	}
 
@@ -196,7 +215,7 @@ public final class CallPolicies {
 	 */
 	public synchronized PoliciesView view(int attached) {
 		State now = state();
-		return new PoliciesView(now.appliedAt(), this.rejection,
+		return new PoliciesView(now.appliedAt(), rejection(),
 				now.seen()
 					.changed(now.startup())
 					.stream()

@@ -11,7 +11,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.client.CallSettings;
@@ -25,6 +26,7 @@ import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.server.route.ServiceMethod;
+import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.PropertySnapshot;
 
@@ -42,13 +44,13 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 
 	private static final String LIMIT = "max-concurrent-requests";
 
-	List<Value> of(Stream<ContractMethod> called, BeanFactory beans) {
+	List<Value> of(Stream<ContractMethod> called, ApplicationContext beans) {
 		return Stream
-			.of(called.flatMap(this::called),
+			.of(called.flatMap(this::called), overHttp(beans.getEnvironment()),
 					beans.getBeanProvider(RouteForwarder.class)
 						.stream()
 						.flatMap((forwarder) -> forwarder.contracts().stream())
-						.flatMap(this::forwarded),
+						.flatMap((contract) -> forwarded(contract, beans.getBean(RequestLimits.class))),
 					beans.getBeanProvider(RouteTable.class)
 						.stream()
 						.flatMap(RouteTable::applicationMethods)
@@ -76,11 +78,24 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 								oneWay ? "one-way method" : "not idempotent")));
 	}
 
-	private Stream<Value> forwarded(String contract) {
+	private Stream<Value> overHttp(Environment environment) {
+		return BoundProperties.list("rpcnet.http.contracts", environment)
+			.stream()
+			.map((contracts) -> new Value("http", contracts.replaceFirst("(?<!\\*)$", ".*"), "timeout over HTTP",
+					text(this.settings.timeout()), source("", "", "timeout")));
+	}
+
+	private static Stream<Value> limit(String side, String route, RequestLimits node) {
+		return Stream.ofNullable(node.maxConcurrent())
+			.map((limit) -> new Value(side, route, LIMIT, limit.toString(), CallPolicies.SERVER_LIMIT));
+	}
+
+	private Stream<Value> forwarded(String contract, RequestLimits node) {
 		RetryPolicy retry = this.settings.contract(contract).retry();
-		return retries("forward", contract + ".*", retry.forwarded(),
-				(policy) -> (policy.equals(ATTEMPTS) && retry.maxAttempts() > retry.forwarded().maxAttempts())
-						? "maximum of directors" : source(contract, "", policy));
+		return Stream.concat(limit("forward", contract + ".*", node),
+				retries("forward", contract + ".*", retry.forwarded(),
+						(policy) -> (policy.equals(ATTEMPTS) && retry.maxAttempts() > retry.forwarded().maxAttempts())
+								? "maximum of directors" : source(contract, "", policy)));
 	}
 
 	private static Stream<Value> retries(String side, String route, RetryPolicy retry, UnaryOperator<String> source) {
@@ -112,10 +127,8 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 			limits.add(new Value("server", route, LIMIT, String.valueOf(limit.slots().size()), limit.property()));
 		}
 		Interaction interaction = method.contractMethod().interaction();
-		if (node.maxConcurrent() != null
-				&& (interaction == Interaction.REQUEST_RESPONSE || interaction == Interaction.FIRE_AND_FORGET)) {
-			limits.add(
-					new Value("server", route, LIMIT, String.valueOf(node.maxConcurrent()), CallPolicies.SERVER_LIMIT));
+		if (interaction == Interaction.REQUEST_RESPONSE || interaction == Interaction.FIRE_AND_FORGET) {
+			limit("server", route, node).forEach(limits::add);
 		}
 		return limits.isEmpty() ? Stream.of(new Value("server", route, LIMIT, "none", DEFAULT)) : limits.stream();
 	}

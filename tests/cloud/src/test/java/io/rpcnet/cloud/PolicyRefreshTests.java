@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -89,11 +90,13 @@ class PolicyRefreshTests {
 
 	@BeforeAll
 	static void start() throws IOException {
-		worker = run("worker", StockService.class, "--rpcnet.node.tags.disk=fast");
+		worker = run("worker", StockService.class, "--rpcnet.node.tags.disk=fast",
+				"--spring.main.web-application-type=servlet", "--rpcnet.http.contracts=policy.Stock",
+				"--rpcnet.http.anonymous=policy.Stock");
 		director = run("director", Base.class, "--rpcnet.node.role=director", "--rpcnet.director.forward=policy.*");
 		caller = run("caller", Caller.class, "--rpcnet.node.role=client", "--rpcnet.cluster.enabled=true",
 				"--rpcnet.client.directors=" + director.getBean(RpcServer.class).advertisedAddress(),
-				"--spring.main.web-application-type=servlet", "--server.address=127.0.0.1", "--server.port=0");
+				"--spring.main.web-application-type=servlet");
 		service = worker.getBean(StockService.class);
 		stock = caller.getBean(Stock.class);
 		await().atMost(SOON).ignoreExceptions().until(() -> stock.seconds().block() > 0);
@@ -111,7 +114,8 @@ class PolicyRefreshTests {
 			.properties("spring.config.additional-location=file:" + guide, "spring.application.name=" + name,
 					"rpcnet.node.label=" + name, "rpcnet.node.tags.run=${random.uuid}", "rpcnet.dev.enabled=true",
 					"rpcnet.dev.directory=" + directory.resolve("dev"), "rpcnet.server.address=127.0.0.1",
-					"rpcnet.server.port=0", "rpcnet.cluster.address=127.0.0.1", "rpcnet.cluster.port=0")
+					"rpcnet.server.port=0", "rpcnet.cluster.address=127.0.0.1", "rpcnet.cluster.port=0",
+					"server.address=127.0.0.1", "server.port=0")
 			.run(arguments);
 	}
 
@@ -292,11 +296,49 @@ class PolicyRefreshTests {
 	}
 
 	@Test
-	void emptiedFileIsNamed(CapturedOutput output) throws IOException {
+	void emptiedFileAndRemovedDocumentAreNamed(CapturedOutput output) throws IOException {
 		refresh(worker, "rpcnet.client.timeout: 5s");
 		mount(directory.resolve("worker"), "# rpcnet.client.timeout: 5s");
 		worker.getBean(ContextRefresher.class).refresh();
-		assertThat(output).containsOnlyOnce("application.yml] is empty or missing");
+		refresh(director, "---", "rpcnet.client.timeout: 5s");
+		refresh(director);
+		refresh(director, "---", "other: 1");
+		assertThat(output).containsOnlyOnce("worker/application.yml] has changed, but Spring Cloud has kept")
+			.containsOnlyOnce("director/application.yml] has changed");
+	}
+
+	@Test
+	void spellingsOfAContractMergeAndAHugeTimeoutWorks() throws IOException {
+		refresh(caller, "rpcnet.client.contracts.policystock.methods.seconds.timeout: 9999999d",
+				CONTRACT + "methods.slow.timeout: 1h");
+		assertThat(stock.seconds().block()).isGreaterThan(3600);
+		assertThat(caller.getBean(CallPolicies.class).view(0).toString()).contains("value=3600s");
+	}
+
+	@Test
+	void propertyThatAppliesToNoMethodIsNamed(CapturedOutput output) throws IOException {
+		refresh(director, "rpcnet.client.timeout: 1s", "rpcnet.server." + LIMIT + 77);
+		assertThat(output).containsOnlyOnce("applies to no method")
+			.contains("'rpcnet.client.timeout' has changed, but applies to no method");
+	}
+
+	@Test
+	void rejectedAccessRulesAreAProblem() throws IOException {
+		refresh(worker, "rpcnet.security.default-rule: open");
+		assertCommandPrints("why", "worker rejected new properties.*\\s.*rpcnet.security.default-rule");
+	}
+
+	@Test
+	void callsOverHttpFollow() throws IOException {
+		refresh(worker, "rpcnet.client.timeout: 2h");
+		assertThat(RestClient.create()
+			.post()
+			.uri("http://127.0.0.1:{port}/rpc/policy.Stock/v1/seconds",
+					worker.getEnvironment().getProperty("local.server.port"))
+			.contentType(MediaType.APPLICATION_JSON)
+			.body("{}")
+			.retrieve()
+			.body(Long.class)).isGreaterThan(3600);
 	}
 
 	@Test
@@ -311,7 +353,10 @@ class PolicyRefreshTests {
 			boolean marked = row.group().contains("*Refreshable.*");
 			ConfigurableApplicationContext node = (marked && key.startsWith("rpcnet.client")) ? caller : worker;
 			refresh(node, key + (marked ? ": 77" : ": 'no'"));
-			assertThat(output.toString().contains("'" + key + "' has changed, but needs a restart")).as(key)
+			assertThat(output.toString()
+				.contains("'" + key + "' has changed, but "
+						+ (key.matches("rpcnet.http.(contracts|anonymous)") ? "its value" : "needs a restart")))
+				.as(key)
 				.isNotEqualTo(marked);
 			assertThat(node.getBean(CallPolicies.class)
 				.view(0)
@@ -397,6 +442,12 @@ class PolicyRefreshTests {
 	@EnableAutoConfiguration
 	static class Base {
 
+		@ConditionalOnWebApplication
+		@Bean
+		SecurityFilterChain chain(HttpSecurity http) {
+			return http.csrf((csrf) -> csrf.disable()).build();
+		}
+
 	}
 
 	@ImportRpcClients(types = Stock.class)
@@ -404,11 +455,6 @@ class PolicyRefreshTests {
 
 		@RpcClient(tags = "disk=fast")
 		Stock tagged;
-
-		@Bean
-		SecurityFilterChain chain(HttpSecurity http) {
-			return http.csrf((csrf) -> csrf.disable()).build();
-		}
 
 	}
 

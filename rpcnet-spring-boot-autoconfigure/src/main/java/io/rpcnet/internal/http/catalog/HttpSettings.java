@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,9 +25,10 @@ import io.rpcnet.internal.settings.PropertyChecks;
  * @param properties the properties under {@code rpcnet.http}
  * @param path the base path, without a trailing slash
  * @param maxPayload the maximum size of a request body in bytes
- * @param timeout the timeout of a call that is not a stream, unless its request has one
+ * @param timeout returns the current timeout of a call that is not a stream, unless its
+ * request has one
  */
-public record HttpSettings(HttpProperties properties, String path, int maxPayload, Duration timeout) {
+public record HttpSettings(HttpProperties properties, String path, int maxPayload, Supplier<Duration> timeout) {
 
 	/** The name of the logger for calls over HTTP. */
 	public static final String LOGGER = "io.rpcnet.internal.http.HttpGateway";
@@ -39,11 +41,11 @@ public record HttpSettings(HttpProperties properties, String path, int maxPayloa
 	 * Validate the properties.
 	 * @throws InvalidConfigurationPropertyValueException if one of them is invalid
 	 */
-	public static HttpSettings of(HttpProperties properties, DataSize maxPayload, Duration timeout) {
+	public static HttpSettings of(HttpProperties properties, DataSize maxPayload, Supplier<Duration> timeout) {
 		requirePositive(properties.readTimeout(), "rpcnet.http.read-timeout");
 		requirePositive(properties.heartbeatInterval(), "rpcnet.http.heartbeat-interval");
 		requirePositive(properties.writeTimeout(), "rpcnet.http.write-timeout");
-		requirePositive(timeout, "rpcnet.client.timeout");
+		requirePositive(timeout.get(), "rpcnet.client.timeout");
 		properties.headers().forEach((header, key) -> requireMetadataKey(header, key, properties.headers()));
 		// The JVM cannot allocate the last few sizes of an array
 		int maxBytes = (int) Math.min(maxPayload.toBytes(), Integer.MAX_VALUE - 8);

@@ -36,7 +36,7 @@ class RequestHeadTests {
 
 	private final RequestHeadReader reader = new RequestHeadReader(
 			HttpSettings.of(new Binder(new MapConfigurationPropertySource(Map.of("http.path", "/api/rpc/")))
-				.bindOrCreate("http", HttpProperties.class), DataSize.ofMegabytes(1), Duration.ofSeconds(1)),
+				.bindOrCreate("http", HttpProperties.class), DataSize.ofMegabytes(1), () -> Duration.ofSeconds(1)),
 			null);
 
 	@ParameterizedTest
