@@ -3,6 +3,7 @@ package io.rpcnet.cli;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.diagnosis.CallerRates.Rate;
@@ -35,7 +36,12 @@ record WhyCommand(Session session) {
 		}
 		if (!diagnosis.withoutDetails().isEmpty()) {
 			terminal.warn(
-					"Exception messages and stack frames need the 'rpcnet:messages' permission. For nodes that you cannot reach directly, the connected node also needs it.");
+					"Exception messages and stack frames of %s are hidden. They need the 'rpcnet:messages' permission. For nodes that you cannot reach directly, the connected node also needs it.",
+					diagnosis.withoutDetails()
+						.stream()
+						.limit(5)
+						.map((entry) -> entry.at("node").at("label").text())
+						.collect(Collectors.joining(", ")));
 		}
 		return diagnosis.check().result();
 	}

@@ -161,8 +161,8 @@ final class RenamedFields implements UnknownFields.Listener {
 		if (objects.isEmpty() || missing.isEmpty()) {
 			return;
 		}
-		String description = "%s lacks %s and has the unknown field '%s'".formatted(field.type().getSimpleName(),
-				missing, field.name());
+		String description = "the received %s lacks %s and has the unknown field '%s'"
+			.formatted(field.type().getSimpleName(), missing, field.name());
 		if (this.warned.size() < MAX_FIELDS && this.warned.add(description)) {
 			logger.warn(
 					"In payloads of '{}', {}. If the field was renamed, its value is lost: restore the name, or add @JsonAlias on this side",

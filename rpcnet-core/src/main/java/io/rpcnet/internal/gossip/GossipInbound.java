@@ -198,7 +198,9 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 				if (certificate != null && GossipInbound.this.knownMembers != null
 						&& context.channel().remoteAddress() instanceof InetSocketAddress peer) {
 					GossipInbound.this.knownMembers.joinFailures()
-						.add(peer.getHostString(), certificate.replace("this node's", "the cluster's"));
+						.add(peer.getHostString(), certificate.startsWith("it rejects")
+								? "it rejects the certificates of this cluster. Check its certificate authority (CA), its clock and its peer identities"
+								: certificate);
 				}
 				GossipTransport.log(GossipInbound.this.warnings, CLOSED, context.channel().remoteAddress(), cause);
 				context.close();

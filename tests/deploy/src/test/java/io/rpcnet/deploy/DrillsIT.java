@@ -96,6 +96,8 @@ class DrillsIT {
 		await().atMost(Duration.ofMinutes(1)).until(() -> Instant.now().isAfter(expiry));
 		cluster.awaitFirstProblem("stock-2", "expired");
 		awaitAlert("critical CertificateExpired");
+		// By then, the token of the old connection has expired
+		cluster.awaitFirstProblem("The certificate of stock-2 has expired", VICTIMS);
 	}
 
 	@Test

@@ -207,7 +207,7 @@ class WhyCommandTests {
 	@Test
 	void renamedFieldIsAProblemAWarningAndAMetric(CapturedOutput output) {
 		assertExplained(orders::levels,
-				"shop loses a field of the responses of why.Orders.levels: Level lacks 'pieces', 'name' and has the unknown field 'units'");
+				"shop loses a field of the responses of why.Orders.levels: the received Level lacks 'pieces', 'name' and has the unknown field 'units'");
 		assertThat(output).containsOnlyOnce("In payloads of 'why.Orders.levels'");
 		assertThat(started.get("shop").getBean(MeterRegistry.class).get("rpc.field.mismatches").counter().count())
 			.isPositive();

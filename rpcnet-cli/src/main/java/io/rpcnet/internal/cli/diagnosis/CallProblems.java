@@ -96,13 +96,20 @@ final class CallProblems {
 	private Object key(Failure origin) {
 		return SILENT.stream()
 			.flatMap((reason) -> this.ofNodes.stream().filter((problem) -> problem.reason.equals(reason)))
-			.filter((problem) -> origin.is("TIMEOUT", "LOST")
-					&& (problem.level != Level.NOTE || problem.reason.equals("no response")))
-			.filter((problem) -> problem.nodes.contains(origin.peer)
-					|| (problem.reason.equals("blocked") && problem.nodes.contains(origin.node.label)))
+			.filter((problem) -> explains(problem, origin))
 			.<Object>map((problem) -> problem)
 			.findFirst()
 			.orElseGet(() -> OriginText.key(origin));
+	}
+
+	private static boolean explains(Problem problem, Failure origin) {
+		boolean own = problem.nodes.contains(origin.node.label);
+		if (origin.is("DENIED")) {
+			// Callers cannot open the connection that would carry their renewed token
+			return own && problem.reason.equals("certificate") && origin.status.equals("UNAUTHENTICATED");
+		}
+		return origin.is("TIMEOUT", "LOST") && (problem.level != Level.NOTE || problem.reason.equals("no response"))
+				&& (problem.nodes.contains(origin.peer) || (own && problem.reason.equals("blocked")));
 	}
 
 	private Problem describe(List<Failure> origins, Set<Failure> caused) {
