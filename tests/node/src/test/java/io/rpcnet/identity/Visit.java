@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.MDC;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 
@@ -111,8 +111,11 @@ final class Visit {
 				yield sink.asMono();
 			}
 		};
-		// The second source is subscribed to after the first
-		return Flux.merge(signal, Mono.<String>fromRunnable(() -> this.waiting.complete(null))).next();
+		// Not merge(), which would pass an early signal on from the subscribing thread
+		return Mono.create((sink) -> {
+			signal.subscribe(sink::success, sink::error, null, Context.of(sink.contextView()));
+			this.waiting.complete(null);
+		});
 	}
 
 	/** How a handler shares a result with other callers. */
