@@ -1,9 +1,8 @@
 package io.rpcnet.benchmarks.jmh;
 
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -11,9 +10,7 @@ import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
-import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
-import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
@@ -42,47 +39,68 @@ import io.rpcnet.observability.RpcEndpointAutoConfiguration;
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Warmup(iterations = 8, time = 3)
-@Measurement(iterations = 5, time = 2)
-@Fork(3)
+@Warmup(iterations = 10, time = 5)
+@Measurement(iterations = 8, time = 5)
+@Fork(1)
 public class FailedCallBenchmark {
 
 	private static final int CALLS = 1024;
 
-	/** Whether failures are recorded. */
-	@Param({ "false", "true" })
-	public boolean recorded;
+	private final ConfigurableApplicationContext plain = start(false);
 
-	private @Nullable ConfigurableApplicationContext application;
+	private final ConfigurableApplicationContext recording = start(true);
 
-	/** Start the application. */
-	@Setup
-	public void start() {
-		this.application = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+	private static ConfigurableApplicationContext start(boolean recorded) {
+		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.run("--spring.main.banner-mode=off", "--logging.level.root=ERROR", "--spring.grpc.server.enabled=false",
 					"--rpcnet.cluster.enabled=true", "--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0",
 					"--rpcnet.server.ssl.enabled=false", "--rpcnet.cluster.address=127.0.0.1",
-					"--rpcnet.cluster.port=0", "--rpcnet.cluster.ssl.enabled=false", "--spring.autoconfigure.exclude="
-							+ (this.recorded ? "" : RpcEndpointAutoConfiguration.class.getName()));
+					"--rpcnet.cluster.port=0", "--rpcnet.cluster.ssl.enabled=false",
+					"--spring.autoconfigure.exclude=" + (recorded ? "" : RpcEndpointAutoConfiguration.class.getName()));
 	}
 
-	/** Make calls, 64 at a time. */
+	/**
+	 * Make calls in both applications in turn, so that both meet the same noise and the
+	 * same compiled code.
+	 * @param times receives the durations
+	 */
 	@Benchmark
-	@OperationsPerInvocation(CALLS)
-	public void fail() {
-		Failing client = Objects.requireNonNull(this.application).getBean(Application.class).client;
+	@OperationsPerInvocation(2 * CALLS)
+	public void fail(Times times) {
+		times.plainNanos += fail(this.plain);
+		times.recordingNanos += fail(this.recording);
+	}
+
+	private static long fail(ConfigurableApplicationContext application) {
+		Failing client = application.getBean(Application.class).client;
+		long start = System.nanoTime();
 		Flux.range(0, CALLS)
 			.flatMap((number) -> client.fail()
 				.onErrorComplete((ex) -> ex instanceof RpcException failure && failure.status() == RpcStatus.INTERNAL
 						&& failure.requestId() != null),
 					64)
 			.blockLast();
+		return System.nanoTime() - start;
 	}
 
-	/** Stop the application. */
+	/** Stop the applications. */
 	@TearDown
 	public void stop() {
-		Objects.requireNonNull(this.application).close();
+		this.plain.close();
+		this.recording.close();
+	}
+
+	/** The total time of equally many calls. */
+	@State(Scope.Thread)
+	@AuxCounters(AuxCounters.Type.EVENTS)
+	public static class Times {
+
+		/** Without records. */
+		public long plainNanos;
+
+		/** With records. */
+		public long recordingNanos;
+
 	}
 
 	@RpcContract(name = "bench.Failing")

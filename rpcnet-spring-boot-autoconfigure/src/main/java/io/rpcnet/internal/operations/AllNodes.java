@@ -1,5 +1,6 @@
 package io.rpcnet.internal.operations;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,9 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * @param json reads and writes JSON
  */
 public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> others, Supplier<ObjectMapper> json) {
+
+	/** Connections open a few at a time, so the timeouts of single nodes could add up. */
+	private static final Duration TIME_FOR_ALL = Duration.ofMillis(1900);
 
 	/**
 	 * Request the summary of each node, with the identity of this node.
@@ -72,7 +76,12 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 		return ask(List.copyOf(nodes.values()), view, caller)
 			.flatMap((response) -> complete(Objects.requireNonNull(nodes.get(response.node().id())), response, view,
 					caller), Integer.MAX_VALUE)
-			// A worker attaches to several directors
+			.take(TIME_FOR_ALL, RpcScheduler.TIMERS.get())
+			.concatWith(Flux.fromIterable(nodes.values())
+				.map((node) -> new NodeResponse(Member.of(node), null, RpcStatus.DEADLINE_EXCEEDED,
+						"Node '%s' did not respond in time.".formatted(node.label()))))
+			// The first entry of a node counts. A worker also attaches to several
+			// directors
 			.distinct((response) -> String.valueOf(response.node().id()))
 			.doOnNext((response) -> restrict(response, caller));
 	}
@@ -85,8 +94,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 		if (response.view() instanceof JsonNode content && content.path("attached").asLong(0) > 0
 				&& !AttachedMembers.isAttached(node)) {
 			return this.others.get()
-				.ask(node, NodeService.ATTACHED, this.json.get().writeValueAsBytes(view), caller,
-						RemoteNodeClient.PATIENCE.plusMillis(300))
+				.ask(node, NodeService.ATTACHED, this.json.get().writeValueAsBytes(view), caller, TIME_FOR_ALL)
 				.publishOn(RpcScheduler.REQUESTS.get())
 				.flatMapIterable((entries) -> this.json.get().readTree(entries))
 				.map((entry) -> NodeResponse.read(this.json.get().treeToValue(entry.path("node"), Member.class), entry))
@@ -95,15 +103,14 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 				.startWith(response);
 		}
 		if (node.rpcAddress() == null) {
-			return new GossipReports(this.report, this.json)
-				.request(node, view, caller, RemoteNodeClient.PATIENCE.multipliedBy(2))
+			return new GossipReports(this.report, this.json).request(node, view, caller)
 				.defaultIfEmpty(response)
 				.flux();
 		}
 		if (!AttachedMembers.isAttached(node)
 				&& (response.status() == RpcStatus.DEADLINE_EXCEEDED || response.status() == RpcStatus.UNAVAILABLE)) {
-			return new GossipReports(this.report, this.json)
-				.request(node, view, caller, RemoteNodeClient.PATIENCE.minusMillis(300))
+			return new GossipReports(this.report, this.json).request(node, view, caller)
+				.take(RemoteNodeClient.PATIENCE.minusMillis(300), RpcScheduler.TIMERS.get())
 				.map((gossiped) -> new NodeResponse(response.node(), gossiped.view(), response.status(),
 						response.failure()))
 				.defaultIfEmpty(response)

@@ -1,9 +1,7 @@
 package io.rpcnet.internal.operations;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,14 +42,12 @@ public record GossipReports(Supplier<NodeReport> report,
 		Supplier<ObjectMapper> json) implements ReportExchange.Responder {
 
 	/** Return the response of a member, or nothing if it cannot report over gossip. */
-	Mono<NodeResponse> request(Node node, String view, @Nullable Caller caller, Duration timeout) {
+	Mono<NodeResponse> request(Node node, String view, @Nullable Caller caller) {
 		if (!(this.report.get().cluster().membership() instanceof ScaleCubeMembership gossip)) {
 			return Mono.empty();
 		}
 		Member member = Member.of(node);
 		return gossip.requestReport(node, view + ":" + query(caller))
-			.timeout(timeout, Mono.error(() -> new TimeoutException("it did not respond in time")),
-					RpcScheduler.TIMERS.get())
 			.publishOn(RpcScheduler.REQUESTS.get())
 			.flatMap((content) -> Mono.fromCallable(
 					() -> NodeResponse.read(member, this.json.get().readTree(ReportExchange.inflate(content)))))
