@@ -77,6 +77,7 @@ import io.rpcnet.internal.page.WebUiResponses;
 import io.rpcnet.internal.policy.PoliciesView;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.lifecycle.RpcDrain;
+import io.rpcnet.security.SecurityProperties;
 import io.rpcnet.service.RpcServices;
 import io.rpcnet.tls.RpcCertificates;
 import io.rpcnet.transport.RpcServer;
@@ -132,7 +133,8 @@ public final class RpcEndpointAutoConfiguration {
 	@Lazy
 	@RegisterReflectionForBinding({ NodeViews.Services.class, NodeViews.Cluster.class, NodeViews.Workers.class,
 			NodeViews.Certificates.class, ClusterSnapshot.class, CallsView.class, NodeSummary.class, PoliciesView.class,
-			NodeControl.DrainChange.class, NodeControl.Reload.class, NodeControl.Written.class })
+			SecurityProperties.class, NodeControl.DrainChange.class, NodeControl.Reload.class,
+			NodeControl.Written.class })
 	NodeReport rpcNodeReport(ConfigurableApplicationContext application, NodeProperties properties,
 			ObjectProvider<NodeDescription> description, ObjectProvider<RpcServer> server,
 			ObjectProvider<RpcServices> services, ObjectProvider<RpcDrain> drain,

@@ -71,9 +71,11 @@ public record GossipReports(Supplier<NodeReport> report,
 
 	@Override
 	public Mono<byte[]> respond(String peer, String query) {
-		return Mono
-			.fromCallable(() -> this.json.get()
-				.writeValueAsBytes(response(peer, query.split(":", 2)[0], query.substring(query.indexOf(':') + 1))))
+		String[] parts = query.split(":", 2);
+		return Mono.fromCallable(() -> response(peer, parts[0], parts[1]))
+			.onErrorReturn(Map.of("status", RpcStatus.INTERNAL, "failure",
+					"It cannot create the view. Check its properties under 'rpcnet.security'."))
+			.map((response) -> this.json.get().writeValueAsBytes(response))
 			.subscribeOn(RpcScheduler.REQUESTS.get());
 	}
 

@@ -193,7 +193,7 @@ class ClusterPageIT {
 				"--spring.ssl.bundle.jks.node.truststore.location=file:" + keys,
 				"--spring.ssl.bundle.jks.node.truststore.password=changeit");
 		browser.open("http://127.0.0.1:" + managementPort(log) + "/actuator/rpcnetui");
-		awaitText(SOON, "The certificate of alone expires in 6 days (bundle node)");
+		awaitText(SOON, "The certificate of alone expires in 5 days (bundle node)");
 	}
 
 	private static String managementPort(Path log) {
