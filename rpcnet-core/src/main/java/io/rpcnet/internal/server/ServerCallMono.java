@@ -239,6 +239,11 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 		@Override
 		protected Throwable failure(Throwable failure) {
+			// Another thread is aborting the call, and mapping the error would log it
+			// twice
+			if (call().hasFailedWith(failure)) {
+				return failure;
+			}
 			// The call cancels the handler's future before it cancels the interceptors
 			boolean cancelled = failure instanceof CancellationException && call().isAbandoned();
 			return cancelled ? new RpcException(RpcStatus.CANCELLED, "The call was cancelled.", failure)
