@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -102,11 +103,13 @@ public final class LifecycleAutoConfiguration {
 	static class MetricsConfiguration {
 
 		@Bean
-		MeterBinder rpcReadinessMetrics(ApplicationReadiness application, ObjectProvider<RpcDrain> drain) {
+		MeterBinder rpcReadinessMetrics(ApplicationReadiness application, BeanFactory beans) {
 			return (registry) -> {
 				Gauge
-					.builder("rpc.node.draining",
-							() -> drain.stream().anyMatch((node) -> node.state() != RpcDrain.State.ACTIVE) ? 1 : 0)
+					.builder("rpc.node.draining", beans,
+							(factory) -> factory.getBeanProvider(RpcDrain.class)
+								.stream()
+								.anyMatch((node) -> node.state() != RpcDrain.State.ACTIVE) ? 1 : 0)
 					.description("1 if the node is draining or drained, and otherwise 0")
 					.register(registry);
 				Gauge.builder("rpc.node.ready", application, (state) -> state.isReady() ? 1 : 0)

@@ -83,8 +83,7 @@ public final class ReportExchange {
 			.subscribe();
 	}
 
-	// An unreachable requester must not delay the others, so nothing waits for the
-	// sending
+	// An unreachable requester must not delay the others, so sending is not awaited
 	private Mono<Message> respond(Message request, Responder responder) {
 		return Mono
 			.defer(() -> responder.respond(Objects.toString(request.header(PEER), ""),

@@ -80,8 +80,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 			.concatWith(Flux.fromIterable(nodes.values())
 				.map((node) -> new NodeResponse(Member.of(node), null, RpcStatus.DEADLINE_EXCEEDED,
 						"Node '%s' did not respond in time.".formatted(node.label()))))
-			// The first entry of a node counts. A worker also attaches to several
-			// directors
+			// The first entry counts, also for a worker of several directors
 			.distinct((response) -> String.valueOf(response.node().id()))
 			.doOnNext((response) -> restrict(response, caller));
 	}

@@ -95,8 +95,7 @@ public record GossipReports(Supplier<NodeReport> report,
 		return Map.of("status", RpcStatus.PERMISSION_DENIED, "failure", reason);
 	}
 
-	// Only servers bind these properties at startup. Binding them here also applies a
-	// refresh
+	// Only servers bind these properties at startup. This also follows a refresh
 	private static Caller caller(ApplicationContext application, String peer, String query) {
 		CertificateCallers certificates = CertificateCallers.of(
 				WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, application.getEnvironment()),

@@ -110,6 +110,8 @@ final class PublishedNames {
 			}
 		}
 		assertThat(paths).contains("/health/readiness", "/prometheus", "/rpcnet/drain", "/rpcnet/resume");
+		// The samples run without Spring Cloud
+		paths.remove("/refresh");
 		for (String path : paths) {
 			assertThat(isThere(actuator + path)).as(path).isTrue();
 		}

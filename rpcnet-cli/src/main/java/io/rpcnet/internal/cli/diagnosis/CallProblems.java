@@ -71,8 +71,7 @@ final class CallProblems {
 		for (Failure failure : this.graph.all()) {
 			if (!this.explained.contains(failure) && failure.isOfFailingMethod()
 					&& failure.count >= Failure.MIN_COUNT) {
-				// Its causes form a cycle, or are too rare or too varied to be a problem
-				// themselves
+				// Its causes form a cycle, or are too rare to be a problem themselves
 				List<Failure> origins = this.graph.follow(failure);
 				Set<Failure> caused = this.graph.withEffects(origins);
 				found.add(explain((origins.size() > 1) ? describeCycle(origins) : describe(origins, caused), origins,
@@ -167,14 +166,22 @@ final class CallProblems {
 		if (age >= 5 && (ended || !origins.get(0).is("FIELD"))) {
 			problem.details.add((ended ? "Ended %s s ago" : "Last seen %s s ago").formatted(age));
 		}
-		// Callers send a rejected call to another node
-		boolean retried = victims.isEmpty() && origins.get(0).is("LIMIT", "UNKNOWN_METHOD")
-				&& this.reports.stream().allMatch((report) -> report.gap().isEmpty());
-		// Cancelling may be intended, as for long polling
-		problem.level = ended ? Level.NOTE
-				: (caused.stream().allMatch(Failure::isCancellation) && !this.ofNodes.contains(problem)) ? Level.WARNING
-						: !retried ? Level.ERROR : origins.get(0).is("LIMIT") ? Level.WARNING : Level.NOTE;
+		problem.level = ended ? Level.NOTE : level(problem, !victims.isEmpty());
 		return problem;
+	}
+
+	private Level level(Problem problem, boolean hasVictims) {
+		// Cancelling may be intended, as for long polling
+		if (problem.failures.stream().allMatch(Failure::isCancellation) && !this.ofNodes.contains(problem)) {
+			return Level.WARNING;
+		}
+		// Callers send a rejected call to another node
+		Failure first = problem.origins.get(0);
+		if (!hasVictims && first.is("LIMIT", "UNKNOWN_METHOD")
+				&& this.reports.stream().allMatch((report) -> report.gap().isEmpty())) {
+			return first.is("LIMIT") ? Level.WARNING : Level.NOTE;
+		}
+		return Level.ERROR;
 	}
 
 	/**

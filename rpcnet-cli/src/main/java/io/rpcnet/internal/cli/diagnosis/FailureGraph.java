@@ -106,8 +106,7 @@ final class FailureGraph {
 				&& (!call.hasEnded() || handler.hasEnded());
 	}
 
-	// A wrapped failure has another status, and a call on another thread may not know its
-	// handler
+	// A wrapped failure has another status, and a call on another thread has no handler
 	private static List<Failure> nested(Failure failure, List<Failure> made) {
 		List<Failure> candidates = !made.isEmpty() ? made : outgoing(failure.node, "");
 		List<Failure> same = candidates.stream().filter((call) -> call.status.equals(failure.status)).toList();
