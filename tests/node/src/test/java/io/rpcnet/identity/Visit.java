@@ -12,7 +12,6 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
-import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 
@@ -111,11 +110,9 @@ final class Visit {
 				yield sink.asMono();
 			}
 		};
-		// Not merge(), which would pass an early signal on from the subscribing thread
-		return Mono.create((sink) -> {
-			signal.subscribe(sink::success, sink::error, null, Context.of(sink.contextView()));
-			this.waiting.complete(null);
-		});
+		// The second source is subscribed to after the first. Unlike merge(), this never
+		// passes the signal on from the subscribing thread
+		return Mono.firstWithSignal(signal, Mono.fromRunnable(() -> this.waiting.complete(null)).then(Mono.never()));
 	}
 
 	/** How a handler shares a result with other callers. */
