@@ -87,7 +87,7 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 
 	private static Stream<Value> limit(String side, String route, RequestLimits node) {
 		return Stream.ofNullable(node.maxConcurrent())
-			.map((limit) -> new Value(side, route, LIMIT, limit.toString(), CallPolicies.SERVER_LIMIT));
+			.map((limit) -> new Value(side, route, LIMIT, String.valueOf(limit), CallPolicies.SERVER_LIMIT));
 	}
 
 	private Stream<Value> forwarded(String contract, RequestLimits node) {

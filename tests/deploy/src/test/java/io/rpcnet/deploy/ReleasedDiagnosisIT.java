@@ -29,8 +29,10 @@ class ReleasedDiagnosisIT {
 				.awaitFirstProblem("Calls of shop.Stock.count from orders to stock fail",
 						"Origin unknown: stock (older RpcNet version)", "then shop")
 				.out()).contains("? Unknown (older RpcNet version): shop, stock").doesNotContain("fails on orders");
-			assertThat(cluster.rpcnet("policies").toString()).contains("rpcnet.client.timeout",
-					"Unknown (older RpcNet version): shop, stock");
+			assertThat(cluster.rpcnet("policies").toString())
+				.contains("rpcnet.client.timeout", "Unknown (older RpcNet version): shop",
+						"Unknown (access denied): stock")
+				.doesNotContain("no response");
 			assertThat(directory.resolve("shop.log")).content().doesNotContain("Closed the gossip connection");
 		}
 	}
