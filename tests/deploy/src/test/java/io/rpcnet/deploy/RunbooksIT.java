@@ -142,9 +142,9 @@ class RunbooksIT {
 
 	@Test
 	void workerThatRejectsCallsIsNamed() throws Exception {
-		String command = "java -jar %s/%s --to worker-1:8080 --ca dev/ca.pem --certificate dev/node.pem --key dev/node-key.pem"
+		String command = "java -jar %s/%s --to %s:8080 --ca dev/ca.pem --certificate dev/node.pem --key dev/node-key.pem"
 			.formatted(Path.of("../../rpcnet-cli/target").toAbsolutePath(),
-					Script.ofGuide("runbooks.sh", "why").strip());
+					Script.ofGuide("runbooks.sh", "why").strip(), nodes.network().address("worker-1"));
 		await().atMost(TIMEOUT)
 			.pollInterval(Duration.ofSeconds(1))
 			.untilAsserted(() -> assertThat(nodes.run(command).toString()).contains("to limited fail",
