@@ -65,6 +65,9 @@ final class HttpCall {
 
 	private final long started = System.nanoTime();
 
+	/** Read once, because a refresh may replace it. */
+	private final Duration configuredTimeout;
+
 	/** Null if the worker, or the access rule of the method, checks the token. */
 	private @Nullable Caller caller;
 
@@ -80,6 +83,7 @@ final class HttpCall {
 		this.token = this.head.token();
 		this.responder = responder;
 		this.parts = parts;
+		this.configuredTimeout = parts.settings().timeout().get();
 		this.forwarding = parts.contracts().forwarding(path.contract());
 	}
 
@@ -134,7 +138,7 @@ final class HttpCall {
 
 	// Authentication, the description and the upload count towards the deadline
 	private Duration remaining() {
-		Duration limit = (this.timeout != null) ? this.timeout : this.parts.settings().timeout().get();
+		Duration limit = (this.timeout != null) ? this.timeout : this.configuredTimeout;
 		Duration remaining = limit.minusNanos(System.nanoTime() - this.started);
 		return remaining.isNegative() ? Duration.ZERO : remaining;
 	}
@@ -145,7 +149,7 @@ final class HttpCall {
 
 	private boolean hasDefaultTimeout(OfferedMethod method) {
 		return method.interaction() == Interaction.FIRE_AND_FORGET && this.timeout == null
-				&& this.parts.settings().timeout().get().equals(CallSettings.DEFAULT_TIMEOUT);
+				&& this.configuredTimeout.equals(CallSettings.DEFAULT_TIMEOUT);
 	}
 
 	private Mono<Request> readRequest(OfferedMethod method) {
