@@ -127,6 +127,11 @@ final class DrillCluster implements AutoCloseable {
 						"target/test-classes" + File.pathSeparator + this.directory.resolve(libraries).resolve("*"),
 						DrillProgram.class.getName(), application.getName()));
 		command.addAll(properties.values());
+		if (application == DrillProgram.Crowd.class) {
+			// Its hundreds of threads stand for other machines, which take no CPU time
+			// from the CLI and the queried node
+			command.addAll(0, List.of("nice", "-n", "19"));
+		}
 		Path log = this.directory.resolve(label + ".log");
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
 		this.processes.put(label, process);
