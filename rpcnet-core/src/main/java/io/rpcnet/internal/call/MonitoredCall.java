@@ -43,6 +43,11 @@ public interface MonitoredCall {
 		return false;
 	}
 
+	/** Return whether this is an incoming call whose caller receives no response. */
+	default boolean isOneWay() {
+		return false;
+	}
+
 	/** Return the route that the caller has named, which may be any string. */
 	String requestedRoute();
 

@@ -245,7 +245,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	/** Return why other nodes could not join through this one recently. */
 	public List<String> joinFailures() {
 		ScaleCubeEngine engine = this.engine;
-		return (engine != null) ? engine.listener().knownMembers().joinFailures().all() : List.of();
+		return (engine != null) ? engine.listener().knownMembers().joinFailures() : List.of();
 	}
 
 	/** Set what creates the reports that other members request. */

@@ -75,7 +75,14 @@ final class RenamedFields implements UnknownFields.Listener {
 		}
 		Sample current = ownSample();
 		if (current != null && current.required().size() < MAX_FIELDS) {
-			current.required().computeIfAbsent(new Unknown(type, name), (field) -> required(context, field));
+			try {
+				current.required().computeIfAbsent(new Unknown(type, name), (field) -> required(context, field));
+			}
+			catch (RuntimeException | LinkageError ex) {
+				// A check must not fail a valid call
+				this.sample = null;
+				logger.debug("Cannot check {} for renamed fields", type.getName(), ex);
+			}
 		}
 	}
 

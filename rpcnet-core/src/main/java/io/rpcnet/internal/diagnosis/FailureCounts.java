@@ -50,14 +50,14 @@ final class FailureCounts extends RecentTable.Entry {
 		int latest = Math.min(WindowCounter.SECONDS, now - this.last + MIN_SECONDS);
 		Example example = this.example;
 		return new RecentReport.Failure(key.method().side.toString(), key.method().route, key.peer(), key.status(),
-				key.reason(), key.subject(), key.handler(), count, Math.max(count, requests),
+				key.reason(), key.subject(), key.handler(), key.oneWay(), count, Math.max(count, requests),
 				calls.total() - this.callsAtLast, now - this.last,
 				this.millis.sum(latest, now) / Math.max(1, this.count.sum(latest, now)), example.requestId(),
 				detailed ? example.detail() : "");
 	}
 
 	record Key(CallCounts method, String peer, RpcStatus status, CallFailure.Reason reason, String subject,
-			String handler) {
+			String handler, boolean oneWay) {
 	}
 
 	private record Example(int second, String requestId, String detail) {

@@ -182,10 +182,11 @@ public final class RecentCalls implements CallMonitor {
 			}
 		}
 
-		private void record(CallFailure failure, String peer, String handler, String requestId, long millis, int now) {
+		private void record(CallFailure failure, String peer, String handler, boolean oneWay, String requestId,
+				long millis, int now) {
 			FailureCounts equal = Objects.requireNonNull(RecentCalls.this.failures.get(this.counts.side))
 				.use(new FailureCounts.Key(this.counts, Details.name(peer), failure.status(), failure.reason(),
-						Details.name(failure.subject()), handler), now);
+						Details.name(failure.subject()), handler, oneWay), now);
 			if (equal != null) {
 				equal.add(requestId, failure.thrown(), millis, now);
 			}
@@ -273,8 +274,8 @@ public final class RecentCalls implements CallMonitor {
 			}
 			if (failure != null) {
 				Node node = call.node();
-				method.record(failure, (node != null) ? node.label() : "", route(call.handler()), call.requestId(),
-						millis, now);
+				method.record(failure, (node != null) ? node.label() : "", route(call.handler()), call.isOneWay(),
+						call.requestId(), millis, now);
 			}
 		}
 
@@ -289,7 +290,7 @@ public final class RecentCalls implements CallMonitor {
 		public void mismatched(String description) {
 			if (this.declared != null) {
 				this.declared.record(new CallFailure(RpcStatus.INVALID_ARGUMENT, Reason.FIELD, description, null), "",
-						"", "", 0, now());
+						"", false, "", 0, now());
 			}
 		}
 

@@ -59,6 +59,7 @@ public record RecentReport(long millis, List<Calls> methods, List<Calls> callers
 	 * @param reason the kind of failure
 	 * @param subject what the reason refers to
 	 * @param handler the method whose handler has made the calls
+	 * @param oneWay whether the callers receive no response, and so cannot retry
 	 * @param count the number of failures
 	 * @param requests the calls of the method since the first failure, but at least those
 	 * of five seconds
@@ -70,7 +71,7 @@ public record RecentReport(long millis, List<Calls> methods, List<Calls> callers
 	 */
 	@JsonInclude(JsonInclude.Include.NON_EMPTY)
 	public record Failure(String side, String route, String peer, RpcStatus status, CallFailure.Reason reason,
-			String subject, String handler, long count, long requests, long later, int age, long millis,
+			String subject, String handler, boolean oneWay, long count, long requests, long later, int age, long millis,
 			String requestId, String detail) {
 	}
 

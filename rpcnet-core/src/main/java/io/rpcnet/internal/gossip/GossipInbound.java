@@ -197,8 +197,8 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 				String certificate = TlsFailures.clause(cause);
 				if (certificate != null && GossipInbound.this.knownMembers != null
 						&& context.channel().remoteAddress() instanceof InetSocketAddress peer) {
-					GossipInbound.this.knownMembers.joinFailures()
-						.add(peer.getHostString(), certificate.startsWith("it rejects")
+					GossipInbound.this.knownMembers
+						.recordJoinFailure(peer.getHostString(), certificate.startsWith("it rejects")
 								? "it rejects the certificates of this cluster. Check its certificate authority (CA), its clock and its peer identities"
 								: certificate);
 				}

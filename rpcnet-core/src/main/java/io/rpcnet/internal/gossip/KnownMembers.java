@@ -3,6 +3,7 @@ package io.rpcnet.internal.gossip;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -13,6 +14,8 @@ import java.util.function.LongSupplier;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MemberStatus;
 import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.internal.log.RecentMessages;
 
 /**
  * Tracks the members of the cluster, and rejects records about them that cannot be true.
@@ -49,7 +52,7 @@ public final class KnownMembers {
 	// Oldest first
 	private final Map<String, KnownNode> strangers = new LinkedHashMap<>();
 
-	private final JoinFailures joinFailures = new JoinFailures();
+	private final RecentMessages joinFailures = new RecentMessages();
 
 	private Consumer<String> gapListener = (id) -> {
 	};
@@ -138,8 +141,13 @@ public final class KnownMembers {
 		return this.foreignNamespace;
 	}
 
-	public JoinFailures joinFailures() {
-		return this.joinFailures;
+	/** Return why other nodes could not join through this one recently. */
+	public List<String> joinFailures() {
+		return this.joinFailures.all();
+	}
+
+	void recordJoinFailure(String address, String reason) {
+		this.joinFailures.add("The node at " + address + " cannot join: " + reason);
 	}
 
 	synchronized void joined(Member member) {
@@ -224,7 +232,7 @@ public final class KnownMembers {
 			// The engine accepts members of parent and child namespaces
 			if (!member.namespace().startsWith(this.self.namespace() + "/")
 					&& !this.self.namespace().startsWith(member.namespace() + "/")) {
-				this.joinFailures.add(member.address(), "its 'rpcnet.cluster.namespace' is '" + member.namespace()
+				recordJoinFailure(member.address(), "its 'rpcnet.cluster.namespace' is '" + member.namespace()
 						+ "', not '" + this.self.namespace() + "'");
 			}
 		}

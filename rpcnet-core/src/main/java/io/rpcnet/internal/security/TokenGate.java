@@ -70,6 +70,11 @@ public final class TokenGate implements CallGate {
 		this.settings = new Settings(certificates, enforced);
 	}
 
+	/** Return the permissions of certificates that apply now. */
+	public CertificateCallers certificates() {
+		return this.settings.certificates();
+	}
+
 	/** Set where DPoP-bound tokens are accepted without a proof. */
 	public void use(DpopWithoutProof dpop) {
 		this.dpop = dpop;
@@ -293,7 +298,7 @@ public final class TokenGate implements CallGate {
 			if (!rule.isOpen()) {
 				reject(route, Caller.NOBODY, failure);
 			}
-			return new UnverifiedCaller(sent);
+			return new UnverifiedCaller(sent, failure);
 		}
 
 		/**

@@ -4,6 +4,7 @@ import java.security.Principal;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.RpcException;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
@@ -12,8 +13,13 @@ import io.rpcnet.internal.wire.BearerToken;
  * nodes that verify it.
  *
  * @param token the token
+ * @param failure why this node has rejected the token, or null
  */
-public record UnverifiedCaller(BearerToken token) implements Caller {
+public record UnverifiedCaller(BearerToken token, @Nullable RpcException failure) implements Caller {
+
+	public UnverifiedCaller(BearerToken token) {
+		this(token, null);
+	}
 
 	@Override
 	public @Nullable Principal principal() {

@@ -77,7 +77,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	@Override
 	public void drop(Payload payload, RpcException failure) {
-		ServerFailures.failOneWay(identify(payload), failure);
+		ServerFailures.failOneWay(identify(payload).asOneWay(), failure);
 	}
 
 	/** Create a call that is rejected, reading no more than its metadata. */
@@ -104,7 +104,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 	}
 
 	private Mono<Void> handleOneWay(Payload payload) {
-		ServerCall call = newCall();
+		ServerCall call = newCall().asOneWay();
 		try {
 			RSocket other = otherReceiver(call, payload);
 			if (other != null) {

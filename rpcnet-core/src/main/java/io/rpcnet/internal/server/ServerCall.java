@@ -34,6 +34,7 @@ import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CallerContexts;
+import io.rpcnet.internal.security.UnverifiedCaller;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.server.route.ServiceMethod;
@@ -124,7 +125,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		CallLabels named = this.connection.of(found);
 		this.labels = named;
 		this.codec = this.admission.codec(found, read, interaction);
-		this.oneWay = interaction == Interaction.FIRE_AND_FORGET;
 		this.limited = read.remainingMillis() != RouteMetadata.ANY_TIME;
 		this.deadline = this.limited ? started() + TimeUnit.MILLISECONDS.toNanos(read.remainingMillis()) : 0;
 		Caller known = this.admission.admit(found, read);
@@ -402,7 +402,19 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return !this.runtime.interceptors().isEmpty();
 	}
 
-	boolean isOneWay() {
+	/** Mark the call as one-way, before anything can reject it. */
+	ServerCall asOneWay() {
+		this.oneWay = true;
+		return this;
+	}
+
+	/** Return why the token was ignored, which only a method without a rule allows. */
+	@Nullable RpcException tokenFailure() {
+		return (this.caller instanceof UnverifiedCaller unverified) ? unverified.failure() : null;
+	}
+
+	@Override
+	public boolean isOneWay() {
 		return this.oneWay;
 	}
 

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.server;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class ServerFailureClassifier {
 			return rejection(status, cause);
 		}
 		if (status == RpcStatus.UNAUTHENTICATED || status == RpcStatus.PERMISSION_DENIED) {
-			return new CallFailure(status, Reason.DENIED, "", cause);
+			return new CallFailure(status, Reason.DENIED, "", Objects.requireNonNullElse(call.tokenFailure(), cause));
 		}
 		Throwable thrown = (status == RpcStatus.INTERNAL && cause.getCause() != null) ? cause.getCause() : cause;
 		return new CallFailure(status, Reason.EXCEPTION, thrown.getClass().getName(), thrown);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.rpcnet.internal.log.RecentMessages;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -39,6 +40,8 @@ final class RejectionNotifier {
 	private final Supplier<List<RejectedPeerListener>> listeners;
 
 	private final Map<X509Certificate, Set<String>> reported = new HashMap<>();
+
+	private final RecentMessages recent = new RecentMessages();
 
 	private long since = System.nanoTime();
 
@@ -67,14 +70,23 @@ final class RejectionNotifier {
 	 * known
 	 */
 	void add(X509Certificate certificate, @Nullable SocketAddress address, String reason) {
-		if (address != null && !this.noListeners && addHost(certificate, address)) {
+		if (address == null || this.noListeners) {
+			return;
+		}
+		String host = (address instanceof InetSocketAddress named) ? named.getHostString() : address.toString();
+		this.recent.add("'%s' at %s: %s".formatted(CertificateNames.nameOf(certificate), host, reason));
+		if (addHost(certificate, host)) {
 			// The listeners may be beans that are not created yet, and have to wait for
 			// the application's startup
 			RpcScheduler.REQUESTS.get().schedule(() -> report(certificate, address, reason));
 		}
 	}
 
-	private synchronized boolean addHost(X509Certificate certificate, SocketAddress address) {
+	List<String> recent() {
+		return this.recent.all();
+	}
+
+	private synchronized boolean addHost(X509Certificate certificate, String host) {
 		long now = System.nanoTime();
 		if (now - this.since > PERIOD) {
 			this.since = now;
@@ -83,7 +95,6 @@ final class RejectionNotifier {
 		if (this.reported.size() >= MOST_CERTIFICATES && !this.reported.containsKey(certificate)) {
 			return false;
 		}
-		String host = (address instanceof InetSocketAddress named) ? named.getHostString() : address.toString();
 		Set<String> hosts = this.reported.computeIfAbsent(certificate, (key) -> new HashSet<>());
 		return hosts.size() < MOST_HOSTS && hosts.add(host);
 	}

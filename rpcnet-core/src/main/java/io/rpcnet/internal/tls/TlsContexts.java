@@ -251,6 +251,11 @@ public final class TlsContexts implements AutoCloseable {
 		return this;
 	}
 
+	/** Describe the peers that were rejected in the last 30 seconds. */
+	public List<String> rejectedPeers() {
+		return this.rejections.recent();
+	}
+
 	/**
 	 * Notify listeners of rejected peers whose certificate was valid once. Must be called
 	 * before any context is created.

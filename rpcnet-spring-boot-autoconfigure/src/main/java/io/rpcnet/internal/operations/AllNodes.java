@@ -37,6 +37,9 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	/** Connections open a few at a time, so the timeouts of single nodes could add up. */
 	private static final Duration TIME_FOR_ALL = Duration.ofMillis(1900);
 
+	/** Marks the view of a director until the entries of its workers have arrived. */
+	private static final String ATTACHED_MISSING = "attachedMissing";
+
 	/**
 	 * Request the summary of each node, with the identity of this node.
 	 * @return the responses as JSON
@@ -90,14 +93,15 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	 * gives.
 	 */
 	private Flux<NodeResponse> complete(Node node, NodeResponse response, String view, @Nullable Caller caller) {
-		if (response.view() instanceof JsonNode content && content.path("attached").asLong(0) > 0
+		if (response.view() instanceof ObjectNode content && content.path("attached").asLong(0) > 0
 				&& !AttachedMembers.isAttached(node)) {
+			content.put(ATTACHED_MISSING, true);
 			return this.others.get()
 				.ask(node, NodeService.ATTACHED, this.json.get().writeValueAsBytes(view), caller, TIME_FOR_ALL)
 				.publishOn(RpcScheduler.REQUESTS.get())
 				.flatMapIterable((entries) -> this.json.get().readTree(entries))
 				.map((entry) -> NodeResponse.read(this.json.get().treeToValue(entry.path("node"), Member.class), entry))
-				// Readers compare the number of workers with that in the view
+				.doOnComplete(() -> content.put(ATTACHED_MISSING, false))
 				.onErrorComplete()
 				.startWith(response);
 		}

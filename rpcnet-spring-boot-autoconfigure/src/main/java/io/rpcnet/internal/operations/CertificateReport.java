@@ -30,7 +30,7 @@ public record CertificateReport(Supplier<List<ChainCertificate>> used, UnaryOper
 				() -> all(beans, RpcCertificates.class, RpcCertificates::updates));
 	}
 
-	private static <B, T> List<T> all(BeanFactory beans, Class<B> type, Function<B, List<T>> items) {
+	static <B, T> List<T> all(BeanFactory beans, Class<B> type, Function<B, List<T>> items) {
 		return beans.getBeanProvider(type).stream().map(items).flatMap(List::stream).toList();
 	}
 

@@ -23,6 +23,7 @@ import io.rpcnet.internal.operations.NodeOperations.NodeResponse;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CertificateCallers;
 import io.rpcnet.internal.security.SecurityKeys;
+import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.security.SecurityProperties;
@@ -95,11 +96,14 @@ public record GossipReports(Supplier<NodeReport> report,
 		return Map.of("status", RpcStatus.PERMISSION_DENIED, "failure", reason);
 	}
 
-	// Only servers bind these properties at startup. This also follows a refresh
+	// Only servers have a gate, which knows whether a refresh was accepted
 	private static Caller caller(ApplicationContext application, String peer, String query) {
-		CertificateCallers certificates = CertificateCallers.of(
-				WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, application.getEnvironment()),
-				application.getBeanProvider(LocalIssuer.class).getIfAvailable());
+		TokenGate gate = application.getBeanProvider(TokenGate.class).getIfUnique();
+		CertificateCallers certificates = (gate != null) ? gate.certificates()
+				: CertificateCallers.of(
+						WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class,
+								application.getEnvironment()),
+						application.getBeanProvider(LocalIssuer.class).getIfAvailable());
 		String[] parts = query.split("\n", 2);
 		if (parts.length < 2) {
 			return query.isEmpty() ? certificates.of(peer) : Caller.NOBODY;

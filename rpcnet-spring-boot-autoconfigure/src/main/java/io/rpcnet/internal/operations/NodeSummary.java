@@ -18,6 +18,7 @@ import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.server.Callers;
+import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.lifecycle.RpcDrain;
 
 /**
@@ -41,6 +42,7 @@ import io.rpcnet.lifecycle.RpcDrain;
  * back nor been replaced
  * @param notJoined why the node has not joined the cluster, or null
  * @param joinFailures why other nodes could not join through this one
+ * @param rejectedPeers the peers whose certificates are no longer valid here
  * @param suspected the ids of the members that do not respond to gossip
  * @param attached the number of attached workers
  * @param recent the calls and failures of the last 30 seconds
@@ -51,8 +53,8 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 		Received received, List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers,
 		List<Expiring> expiring, List<Rejected> refused, List<OtherRegions.Region> regions,
 		List<NodeViews.Unreachable> unreachable, List<Failed> failed, @Nullable String notJoined,
-		List<String> joinFailures, List<String> suspected, long attached, RecentReport recent,
-		@Nullable String rejectedProperties) {
+		List<String> joinFailures, List<String> rejectedPeers, List<String> suspected, long attached,
+		RecentReport recent, @Nullable String rejectedProperties) {
 
 	static NodeSummary of(NodeReport report, boolean detailed) {
 		CountedCalls.Calls calls = report.traffic().calls();
@@ -74,6 +76,7 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 				cluster.unreachable(), cluster.failedWorkers().all().stream().map(Failed::of).toList(),
 				(cluster.membership() instanceof Joining joining) ? joining.obstacle() : null,
 				(cluster.membership() instanceof ScaleCubeMembership gossip) ? gossip.joinFailures() : List.of(),
+				CertificateReport.all(report.application(), TlsContexts.class, TlsContexts::rejectedPeers),
 				cluster.suspected().stream().map(Node::id).toList(), cluster.attached().size(),
 				report.traffic().recent(detailed), report.policies().map(CallPolicies::rejection).orElse(null));
 	}

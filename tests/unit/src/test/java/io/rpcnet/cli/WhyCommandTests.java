@@ -1,5 +1,6 @@
 package io.rpcnet.cli;
 
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -9,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import javax.net.ssl.SSLSocketFactory;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -31,8 +34,11 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtValidationException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -199,6 +205,30 @@ class WhyCommandTests {
 	}
 
 	@Test
+	void failedOneWayCallsAreAProblemThatAffectsTheirSender() {
+		assertExplained(orders::notice, "\u2715 why.Orders.notice fails on orders", "Affects shop (one-way)");
+	}
+
+	@Test
+	void invalidTokenIsNamedIfMethodSecurityRejectsItsAnonymousCaller() {
+		assertExplained(() -> run("reader", "orders", "call", "why.Orders.guarded", "--token", "old"),
+				"why.Orders.guarded denies access on orders", "expired");
+	}
+
+	@Test
+	void rejectedCertificateOfAnExternalCallerIsAWarning() {
+		SSLSocketFactory sockets = certificates.bundle(certificates.expired("partner"))
+			.createSslContext()
+			.getSocketFactory();
+		assertExplained(() -> {
+			try (Socket socket = sockets.createSocket("127.0.0.1",
+					started.get("orders").getBean(RpcServer.class).address().getPort())) {
+				socket.getInputStream().read();
+			}
+		}, "! orders rejected the connections of", "the certificate has expired");
+	}
+
+	@Test
 	void rejectionByAClientInterceptorIsNamed() {
 		assertExplained(orders::intercepted, "Calls of why.Orders.intercepted fail in the caller, on shop",
 				"The circuit is open");
@@ -313,6 +343,9 @@ class WhyCommandTests {
 
 		void missing();
 
+		@RpcMethod(oneway = true)
+		void notice();
+
 		int impatient();
 
 		@RpcMethod(timeout = "700ms")
@@ -408,6 +441,15 @@ class WhyCommandTests {
 			return this.stock.slow().then(Mono.never());
 		}
 
+		@RpcMethod(oneway = true)
+		public void notice() {
+			throw new IllegalStateException();
+		}
+
+		public void guarded() {
+			throw new AccessDeniedException("Access Denied");
+		}
+
 		public void find() {
 			throw new RpcException(RpcStatus.NOT_FOUND, "No such order");
 		}
@@ -424,11 +466,17 @@ class WhyCommandTests {
 		/** Each token is the name of its permission. */
 		@Bean
 		JwtDecoder decoder() {
-			return (token) -> Jwt.withTokenValue(token)
-				.header("alg", "none")
-				.subject("ada")
-				.claim("scope", "rpcnet:read rpcnet:" + token)
-				.build();
+			return (token) -> {
+				if (token.equals("old")) {
+					throw new JwtValidationException("Invalid",
+							List.of(new OAuth2Error("invalid_token", "Jwt expired", null)));
+				}
+				return Jwt.withTokenValue(token)
+					.header("alg", "none")
+					.subject("ada")
+					.claim("scope", "rpcnet:read rpcnet:" + token)
+					.build();
+			};
 		}
 
 	}

@@ -101,14 +101,16 @@ final class CallProblems {
 			.orElseGet(() -> OriginText.key(origin));
 	}
 
-	private static boolean explains(Problem problem, Failure origin) {
+	private boolean explains(Problem problem, Failure origin) {
 		boolean own = problem.nodes.contains(origin.node.label);
 		if (origin.is("DENIED")) {
 			// Callers cannot open the connection that would carry their renewed token
 			return own && problem.reason.equals("certificate") && origin.status.equals("UNAUTHENTICATED");
 		}
 		return origin.is("TIMEOUT", "LOST") && (problem.level != Level.NOTE || problem.reason.equals("no response"))
-				&& (problem.nodes.contains(origin.peer) || (own && problem.reason.equals("blocked")));
+				&& (problem.nodes.contains(origin.peer)
+						|| this.graph.called(origin).stream().anyMatch((called) -> problem.nodes.contains(called.label))
+						|| (own && problem.reason.equals("blocked")));
 	}
 
 	private Problem describe(List<Failure> origins, Set<Failure> caused) {
@@ -177,7 +179,7 @@ final class CallProblems {
 		}
 		// Callers send a rejected call to another node
 		Failure first = problem.origins.get(0);
-		if (!hasVictims && first.is("LIMIT", "UNKNOWN_METHOD")
+		if (!hasVictims && problem.origins.stream().noneMatch(Failure::isOneWay) && first.is("LIMIT", "UNKNOWN_METHOD")
 				&& this.reports.stream().allMatch((report) -> report.gap().isEmpty())) {
 			return first.is("LIMIT") ? Level.WARNING : Level.NOTE;
 		}
@@ -211,6 +213,10 @@ final class CallProblems {
 				this.graph.called(failure)
 					.forEach((called) -> problem.edges.add(List.of(failure.node.label, called.label)));
 			}
+			for (Report sender : sendersOfOneWay(failure)) {
+				victims.merge(sender.application() + " (one-way)", distance + 1, Math::max);
+				problem.edges.add(List.of(sender.label, failure.node.label));
+			}
 			failure.node.recent("callers", failure.route)
 				.filter((calls) -> failure.isIncoming() && calls.at("failures").number() > 0)
 				.flatMap((calls) -> CallerRates.unreported(calls, this.reports).stream())
@@ -226,6 +232,13 @@ final class CallProblems {
 			.stream()
 			.map((same) -> Lists.names(same, Map.Entry::getKey))
 			.collect(Collectors.joining(", then "));
+	}
+
+	private List<Report> sendersOfOneWay(Failure failure) {
+		return this.reports.stream()
+			.filter((report) -> failure.isOneWay() && report.recent("methods", failure.route)
+				.anyMatch((calls) -> !calls.at("side").text().equals("server")))
+			.toList();
 	}
 
 }

@@ -11,7 +11,6 @@ import io.rpcnet.internal.cli.diagnosis.Problem.Level;
 import io.rpcnet.internal.cli.report.Check;
 import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.MissingViews;
-import io.rpcnet.internal.cli.session.NodeIds;
 
 /**
  * What is failing in a cluster, where it begins, and what cannot be seen.
@@ -84,9 +83,8 @@ public final class Diagnosis {
 				gaps.add("Unknown (%s): %s%s".formatted(gap, Lists.labels(nodes), advice(nodes)));
 			}
 		});
-		long attached = this.reports.stream().filter((report) -> NodeIds.isAttached(report.id())).count();
 		List<Report> directors = this.reports.stream()
-			.filter((report) -> report.view.at("attached").number() > attached)
+			.filter((report) -> MissingViews.lacksAttached(report.entry))
 			.toList();
 		if (!directors.isEmpty()) {
 			gaps.add("Unknown (no report): the attached workers of " + Lists.labels(directors));

@@ -56,6 +56,11 @@ final class Failure {
 		return this.status.equals("CANCELLED");
 	}
 
+	/** Return whether callers neither see these failures nor retry the calls. */
+	boolean isOneWay() {
+		return this.row.at("oneWay").isTrue();
+	}
+
 	boolean isOutgoing() {
 		return !this.side.equals("server");
 	}

@@ -53,6 +53,7 @@ final class NodeProblems {
 		}
 		slowMethods();
 		rejectedProperties();
+		rejectedPeers();
 		return List.copyOf(this.found.values());
 	}
 
@@ -63,9 +64,13 @@ final class NodeProblems {
 
 	/** Group the entries of a list of all nodes by a field. */
 	private Map<String, List<Seen>> seen(Function<Report, Json> list, String field) {
-		return Lists.group(this.reports.stream()
+		return Lists.group(seen(list), (seen) -> seen.entry().at(field).text());
+	}
+
+	private List<Seen> seen(Function<Report, Json> list) {
+		return this.reports.stream()
 			.flatMap((report) -> list.apply(report).items().stream().map((entry) -> new Seen(report, entry)))
-			.toList(), (seen) -> seen.entry().at(field).text());
+			.toList();
 	}
 
 	private void blockedLoops() {
@@ -228,6 +233,14 @@ final class NodeProblems {
 				problem.details.add(reason);
 			}
 		});
+	}
+
+	// Only a warning, because anyone can present a copy of a certificate
+	private void rejectedPeers() {
+		List<Seen> all = seen((report) -> report.view.at("rejectedPeers"));
+		Lists.group(all, (seen) -> seen.entry().text())
+			.forEach((peer, same) -> add(Level.WARNING, "certificate", Runbook.CERTIFICATE,
+					"%s rejected the connections of %s", Lists.names(same, Seen::label), peer));
 	}
 
 	private void versions(List<Report> equals) {

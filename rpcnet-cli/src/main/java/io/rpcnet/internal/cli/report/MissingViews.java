@@ -37,11 +37,20 @@ public final class MissingViews {
 				labels.computeIfAbsent(reason(entry.at("status").text()), (key) -> new ArrayList<>())
 					.add(entry.at("node").at("label").text());
 			}
+			if (lacksAttached(entry)) {
+				labels.computeIfAbsent("no report", (key) -> new ArrayList<>())
+					.add("the attached workers of " + entry.at("node").at("label").text());
+			}
 		}
 		List<String> sentences = new ArrayList<>();
 		labels.forEach(
 				(reason, names) -> sentences.add("Not checked (%s): %s".formatted(reason, String.join(", ", names))));
 		return sentences;
+	}
+
+	/** Return whether a director has not sent the views of its attached workers. */
+	public static boolean lacksAttached(Json entry) {
+		return entry.at("view").at("attachedMissing").isTrue();
 	}
 
 	public static boolean hasNoListener(Json entry) {

@@ -159,6 +159,26 @@ class DiagnosisTests {
 	@ValueSource(strings = { "LIMIT", "UNKNOWN_METHOD" })
 	void rejectionsThatOtherNodesTookOverAreNoFailures(String reason) {
 		assertThat(of(node("a", served("a", reason, "UNIMPLEMENTED", 0))).check().result()).isEqualTo(Check.Result.YES);
+		assertThat(
+				of(node("a", served("a", reason, "UNIMPLEMENTED", 0).with("oneWay", Json.of(true)))).check().result())
+			.as("one-way calls are lost")
+			.isEqualTo(Check.Result.NO);
+	}
+
+	@Test
+	void unresponsiveNodeAtAFixedAddressIsOneProblem() {
+		Json frozen = absent("b", LATE);
+		assertThat(of(node("a", made("a", "b", "TIMEOUT", LATE, 2000).with("peer", "b:1")),
+				frozen.with("node", frozen.at("node").with("rpcAddress", "b:1")))
+			.lines()).containsExactly("\u2715 b does not respond: ", "  Affects a (a.m)", "? Unknown (no response): b");
+	}
+
+	@Test
+	void workersOfOneDirectorAreUnknownAlthoughAnotherHasReportedAsMany() {
+		Json view = node("a").at("view").with("attached", 1);
+		assertThat(of(node("a").with("view", view), node("attached/w/1"),
+				node("b").with("view", view.with("attachedMissing", Json.of(true))))
+			.unknown()).containsExactly("Unknown (no report): the attached workers of b");
 	}
 
 	@Test

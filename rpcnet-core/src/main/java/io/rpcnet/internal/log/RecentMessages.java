@@ -1,4 +1,4 @@
-package io.rpcnet.internal.gossip;
+package io.rpcnet.internal.log;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.util.StringUtils;
 
 /**
- * Remembers for 30 seconds why other nodes could not join through this one. They are not
- * members, so they cannot report it themselves. Thread-safe.
+ * Keeps a few distinct messages for 30 seconds. They describe the failures of peers that
+ * cannot report them, because they are not members. Thread-safe.
  */
-public final class JoinFailures {
+public final class RecentMessages {
 
 	private static final int MAX_ENTRIES = 8;
 
@@ -21,14 +21,13 @@ public final class JoinFailures {
 
 	private final Map<String, Long> times = new LinkedHashMap<>();
 
-	synchronized void add(String address, String reason) {
-		String text = StringUtils.truncate("The node at " + address + " cannot join: " + reason, MAX_LENGTH);
+	public synchronized void add(String message) {
+		String text = StringUtils.truncate(message, MAX_LENGTH);
 		if (this.times.containsKey(text) || all().size() < MAX_ENTRIES) {
 			this.times.put(text, System.nanoTime());
 		}
 	}
 
-	/** Return a sentence for each node and reason. */
 	public synchronized List<String> all() {
 		long now = System.nanoTime();
 		this.times.values().removeIf((time) -> now - time > REMEMBERED);
