@@ -55,11 +55,12 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 	 * @return a response for each node, sorted by label
 	 */
 	Mono<List<NodeResponse>> views(String view, @Nullable Caller caller) {
+		long deadline = System.nanoTime() + TIME_FOR_ALL.toNanos();
 		return Mono
 			.fromCallable(
 					() -> new NodeResponse(this.report.get().self(), this.report.get().find(view, caller), null, null))
 			.subscribeOn(RpcScheduler.REQUESTS.get())
-			.flatMapMany((own) -> (NodeReport.COMPLETE_VIEWS.contains(view) ? askAll(view, caller)
+			.flatMapMany((own) -> (NodeReport.COMPLETE_VIEWS.contains(view) ? askAll(view, caller, deadline)
 					: ask(this.report.get().cluster().others(), view, caller))
 				.startWith(own))
 			.collectSortedList(Comparator.comparing((NodeResponse response) -> response.node().label())
@@ -73,13 +74,14 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 			.collectList();
 	}
 
-	private Flux<NodeResponse> askAll(String view, @Nullable Caller caller) {
+	private Flux<NodeResponse> askAll(String view, @Nullable Caller caller, long deadline) {
 		Map<@Nullable String, Node> nodes = new HashMap<>();
 		this.report.get().cluster().others().forEach((node) -> nodes.put(node.id(), node));
 		return ask(List.copyOf(nodes.values()), view, caller)
 			.flatMap((response) -> complete(Objects.requireNonNull(nodes.get(response.node().id())), response, view,
 					caller), Integer.MAX_VALUE)
-			.take(TIME_FOR_ALL, RpcScheduler.TIMERS.get())
+			.take(Duration.ofNanos(Math.max(deadline - System.nanoTime(), RemoteNodeClient.PATIENCE.toNanos())),
+					RpcScheduler.TIMERS.get())
 			.concatWith(Flux.fromIterable(nodes.values())
 				.map((node) -> new NodeResponse(Member.of(node), null, RpcStatus.DEADLINE_EXCEEDED,
 						"Node '%s' did not respond in time.".formatted(node.label()))))

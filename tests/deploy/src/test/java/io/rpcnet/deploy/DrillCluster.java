@@ -99,6 +99,14 @@ final class DrillCluster implements AutoCloseable {
 		return labels.stream().map((label) -> "127.0.0.1:" + port(label, listener)).collect(Collectors.joining(","));
 	}
 
+	/** Return the CPU time of all nodes so far. */
+	Duration cpuTime() {
+		return this.processes.values()
+			.stream()
+			.map((process) -> process.info().totalCpuDuration().orElse(Duration.ZERO))
+			.reduce(Duration.ZERO, Duration::plus);
+	}
+
 	Set<String> labels() {
 		return this.definitions.keySet();
 	}
@@ -127,11 +135,6 @@ final class DrillCluster implements AutoCloseable {
 						"target/test-classes" + File.pathSeparator + this.directory.resolve(libraries).resolve("*"),
 						DrillProgram.class.getName(), application.getName()));
 		command.addAll(properties.values());
-		if (application == DrillProgram.Crowd.class) {
-			// Its hundreds of threads stand for other machines, which take no CPU time
-			// from the CLI and the queried node
-			command.addAll(0, List.of("nice", "-n", "19"));
-		}
 		Path log = this.directory.resolve(label + ".log");
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
 		this.processes.put(label, process);
@@ -253,13 +256,16 @@ final class DrillCluster implements AutoCloseable {
 
 	private ProcessBuilder cli(String... arguments) {
 		List<String> command = new ArrayList<>(
-				List.of(JAVA, "-XX:TieredStopAtLevel=1", "-jar", "../../rpcnet-cli/target/rpcnet", "--to",
+				List.of("sh", "../../rpcnet-cli/target/rpcnet", "--to",
 						addresses(this.entries.stream().sorted(Comparator.comparing(this.changed::contains)).toList(),
 								"rpc"),
 						"--ca", this.directory + "/ca.pem", "--certificate", this.directory + "/cert.pem", "--key",
 						this.directory + "/key.pem"));
 		command.addAll(List.of(arguments));
-		return new ProcessBuilder(command);
+		ProcessBuilder launcher = new ProcessBuilder(command);
+		launcher.environment()
+			.putAll(Map.of("JAVA_HOME", System.getProperty("java.home"), "XDG_CACHE_HOME", this.directory.toString()));
+		return launcher;
 	}
 
 	@Override

@@ -25,6 +25,8 @@ class DrillsAtScaleIT {
 		try (DrillCluster cluster = new DrillCluster(directory, "stock-1")) {
 			cluster.add("stock-1", DrillProgram.StockService.class);
 			cluster.add("stock-2", DrillProgram.StockService.class);
+			// Lets the launcher create its CDS archive, as any earlier command would have
+			cluster.rpcnet("describe");
 			for (int i = 1; i <= 3; i++) {
 				cluster.add("crowd-" + i, DrillProgram.Crowd.class);
 			}
@@ -48,10 +50,12 @@ class DrillsAtScaleIT {
 	}
 
 	private static String why(DrillCluster cluster, String situation) throws Exception {
+		Duration cpu = cluster.cpuTime();
 		long start = System.nanoTime();
 		String output = cluster.rpcnet("why").out();
-		System.out.printf("%s: %d ms, %d lines%n", situation, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start),
-				output.lines().count());
+		System.out.printf("%s: %d ms, %d lines, %d ms of CPU time on all nodes%n", situation,
+				TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start), output.lines().count(),
+				cluster.cpuTime().minus(cpu).toMillis());
 		return output;
 	}
 
