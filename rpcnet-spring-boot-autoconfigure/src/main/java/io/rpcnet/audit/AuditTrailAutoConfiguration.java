@@ -1,21 +1,14 @@
 package io.rpcnet.audit;
 
-import java.time.Instant;
-import java.util.Map;
-
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.util.ClassUtils;
 
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
-import io.rpcnet.internal.observability.AuditEvents;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
@@ -31,25 +24,15 @@ public final class AuditTrailAutoConfiguration {
 
 	@Bean
 	@Lazy
-	AuditTrail rpcAuditTrail(ObjectProvider<AuditEvents> events) {
-		return new AuditTrail(events.getIfAvailable());
-	}
-
-	/**
-	 * Publishes the events for Actuator, which stores them in the application's
-	 * repository.
-	 */
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(AuditApplicationEvent.class)
-	static class ActuatorEvents {
-
-		@Bean
-		@Lazy
-		AuditEvents rpcAuditEvents(ApplicationEventPublisher publisher) {
-			return (Instant time, String principal, String type, Map<String, @Nullable Object> data) -> publisher
-				.publishEvent(new AuditApplicationEvent(time, principal, type, data));
+	AuditTrail rpcAuditTrail(ApplicationContext application) {
+		if (!ClassUtils.isPresent("org.springframework.boot.actuate.audit.listener.AuditApplicationEvent",
+				application.getClassLoader())) {
+			return new AuditTrail(null);
 		}
-
+		// Actuator stores the events in the application's repository. The cast keeps the
+		// verifier from loading its class
+		return new AuditTrail((time, principal, type, data) -> application
+			.publishEvent((Object) new AuditApplicationEvent(time, principal, type, data)));
 	}
 
 }

@@ -3,7 +3,7 @@ package io.rpcnet.client;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
@@ -28,15 +28,11 @@ import io.rpcnet.internal.settings.ConfigurableNames;
  * @param properties the properties under {@code rpcnet.client}
  * @param directors the directors that all calls go to, or none
  * @param settings the settings of the contracts
- * @param membership provides the members of the cluster
- * @param discovery provides the nodes of Spring Cloud's registry
- * @param imported provides the contracts that are called
  * @param environment the environment of the application
- * @param httpClients provides the service names of Feign clients
+ * @param beans provides the membership, the registry and the contracts that are called
  */
 record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, ClientSettings settings,
-		ObjectProvider<ClusterMembership> membership, ObjectProvider<NodeDiscovery> discovery,
-		ObjectProvider<ImportedContract> imported, Environment environment, HttpClientFeatures httpClients) {
+		Environment environment, ConfigurableListableBeanFactory beans) {
 
 	/** Return whether the nodes are the members of this node's cluster. */
 	boolean isGossip() {
@@ -49,10 +45,11 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 			return new NodeDirectory(new DirectorNodes(this.directors), null);
 		}
 		return switch (this.properties.discovery()) {
-			case GOSSIP -> members(this.membership.getIfAvailable());
+			case GOSSIP -> members(this.beans.getBeanProvider(ClusterMembership.class).getIfAvailable());
 			case STATIC -> new NodeDirectory(null, "'rpcnet.client.discovery' is 'static'");
-			case SPRING_CLOUD -> new NodeDirectory(
-					this.discovery.getIfAvailable(NodeSource::withoutDiscovery).follow(discovered()), null);
+			case SPRING_CLOUD -> new NodeDirectory(this.beans.getBeanProvider(NodeDiscovery.class)
+				.getIfAvailable(NodeSource::withoutDiscovery)
+				.follow(discovered()), null);
 		};
 	}
 
@@ -63,7 +60,8 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 	}
 
 	private List<NodeDiscovery.ServedContract> discovered() {
-		return this.imported.stream()
+		return this.beans.getBeanProvider(ImportedContract.class)
+			.stream()
 			.map(ImportedContract::read)
 			.filter((contract) -> this.settings.contract(contract.name()).addresses().isEmpty())
 			.map(this::served)
@@ -79,7 +77,8 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 
 	private NodeDiscovery.ServedContract served(Contract contract) {
 		ContractSettings own = this.settings.contract(contract.name());
-		String service = (own.serviceId() != null) ? own.serviceId() : this.httpClients.serviceId(contract.type());
+		String service = (own.serviceId() != null) ? own.serviceId()
+				: new HttpClientFeatures(this.beans).serviceId(contract.type());
 		if (service == null) {
 			throw new FailureAnalyzedException(
 					"No service is configured for '%s', but 'rpcnet.client.discovery' is 'spring-cloud'."

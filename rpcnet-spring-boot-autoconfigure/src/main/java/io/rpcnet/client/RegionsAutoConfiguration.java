@@ -1,6 +1,6 @@
 package io.rpcnet.client;
 
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -8,11 +8,11 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.forward.Regions;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.ServerProperties;
@@ -28,13 +28,14 @@ public final class RegionsAutoConfiguration {
 
 	@Bean(destroyMethod = "close")
 	@Lazy
-	Regions rpcRegions(OverflowSettings overflow, NodeConnectionsFactory factory, ServerProperties server,
-			TlsContexts tlsContexts, NodeConnections connections, ClientSettings settings,
-			ObjectProvider<Reachability> reachability) {
-		Reachability tracker = reachability.getIfAvailable(Reachability::new);
+	Regions rpcRegions(OverflowSettings overflow, RpcClientProperties properties, ServerProperties server,
+			TlsContexts tlsContexts, NodeConnections connections, ClientRuntime runtime, BeanFactory beans) {
+		NodeConnectionsFactory factory = new NodeConnectionsFactory(properties, runtime, beans);
+		Reachability tracker = beans.getBeanProvider(Reachability.class).getIfAvailable(Reachability::new);
 		Mono<?> found = connections.directory()
 			.joined()
-			.then(Mono.delay(LoadBalancingSelector.waitTime(settings.waitForWorker()), RpcScheduler.TIMERS.get()));
+			.then(Mono.delay(LoadBalancingSelector.waitTime(runtime.settings().waitForWorker()),
+					RpcScheduler.TIMERS.get()));
 		Regions regions = new Regions(overflow, factory.forRegions(server, tlsContexts), tracker::changed, found);
 		tracker.overflowTo(regions);
 		return regions;

@@ -9,7 +9,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-import io.rpcnet.internal.policy.CallPolicies;
+import io.rpcnet.internal.policy.ClientRuntime;
 
 /**
  * Auto-configuration that applies changed timeouts, retries and concurrency limits when
@@ -19,14 +19,14 @@ import io.rpcnet.internal.policy.CallPolicies;
  */
 @AutoConfiguration(afterName = "io.rpcnet.client.RpcClientAutoConfiguration")
 @ConditionalOnClass(EnvironmentChangeEvent.class)
-@ConditionalOnBean(value = CallPolicies.class, search = SearchStrategy.CURRENT)
+@ConditionalOnBean(value = ClientRuntime.class, search = SearchStrategy.CURRENT)
 public final class PolicyRefreshAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	ApplicationListener<EnvironmentChangeEvent> rpcPolicyRefresh(CallPolicies policies) {
-		policies.expectRefresh();
-		return (changed) -> policies.refresh();
+	ApplicationListener<EnvironmentChangeEvent> rpcPolicyRefresh(ClientRuntime runtime) {
+		runtime.policies().expectRefresh();
+		return (changed) -> runtime.policies().refresh();
 	}
 
 }

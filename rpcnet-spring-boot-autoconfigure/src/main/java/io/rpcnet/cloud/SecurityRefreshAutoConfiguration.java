@@ -1,15 +1,28 @@
 package io.rpcnet.cloud;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
+import io.rpcnet.internal.jwt.LocalIssuer;
+import io.rpcnet.internal.security.AccessReport;
+import io.rpcnet.internal.security.AccessRules;
+import io.rpcnet.internal.security.RuleSettings;
+import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.SecurityRefresh;
+import io.rpcnet.internal.security.TokenGate;
+import io.rpcnet.internal.settings.WrittenProperties;
+import io.rpcnet.security.CallGateAutoConfiguration;
+import io.rpcnet.security.SecurityProperties;
 
 /**
  * Auto-configuration that applies changed security properties when Spring Cloud refreshes
@@ -17,10 +30,22 @@ import io.rpcnet.internal.security.SecurityRefresh;
  *
  * @since 0.1.0
  */
-@AutoConfiguration
+@AutoConfiguration(after = CallGateAutoConfiguration.class)
 @ConditionalOnClass(RefreshScopeRefreshedEvent.class)
 @ConditionalOnRpcServer
 public final class SecurityRefreshAutoConfiguration {
+
+	@Bean
+	@Lazy
+	@ConditionalOnBean(AccessReport.class)
+	SecurityRefresh rpcSecurityRefresh(SecurityProperties properties, Environment environment,
+			ConfigurableListableBeanFactory beans, AccessRules rules, ObjectProvider<TokenGate> gate,
+			ObjectProvider<LocalIssuer> localIssuer) {
+		return new SecurityRefresh(properties, () -> {
+			SecurityProperties now = WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, environment);
+			return RuleSettings.read(now, environment, beans);
+		}, rules, gate, localIssuer);
+	}
 
 	@Bean
 	ApplicationListener<EnvironmentChangeEvent> rpcSecurityOfEnvironment(ObjectProvider<SecurityRefresh> refresh) {

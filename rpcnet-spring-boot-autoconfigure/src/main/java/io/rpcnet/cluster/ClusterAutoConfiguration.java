@@ -60,14 +60,9 @@ public final class ClusterAutoConfiguration {
 	}
 
 	@Bean
-	Majority clusterMajority(ClusterMembership membership, ClusterProperties cluster,
-			ApplicationEventPublisher publisher) {
-		return Majority.of(cluster, membership, publisher::publishEvent, System::nanoTime);
-	}
-
-	@Bean
 	ClusterReadiness clusterReadiness(ClusterMembership membership, Reachability reachability,
-			ClusterProperties cluster, NodeProperties node, Majority majority) {
+			ClusterProperties cluster, NodeProperties node, ApplicationEventPublisher publisher) {
+		Majority majority = Majority.of(cluster, membership, publisher::publishEvent, System::nanoTime);
 		ClusterReadiness readiness = ClusterReadiness.of(membership, reachability, cluster, node, System::nanoTime);
 		readiness.watch(majority, cluster.onMinority() == ClusterProperties.OnMinority.OUT_OF_SERVICE);
 		return readiness;

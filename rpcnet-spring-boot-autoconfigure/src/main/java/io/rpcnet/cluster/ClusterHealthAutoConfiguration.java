@@ -3,7 +3,6 @@ package io.rpcnet.cluster;
 import java.util.List;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -13,7 +12,6 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndp
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.internal.operations.ClusterHealthIndicator;
 import io.rpcnet.internal.operations.HealthGroupPostProcessor;
@@ -41,15 +39,10 @@ public final class ClusterHealthAutoConfiguration {
 		return new ClusterHealthIndicator(readiness, () -> (registry != null) ? registry.all() : List.of());
 	}
 
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(Endpoint.class)
-	static class GroupConfiguration {
-
-		@Bean
-		HealthEndpointGroupsPostProcessor rpcnetClusterHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
-			return new HealthGroupPostProcessor("readiness", "rpcnetCluster", health);
-		}
-
+	@Bean
+	@ConditionalOnBean(HealthEndpointProperties.class)
+	HealthEndpointGroupsPostProcessor rpcnetClusterHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
+		return new HealthGroupPostProcessor("readiness", "rpcnetCluster", health);
 	}
 
 }

@@ -6,7 +6,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.internal.cluster.Reachability;
@@ -14,8 +13,7 @@ import io.rpcnet.internal.cluster.Suspects;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.observability.ClusterMetrics;
 import io.rpcnet.internal.observability.ContractMetrics;
-import io.rpcnet.internal.observability.MembershipMetrics;
-import io.rpcnet.internal.readiness.Majority;
+import io.rpcnet.internal.readiness.ClusterReadiness;
 
 /**
  * Auto-configuration of the cluster's gauges.
@@ -28,24 +26,14 @@ import io.rpcnet.internal.readiness.Majority;
 public final class ClusterMetricsAutoConfiguration {
 
 	@Bean
-	@ConditionalOnMissingBean
-	ClusterMetrics clusterMetrics(NodeRegistry nodes, WorkerRegistry workers,
-			ObjectProvider<Reachability> reachability) {
-		return new ClusterMetrics(nodes, workers, reachability.getIfAvailable(Reachability::new));
-	}
-
-	@Bean
-	@ConditionalOnBean(ClusterMembership.class)
-	ContractMetrics rpcContractMetrics(ClusterMembership membership, WorkerRegistry workers,
-			ObjectProvider<Reachability> reachability) {
-		return new ContractMetrics(membership, workers, reachability.getIfAvailable(Reachability::new));
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	MembershipMetrics rpcMembershipMetrics(ObjectProvider<Majority> majority, ObjectProvider<Suspects> suspects) {
-		return new MembershipMetrics(() -> majority.stream().anyMatch((watched) -> watched.minority() != null),
-				suspects.getIfAvailable());
+	ClusterMetrics clusterMetrics(NodeRegistry nodes, WorkerRegistry workers, ObjectProvider<Reachability> reachability,
+			ObjectProvider<ClusterMembership> membership, ObjectProvider<ClusterReadiness> readiness,
+			ObjectProvider<Suspects> suspects) {
+		Reachability tracker = reachability.getIfAvailable(Reachability::new);
+		ClusterMembership members = membership.getIfAvailable();
+		return new ClusterMetrics(nodes, workers, tracker,
+				() -> readiness.stream().anyMatch((node) -> node.minority() != null), suspects.getIfAvailable(),
+				(members != null) ? new ContractMetrics(members, workers, tracker) : null);
 	}
 
 	@Bean

@@ -16,13 +16,13 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.connection.DirectorNotices;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.forward.AttachGrants;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.Forwarder;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.OverflowSettings;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.server.ServerRuntime;
 
 /**
@@ -52,9 +52,9 @@ public final class DirectorAutoConfiguration {
 
 	@Bean
 	AttachedWorkers rpcAttachedWorkers(AttachGrants grants, ObjectProvider<ClusterMembership> membership,
-			ObjectProvider<RpcConnectionFactory> connections) {
+			ObjectProvider<ClientRuntime> client) {
 		return new AttachedWorkers(grants, DirectorPropertiesReader.requireMembership(membership.getIfAvailable()),
-				connections::getObject);
+				() -> client.getObject().sockets().get());
 	}
 
 	@Bean

@@ -50,7 +50,7 @@ import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
 import io.rpcnet.internal.page.WebControl;
-import io.rpcnet.internal.policy.CallPolicies;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.FilterChainCallers;
 import io.rpcnet.internal.server.HttpAcceptor;
@@ -81,10 +81,10 @@ public final class RpcHttpAutoConfiguration {
 
 	@Bean
 	HttpSettings rpcHttpSettings(HttpProperties properties, ServerProperties server, RpcClientProperties client,
-			ObjectProvider<CallPolicies> policies) {
-		CallPolicies refreshed = policies.getIfAvailable();
+			ObjectProvider<ClientRuntime> runtime) {
+		ClientRuntime refreshed = runtime.getIfAvailable();
 		return HttpSettings.of(properties, server.maxPayloadSize(),
-				(refreshed != null) ? refreshed.client().derive(ClientSettings::timeout) : client::timeout);
+				(refreshed != null) ? refreshed.policies().client().derive(ClientSettings::timeout) : client::timeout);
 	}
 
 	// Not a failure, because tests may start the application without its web server

@@ -7,7 +7,13 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
@@ -23,12 +29,11 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @AutoConfiguration(after = { TransportAutoConfiguration.class, ClusterAutoConfiguration.class })
 @ConditionalOnNotWebApplication
 @ConditionalOnRpcNode
+@Conditional(KubernetesAutoConfiguration.OnPossibleKubernetes.class)
 public final class KubernetesAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(KubernetesAutoConfiguration.class);
 
-	// The platform is not a condition, because an image that is built ahead of time
-	// evaluates its conditions outside of Kubernetes
 	@Bean
 	SmartInitializingSingleton rpcMissingWebServerWarning(Environment environment) {
 		return () -> {
@@ -40,6 +45,20 @@ public final class KubernetesAutoConfiguration {
 								+ "'spring.main.web-application-type' to 'none'");
 			}
 		};
+	}
+
+	/**
+	 * An image that is built ahead of time evaluates its conditions outside of
+	 * Kubernetes.
+	 */
+	static final class OnPossibleKubernetes implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)
+					|| CloudPlatform.KUBERNETES.isActive(context.getEnvironment());
+		}
+
 	}
 
 }

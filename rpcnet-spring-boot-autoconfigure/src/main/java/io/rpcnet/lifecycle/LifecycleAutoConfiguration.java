@@ -3,6 +3,7 @@ package io.rpcnet.lifecycle;
 import java.time.Duration;
 
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,12 +26,12 @@ import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.connection.DrainNotices;
-import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.connection.ServerNotices;
 import io.rpcnet.internal.operations.ApplicationReadiness;
 import io.rpcnet.internal.operations.CoordinatedDrain;
 import io.rpcnet.internal.operations.DrainedNode;
 import io.rpcnet.internal.readiness.ClusterReadiness;
-import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
@@ -57,20 +58,24 @@ public final class LifecycleAutoConfiguration {
 
 	@Bean
 	ApplicationReadiness rpcApplicationReadiness(LifecycleProperties properties,
-			ObjectProvider<ReadinessNotices> notices) {
-		return new ApplicationReadiness(properties.readinessMode(), notices.getIfAvailable(), RpcScheduler.TIMERS::get);
+			ObjectProvider<ServerNotices> notices) {
+		ServerNotices server = notices.getIfAvailable();
+		return new ApplicationReadiness(properties.readinessMode(), (server != null) ? server.readiness() : null,
+				RpcScheduler.TIMERS::get);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean(RpcDrain.class)
 	CoordinatedDrain rpcDrain(LifecycleProperties properties, ObjectProvider<OwnNode> member,
-			ObjectProvider<RpcServer> server, ObjectProvider<DrainNotices> notices, ObjectProvider<InFlightCalls> calls,
+			ObjectProvider<RpcServer> server, ObjectProvider<ServerNotices> notices,
 			ObjectProvider<ClusterReadiness> readiness, ApplicationReadiness application, ApplicationContext context) {
 		requireNotNegative(properties.drainTimeout(), "drain-timeout");
 		requireNotNegative(properties.streamDrainTimeout(), "stream-drain-timeout");
+		ServerNotices announced = notices.getIfAvailable();
 		ClusterReadiness judge = readiness.getIfAvailable();
 		DrainedNode node = new DrainedNode(member.getIfAvailable(), server.getIfAvailable(),
-				notices.getIfAvailable(DrainNotices::new), calls.getIfAvailable(InFlightCalls::new), (ready) -> {
+				(announced != null) ? announced.drain() : new DrainNotices(), RequestLimits.callsIn(context),
+				(ready) -> {
 					if (judge != null) {
 						judge.setAccepting(ready);
 					}
@@ -98,24 +103,22 @@ public final class LifecycleAutoConfiguration {
 		}
 	}
 
-	@Configuration(proxyBeanMethods = false)
+	@Configuration(value = "rpcReadinessMetrics", proxyBeanMethods = false)
 	@ConditionalOnClass(MeterBinder.class)
-	static class MetricsConfiguration {
+	record ReadinessMetrics(ApplicationReadiness application, BeanFactory beans) implements MeterBinder {
 
-		@Bean
-		MeterBinder rpcReadinessMetrics(ApplicationReadiness application, BeanFactory beans) {
-			return (registry) -> {
-				Gauge
-					.builder("rpc.node.draining", beans,
-							(factory) -> factory.getBeanProvider(RpcDrain.class)
-								.stream()
-								.anyMatch((node) -> node.state() != RpcDrain.State.ACTIVE) ? 1 : 0)
-					.description("1 if the node is draining or drained, and otherwise 0")
-					.register(registry);
-				Gauge.builder("rpc.node.ready", application, (state) -> state.isReady() ? 1 : 0)
-					.description("1 if callers treat the application as ready, and otherwise 0")
-					.register(registry);
-			};
+		@Override
+		public void bindTo(MeterRegistry registry) {
+			Gauge
+				.builder("rpc.node.draining", this.beans,
+						(factory) -> factory.getBeanProvider(RpcDrain.class)
+							.stream()
+							.anyMatch((node) -> node.state() != RpcDrain.State.ACTIVE) ? 1 : 0)
+				.description("1 if the node is draining or drained, and otherwise 0")
+				.register(registry);
+			Gauge.builder("rpc.node.ready", this.application, (state) -> state.isReady() ? 1 : 0)
+				.description("1 if callers treat the application as ready, and otherwise 0")
+				.register(registry);
 		}
 
 	}

@@ -1,15 +1,8 @@
 package io.rpcnet.observability;
 
-import java.time.InstantSource;
-import java.util.List;
-import java.util.function.Supplier;
-
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.annotation.RegisterReflection;
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.CorsEndpointProperties;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -23,64 +16,32 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
-import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.filter.reactive.ServerWebExchangeContextFilter;
-import reactor.core.publisher.Mono;
-import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.audit.AuditTrailAutoConfiguration;
 import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
-import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.balancer.NodeDirectory;
-import io.rpcnet.internal.balancer.PeerIdentityPolicy;
-import io.rpcnet.internal.cluster.Reachability;
-import io.rpcnet.internal.cluster.ScaleCubeMembership;
-import io.rpcnet.internal.cluster.Suspects;
-import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.diagnosis.RecentCalls;
-import io.rpcnet.internal.forward.AttachedWorkers;
-import io.rpcnet.internal.observability.AuditTrail;
-import io.rpcnet.internal.operations.AllNodes;
-import io.rpcnet.internal.operations.ApplicationReadiness;
-import io.rpcnet.internal.operations.CallsView;
-import io.rpcnet.internal.operations.CertificateReport;
-import io.rpcnet.internal.operations.ClusterReport;
-import io.rpcnet.internal.operations.ClusterSnapshot;
 import io.rpcnet.internal.operations.CrossOriginGuard;
 import io.rpcnet.internal.operations.CurrentRequest;
-import io.rpcnet.internal.operations.FailedWorkers;
-import io.rpcnet.internal.operations.GossipReports;
-import io.rpcnet.internal.operations.NodeControl;
-import io.rpcnet.internal.operations.NodeReport;
-import io.rpcnet.internal.operations.NodeSummary;
-import io.rpcnet.internal.operations.NodeViews;
-import io.rpcnet.internal.operations.RemoteNodeClient;
+import io.rpcnet.internal.operations.NodeManagement;
+import io.rpcnet.internal.operations.NodeRuntimeHints;
 import io.rpcnet.internal.operations.Requester;
 import io.rpcnet.internal.operations.RpcEndpoint;
 import io.rpcnet.internal.operations.RpcReactiveWebEndpoint;
 import io.rpcnet.internal.operations.RpcWebEndpoint;
-import io.rpcnet.internal.operations.SnapshotKeeper;
-import io.rpcnet.internal.operations.TrafficReport;
 import io.rpcnet.internal.page.PageRuntimeHints;
 import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.page.WebUiResponses;
-import io.rpcnet.internal.policy.PoliciesView;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.settings.DevelopmentMode;
-import io.rpcnet.lifecycle.RpcDrain;
-import io.rpcnet.security.SecurityProperties;
-import io.rpcnet.service.RpcServices;
-import io.rpcnet.tls.RpcCertificates;
-import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
@@ -93,75 +54,20 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @AutoConfiguration(
 		after = { AuditTrailAutoConfiguration.class, ClusterAutoConfiguration.class, TransportAutoConfiguration.class })
 @ConditionalOnRpcNode
+@ImportRuntimeHints(NodeRuntimeHints.class)
 @EnableConfigurationProperties({ ClusterProperties.class, NodeProperties.class })
 public final class RpcEndpointAutoConfiguration {
-
-	private static final Supplier<ObjectMapper> json = SingletonSupplier.of(PayloadCodecs::jsonMapper);
 
 	@Bean
 	RecentCalls rpcRecentCalls() {
 		return new RecentCalls(System::nanoTime);
 	}
 
-	@Bean
-	SmartInitializingSingleton rpcGossipReports(ObjectProvider<ScaleCubeMembership> membership,
-			ObjectProvider<NodeReport> report) {
-		return () -> membership.ifAvailable((gossip) -> gossip.reportWith(new GossipReports(report::getObject, json)));
-	}
-
 	// Not lazy: it must receive all membership events
 	@Bean
-	FailedWorkers rpcFailedWorkers(ObjectProvider<ClusterMembership> membership) {
-		ClusterMembership members = membership.getIfAvailable();
-		FailedWorkers failedWorkers = new FailedWorkers(InstantSource.system(),
-				() -> (members instanceof Suspects suspects) ? suspects.suspected() : List.of());
-		membership.ifAvailable((member) -> member.addListener(failedWorkers::changed));
-		return failedWorkers;
-	}
-
-	@Bean
-	@Lazy
-	ClusterReport rpcClusterReport(ClusterProperties cluster, ObjectProvider<ClusterMembership> membership,
-			ObjectProvider<Reachability> reachability, FailedWorkers failedWorkers) {
-		return new ClusterReport(membership.getIfAvailable(), reachability.getIfAvailable(Reachability::new),
-				failedWorkers, cluster.namespace());
-	}
-
-	// Not on the class: the Javadoc tool of JDK 17 fails on internal records in
-	// annotations that it shows
-	@Bean
-	@Lazy
-	@RegisterReflectionForBinding({ NodeViews.Services.class, NodeViews.Cluster.class, NodeViews.Workers.class,
-			NodeViews.Certificates.class, ClusterSnapshot.class, CallsView.class, NodeSummary.class, PoliciesView.class,
-			SecurityProperties.class, NodeControl.DrainChange.class, NodeControl.Reload.class,
-			NodeControl.Written.class })
-	NodeReport rpcNodeReport(ConfigurableApplicationContext application, NodeProperties properties,
-			ObjectProvider<NodeDescription> description, ObjectProvider<RpcServer> server,
-			ObjectProvider<RpcServices> services, ObjectProvider<RpcDrain> drain,
-			ObjectProvider<ApplicationReadiness> readiness, ClusterReport cluster) {
-		ConfigurableListableBeanFactory beans = application.getBeanFactory();
-		return new NodeReport(application, properties, description.getIfAvailable(), server.getIfAvailable(),
-				services.getIfAvailable(), drain.getIfAvailable(), readiness.getIfAvailable(), cluster,
-				new TrafficReport(beans), CertificateReport.of(beans));
-	}
-
-	@Bean
-	@Lazy
-	RemoteNodeClient rpcOtherNodes(ObjectProvider<RpcConnectionFactory> connections,
-			ObjectProvider<AttachedWorkers> attached, ObjectProvider<ClusterMembership> membership) {
-		boolean gossip = new NodeDirectory(membership.getIfAvailable(), null).isGossip();
-		return new RemoteNodeClient(
-				(target) -> connections.getObject().connect(target.address(), gossip ? target.id() : null),
-				(id) -> Mono.defer(() -> attached.getObject().borrow(id)));
-	}
-
-	@Bean
-	@Lazy
-	NodeControl rpcNodeControl(ObjectProvider<RpcDrain> drain, ObjectProvider<RpcCertificates> certificates,
-			ObjectProvider<AuditTrail> audit, ObjectProvider<SnapshotKeeper> snapshots,
-			ObjectProvider<NodeDescription> description) {
-		return new NodeControl(drain.getIfAvailable(), certificates.getIfAvailable(), snapshots.getIfAvailable(),
-				description.getIfAvailable(), audit.getIfAvailable());
+	NodeManagement rpcNodeManagement(ConfigurableApplicationContext application,
+			ObjectProvider<ClusterMembership> membership) {
+		return new NodeManagement(application, membership.getIfAvailable());
 	}
 
 	/**
@@ -176,12 +82,11 @@ public final class RpcEndpointAutoConfiguration {
 	static class PageConfiguration {
 
 		@Bean
-		WebUiResponses rpcPageAnswers(ObjectProvider<NodeReport> report, ObjectProvider<RemoteNodeClient> others,
-				ObjectProvider<NodeControl> control, ObjectProvider<WebEndpointsSupplier> endpoints,
-				Environment environment, ObjectProvider<PeerIdentityPolicy> servers) {
+		WebUiResponses rpcPageAnswers(NodeManagement node, ObjectProvider<WebEndpointsSupplier> endpoints,
+				Environment environment, ObjectProvider<ClientRuntime> client) {
 			boolean development = DevelopmentMode.isEnabled(environment);
-			return new WebUiResponses(new AllNodes(report::getObject, others::getObject, json),
-					new WebControl(endpoints, control::getObject), development, servers::getObject);
+			return new WebUiResponses(node.allNodes(), new WebControl(endpoints, node::control), development,
+					() -> client.getObject().servers());
 		}
 
 		@Bean
@@ -226,8 +131,8 @@ public final class RpcEndpointAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		RpcEndpoint rpcEndpoint(NodeReport report, NodeControl control) {
-			return new RpcEndpoint(report, control);
+		RpcEndpoint rpcEndpoint(NodeManagement node) {
+			return new RpcEndpoint(node.report(), node.control());
 		}
 
 		@Bean

@@ -5,21 +5,18 @@ import java.util.function.IntSupplier;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-import io.rpcnet.internal.balancer.OpenConnections;
-import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.call.Side;
-import io.rpcnet.internal.observability.CountedCalls;
-import io.rpcnet.internal.observability.MeterCounts;
+import io.rpcnet.internal.observability.CallMetrics;
 import io.rpcnet.internal.observability.MeteredCalls;
 import io.rpcnet.internal.observability.MeteredNodes;
-import io.rpcnet.internal.observability.RejectionMetrics;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.transport.RpcServer;
 
@@ -38,27 +35,12 @@ import io.rpcnet.transport.RpcServer;
 public final class RpcMetricsAutoConfiguration {
 
 	@Bean
-	MeteredCalls rpcMeteredCalls(MeterRegistry registry, ObjectProvider<RpcServer> server,
-			ObjectProvider<OpenConnections> opened) {
+	CallMetrics rpcMeteredCalls(MeterRegistry registry, ObjectProvider<RpcServer> server,
+			ConfigurableListableBeanFactory beans) {
 		IntSupplier accepted = () -> server.stream().mapToInt(RpcServer::connections).sum();
-		IntSupplier made = () -> opened.stream().mapToInt(OpenConnections::count).sum();
-		return new MeteredCalls(registry, Map.of(Side.SERVER, accepted, Side.CLIENT, made));
-	}
-
-	@Bean
-	@ConditionalOnMissingBean(NodeMonitor.Source.class)
-	MeteredNodes rpcMeteredNodes(MeterRegistry registry) {
-		return new MeteredNodes(registry, RpcScheduler.TIMERS.get());
-	}
-
-	@Bean
-	CountedCalls rpcCountedCalls(MeterRegistry registry) {
-		return new MeterCounts(registry);
-	}
-
-	@Bean
-	RejectionMetrics rpcRefusalMeter(MeterRegistry registry) {
-		return new RejectionMetrics(registry);
+		IntSupplier made = () -> ClientRuntime.openConnections(beans);
+		return new CallMetrics(registry, new MeteredCalls(registry, Map.of(Side.SERVER, accepted, Side.CLIENT, made)),
+				new MeteredNodes(registry, RpcScheduler.TIMERS.get()));
 	}
 
 }

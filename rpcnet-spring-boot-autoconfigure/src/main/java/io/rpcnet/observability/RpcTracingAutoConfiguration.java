@@ -3,6 +3,7 @@ package io.rpcnet.observability;
 import java.util.Arrays;
 
 import io.micrometer.core.instrument.observation.MeterObservationHandler;
+import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Tracer;
 import org.slf4j.LoggerFactory;
@@ -17,6 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
 
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.log.WarningThrottle;
@@ -94,18 +96,24 @@ public final class RpcTracingAutoConfiguration {
 	}
 
 	/**
-	 * Configuration with handlers that turn observations into meters.
+	 * Prevents meters from observations of calls, which have meters already. Boot uses
+	 * only the first meter handler that supports an observation. A fallback, because
+	 * applications may inject Boot's handler.
 	 */
-	@Configuration(proxyBeanMethods = false)
+	@Configuration(value = "rpcUnmeteredCalls", proxyBeanMethods = false)
 	@ConditionalOnClass(MeterObservationHandler.class)
-	static class Metering {
+	@ConditionalOnBean(MeterObservationHandler.class)
+	@Fallback
+	static class UnmeteredCalls implements MeterObservationHandler<Observation.Context>, Ordered {
 
-		// No candidate for injection: applications may inject Boot's handler for meters
-		@Bean
-		@Fallback
-		@ConditionalOnBean(MeterObservationHandler.class)
-		UnmeteredCalls rpcUnmeteredCalls() {
-			return new UnmeteredCalls();
+		@Override
+		public boolean supportsContext(Observation.Context context) {
+			return context instanceof RpcServerObservationContext || context instanceof RpcClientObservationContext;
+		}
+
+		@Override
+		public int getOrder() {
+			return HIGHEST_PRECEDENCE;
 		}
 
 	}

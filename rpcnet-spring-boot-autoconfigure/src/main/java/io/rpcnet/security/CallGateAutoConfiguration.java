@@ -12,7 +12,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
@@ -32,15 +31,11 @@ import io.rpcnet.internal.security.AccessReport;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CertificateCallers;
 import io.rpcnet.internal.security.RejectedCallListener;
-import io.rpcnet.internal.security.RuleSettings;
-import io.rpcnet.internal.security.SecurityKeys;
-import io.rpcnet.internal.security.SecurityRefresh;
 import io.rpcnet.internal.security.TokenCallers;
 import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.TokenReader;
 import io.rpcnet.internal.settings.JwtProperties;
-import io.rpcnet.internal.settings.WrittenProperties;
 
 /**
  * Auto-configuration of the gate that authenticates callers by their tokens and
@@ -113,17 +108,6 @@ public final class CallGateAutoConfiguration {
 				.find(JwtProperties.of(application.getEnvironment()), localIssuer.getIfAvailable());
 			return (accepted != null) ? accepted.issuer() : null;
 		}, CertificateReport.of(beans).used(), beans);
-	}
-
-	@Bean
-	@Lazy
-	SecurityRefresh rpcSecurityRefresh(SecurityProperties properties, Environment environment,
-			ConfigurableListableBeanFactory beans, AccessRules rules, ObjectProvider<TokenGate> gate,
-			ObjectProvider<LocalIssuer> localIssuer) {
-		return new SecurityRefresh(properties, () -> {
-			SecurityProperties now = WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, environment);
-			return RuleSettings.read(now, environment, beans);
-		}, rules, gate, localIssuer);
 	}
 
 }

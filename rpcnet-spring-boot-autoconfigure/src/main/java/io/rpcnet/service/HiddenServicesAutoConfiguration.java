@@ -1,11 +1,14 @@
 package io.rpcnet.service;
 
-import org.springframework.beans.factory.ObjectProvider;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -22,14 +25,21 @@ import io.rpcnet.internal.server.route.RouteTable;
  */
 @AutoConfiguration
 @Conditional(HiddenServicesAutoConfiguration.OnPossibleServer.class)
-public final class HiddenServicesAutoConfiguration {
+public final class HiddenServicesAutoConfiguration implements SmartInitializingSingleton {
 
-	@Bean
-	HiddenServices rpcHiddenServices(ConfigurableListableBeanFactory beans, ObjectProvider<RouteTable> routes) {
-		return new HiddenServices(beans, () -> routes.getIfAvailable() != null, (bean) -> {
-			RouteTable table = routes.getIfAvailable();
-			return table != null && table.leadsTo(bean);
-		});
+	/** Injected with a setter, because the constructor is public API. */
+	private @Nullable ConfigurableListableBeanFactory beans;
+
+	@Autowired
+	void setBeanFactory(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		ConfigurableListableBeanFactory factory = Objects.requireNonNull(this.beans);
+		RouteTable routes = factory.getBeanProvider(RouteTable.class).getIfAvailable();
+		new HiddenServices(factory, routes != null, (bean) -> routes != null && routes.leadsTo(bean)).check();
 	}
 
 	static final class OnPossibleServer extends SpringBootCondition {

@@ -4,16 +4,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
+import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.server.HandlerScope;
+import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.server.route.HandlerSettings;
 import io.rpcnet.internal.server.route.InterruptPolicy;
 import io.rpcnet.internal.server.route.RouteTable;
@@ -22,26 +23,22 @@ import io.rpcnet.internal.settings.BoundProperties;
 /**
  * Determines how calls to this node are authorized, and how their handlers run.
  *
- * @param rules provides the access rules
- * @param gates provides the gate that authenticates callers
  * @param handlers the properties under {@code rpcnet.server.handlers}
- * @param virtual whether blocking handlers run on virtual threads
  * @param environment contains the properties of each contract
  * @param beans the beans of the application
  */
-record RoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate> gates, HandlerProperties handlers,
-		boolean virtual, Environment environment, ConfigurableListableBeanFactory beans) {
+record RoutePolicies(HandlerProperties handlers, Environment environment, ConfigurableListableBeanFactory beans) {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcServiceAutoConfiguration.class);
 
 	/** Apply the access rules, argument validation, interrupts and limits. */
-	void applyTo(RouteTable routes) {
-		this.rules.ifAvailable(routes::protect);
+	void applyTo(RouteTable routes, Scheduler scheduler) {
+		this.beans.getBeanProvider(AccessRules.class).ifAvailable(routes::protect);
 		routes.checkRequestParameters(this.handlers.enforceRequestParameters(), this.beans);
 		routes.validateArguments(this.beans);
 		HandlerSettings settings = HandlerSettings.read(this.environment, routes);
-		routes.apply(InterruptPolicy.read(this.handlers, settings, this.beans, routes, this.virtual), settings,
-				this.handlers.earlyRejection());
+		routes.apply(InterruptPolicy.read(this.handlers, settings, this.beans, routes,
+				HandlerSchedulers.isVirtual(scheduler)), settings, this.handlers.earlyRejection());
 	}
 
 	/** Return the scope of blocking handlers, or null if they have none. */
@@ -55,11 +52,11 @@ record RoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate>
 	 * follow {@link #applyTo}, which reads the rules.
 	 */
 	@Nullable CallGate gate() {
-		AccessRules access = this.rules.getIfAvailable();
+		AccessRules access = this.beans.getBeanProvider(AccessRules.class).getIfAvailable();
 		boolean set = access != null && access.areSet();
 		CallGate gate = (set || BoundProperties.areSet("rpcnet.security", this.environment)
 				|| BoundProperties.areSet("spring.security.oauth2.resourceserver.jwt", this.environment))
-						? this.gates.getIfAvailable() : optionalGate();
+						? this.beans.getBeanProvider(CallGate.class).getIfAvailable() : optionalGate();
 		if (gate == null && set) {
 			throw new FailureAnalyzedException("The application has access rules, but no way to authenticate callers.",
 					"Add the dependency org.springframework.security:spring-security-oauth2-jose.");
@@ -71,7 +68,7 @@ record RoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate>
 	// that no gate can be chosen. It still starts if no rule needs the caller's identity
 	private @Nullable CallGate optionalGate() {
 		try {
-			return this.gates.getIfAvailable();
+			return this.beans.getBeanProvider(CallGate.class).getIfAvailable();
 		}
 		catch (BeansException ex) {
 			StartupWarning.UNVERIFIED_TOKENS.report(logger,

@@ -23,10 +23,8 @@ import io.rpcnet.internal.export.NonServiceBeans;
 import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.observability.CallObservers;
-import io.rpcnet.internal.operations.NodeControl;
-import io.rpcnet.internal.operations.NodeReport;
+import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeService;
-import io.rpcnet.internal.operations.RemoteNodeClient;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.server.route.RouteTable;
@@ -65,6 +63,8 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 			CommittedErrors.check(routes, beans);
 		}
 		addBuiltInServices(routes, beans);
+		new RoutePolicies(beans.getBean(HandlerProperties.class), this.application.getEnvironment(), beans)
+			.applyTo(routes, handlers);
 		return routes;
 	}
 
@@ -72,8 +72,7 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 		routes.addBuiltIn(new HealthService(this.application.getEnvironment().getProperty("spring.application.version"),
 				() -> Duration.ofMillis(System.currentTimeMillis() - this.application.getStartupDate()),
 				() -> beans.getBean(ClusterReadiness.class)));
-		NodeService node = new NodeService(() -> beans.getBean(NodeReport.class),
-				() -> beans.getBean(NodeControl.class), () -> beans.getBean(RemoteNodeClient.class));
+		NodeService node = new NodeService(() -> beans.getBean(NodeManagement.class));
 		routes.addBuiltIn(node, NodeService.RULES);
 		routes.addBuiltIn(new CatalogService(routes::allContracts,
 				(mapper, contract) -> new ContractSchemas(mapper, beans).describe(contract,

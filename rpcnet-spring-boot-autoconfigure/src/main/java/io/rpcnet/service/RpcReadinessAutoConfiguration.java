@@ -21,11 +21,11 @@ import io.rpcnet.internal.server.route.RouteTable;
  */
 @AutoConfiguration(after = { RpcServiceAutoConfiguration.class, ClusterAutoConfiguration.class })
 @ConditionalOnBean(RouteTable.class)
+@ConditionalOnMissingBean(name = "clusterReadiness")
 @EnableConfigurationProperties({ ClusterProperties.class, NodeProperties.class })
 public final class RpcReadinessAutoConfiguration {
 
 	@Bean
-	@ConditionalOnMissingBean(name = "clusterReadiness")
 	ClusterReadiness rpcReadiness(RouteTable routes, ClusterProperties cluster, NodeProperties node) {
 		return ClusterReadiness.alone(routes.contracts().stream().map(Contract::name).toList(), cluster, node);
 	}

@@ -1,25 +1,20 @@
 package io.rpcnet.service;
 
-import io.micrometer.context.ContextRegistry;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.thread.Threading;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
-import io.rpcnet.InternalRpcContext;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
@@ -33,13 +28,8 @@ import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
-import io.rpcnet.internal.export.RetryableContracts;
-import io.rpcnet.internal.export.UnannotatedExceptions;
-import io.rpcnet.internal.log.MdcAccessor;
 import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
-import io.rpcnet.internal.security.AccessRules;
-import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.server.CallLocalReceiver;
@@ -89,8 +79,8 @@ public final class RpcServiceAutoConfiguration {
 	}
 
 	@Bean
-	ApplicationListener<ApplicationReadyEvent> rpcFormatPreparation(RouteTable routes) {
-		return (ready) -> routes.prepareFormats();
+	ServiceChecks rpcServiceChecks(RouteTable routes, ConfigurableListableBeanFactory beans) {
+		return new ServiceChecks(routes, beans);
 	}
 
 	@Bean
@@ -99,39 +89,17 @@ public final class RpcServiceAutoConfiguration {
 	}
 
 	@Bean
-	RetryableContracts rpcRetryableContracts(RouteTable routes, ConfigurableListableBeanFactory beans) {
-		return new RetryableContracts(routes.contracts(), beans);
-	}
-
-	@Bean
-	UnannotatedExceptions rpcUnannotatedExceptions(RouteTable routes) {
-		return new UnannotatedExceptions(routes.contracts());
-	}
-
-	@Bean
-	Callers rpcCallers() {
-		return new Callers();
-	}
-
-	@Bean
-	RoutePolicies rpcRoutePolicies(ObjectProvider<AccessRules> rules, ObjectProvider<CallGate> gates,
-			HandlerProperties handlers, @Qualifier("rpcHandlerScheduler") Scheduler scheduler, Environment environment,
-			ConfigurableListableBeanFactory beans) {
-		return new RoutePolicies(rules, gates, handlers, HandlerSchedulers.isVirtual(scheduler), environment, beans);
-	}
-
-	@Bean
-	ServerRuntime rpcServerRuntime(RouteTable routes, RoutePolicies policies,
+	ServerRuntime rpcServerRuntime(RouteTable routes, HandlerProperties handlers,
 			ObjectProvider<RpcServerInterceptor> interceptors, ObjectProvider<RpcExceptionMapper> mappers,
-			ObjectProvider<RejectedCallListener> rejections, NodeProperties node, Callers callers,
+			ObjectProvider<RejectedCallListener> rejections, NodeProperties node,
 			ConfigurableApplicationContext application) {
 		ConfigurableListableBeanFactory beans = application.getBeanFactory();
-		policies.applyTo(routes);
+		RoutePolicies policies = new RoutePolicies(handlers, application.getEnvironment(), beans);
 		return new ServerRuntime(routes,
 				CallLocalReceiver.before(interceptors.orderedStream(), beans.getBean(CallLocals.class)),
 				new FailureMapper(mappers.orderedStream().toList(), application), CallObservers.tracer(beans),
 				policies.gate(), CallerContexts.in(beans), rejections.orderedStream().toList(),
-				beans.getBeanProvider(RouteForwarder.class).getIfAvailable(), label(node, beans), callers,
+				beans.getBeanProvider(RouteForwarder.class).getIfAvailable(), label(node, beans), new Callers(),
 				new DroppedOneWayCalls(Side.SERVER, routes.monitor()), policies.scope(routes));
 	}
 
@@ -146,19 +114,13 @@ public final class RpcServiceAutoConfiguration {
 	}
 
 	@Bean
-	InFlightCalls rpcOpenCalls() {
-		return new InFlightCalls();
-	}
-
-	@Bean
-	RequestLimits rpcRequestLimits(ServerProperties properties, InFlightCalls open) {
-		return new RequestLimits(properties.maxRequestsPerConnection(), properties.maxConcurrentRequests(), open);
+	RequestLimits rpcRequestLimits(ServerProperties properties) {
+		return new RequestLimits(properties.maxRequestsPerConnection(), properties.maxConcurrentRequests(),
+				new InFlightCalls());
 	}
 
 	@Bean
 	ConnectionAcceptor rpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits) {
-		MdcAccessor.register(ContextRegistry.getInstance());
-		Schedulers.onScheduleHook("rpcnet", InternalRpcContext::propagateMdc);
 		return new RpcConnectionAcceptor(runtime, limits);
 	}
 

@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
+import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
@@ -37,13 +39,13 @@ import io.rpcnet.lifecycle.WarningProperties;
 public final class SettingsAutoConfiguration {
 
 	@Bean
-	static UnknownSettingsPostProcessor rpcUnknownSettingsPostProcessor(Environment environment) {
-		return new UnknownSettingsPostProcessor(environment);
-	}
-
-	@Bean
-	static BuildTimeDecisions rpcBuildTimeDecisions(Environment environment) {
-		return new BuildTimeDecisions(environment);
+	static BeanFactoryPostProcessor rpcPropertyChecks(Environment environment) {
+		return (beans) -> {
+			new UnknownSettingsPostProcessor(environment).postProcessBeanFactory(beans);
+			if (AotDetector.useGeneratedArtifacts()) {
+				new BuildTimeDecisions(environment).check(beans);
+			}
+		};
 	}
 
 	@Bean

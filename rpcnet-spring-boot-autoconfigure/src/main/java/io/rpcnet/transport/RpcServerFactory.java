@@ -11,11 +11,11 @@ import io.rpcnet.internal.connection.AttachedRpcServer;
 import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.connection.DirectorNotices;
-import io.rpcnet.internal.connection.DrainNotices;
 import io.rpcnet.internal.connection.IntendedMemberCheck;
 import io.rpcnet.internal.connection.ListenerSettings;
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.connection.ServerNotices;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.operations.MembershipLookup;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -28,12 +28,12 @@ import io.rpcnet.internal.tls.TlsContexts;
  * @param loops the event loops
  * @param tlsContexts provides TLS
  * @param acceptor serves each connection
- * @param notices announces a drain to callers
+ * @param notices announces the state of the node to callers
  * @param application provides the other parts, some of which only members or directors
  * have
  */
 record RpcServerFactory(ServerProperties properties, EventLoops loops, TlsContexts tlsContexts,
-		ConnectionAcceptor acceptor, DrainNotices notices, ConfigurableApplicationContext application) {
+		ConnectionAcceptor acceptor, ServerNotices notices, ConfigurableApplicationContext application) {
 
 	/**
 	 * Create the server.
@@ -42,18 +42,20 @@ record RpcServerFactory(ServerProperties properties, EventLoops loops, TlsContex
 	 */
 	RpcServer create(NodeProperties node, Supplier<AttachedNode> missing) {
 		ConfigurableEnvironment environment = this.application.getEnvironment();
-		ReadinessNotices readiness = this.application.getBean(ReadinessNotices.class);
+		ReadinessNotices readiness = this.notices.readiness();
 		if (node.attachTo().isEmpty()) {
 			ListenerSettings settings = ListenerSettingsReader.read(this.properties, environment, this.loops,
 					this.tlsContexts, this.application.getBeanProvider(Attachments.class).getIfAvailable());
 			MembershipLookup membership = new MembershipLookup(this.application.getBeanFactory());
 			return new RSocketRpcServer(this.loops, settings, new IntendedMemberCheck(this.acceptor, membership::find),
-					this.notices, readiness, this.application.getBeanProvider(DirectorNotices.class).getIfAvailable());
+					this.notices.drain(), readiness,
+					this.application.getBeanProvider(DirectorNotices.class).getIfAvailable());
 		}
 		AttachedNode self = this.application.getBeanProvider(AttachedNode.class).getIfAvailable(missing);
 		return new AttachedRpcServer(
 				ListenerSettingsReader.readAttached(this.properties, node, environment, this.loops, this.tlsContexts),
-				this.acceptor, this.notices, readiness, new AttachedRpcServer.Description(self::start, self::encoded));
+				this.acceptor, this.notices.drain(), readiness,
+				new AttachedRpcServer.Description(self::start, self::encoded));
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.rpcnet.transport;
 
+import java.time.InstantSource;
 import java.util.List;
 
 import io.netty.util.NettyRuntime;
@@ -8,7 +9,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWarDeployment;
 import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
@@ -19,6 +19,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -33,22 +34,24 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.cluster.AttachedNode;
 import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
-import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.condition.OnAttachedCondition;
+import io.rpcnet.internal.condition.OnRpcServerCondition;
 import io.rpcnet.internal.condition.UnsetSettingsPostProcessor;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.connection.DrainNotices;
 import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.connection.ServerNotices;
 import io.rpcnet.internal.connection.TransportRuntimeHints;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.RequiredNetty;
 import io.rpcnet.internal.net.SuspendingLifecycle;
-import io.rpcnet.internal.operations.EndpointJsonPostProcessor;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.tls.CertificateFollower;
+import io.rpcnet.internal.tls.ExpiryWatch;
 import io.rpcnet.internal.tls.RejectedPeerListener;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.tls.CertificateProperties;
 import io.rpcnet.tls.RpcCertificates;
 
 /**
@@ -58,19 +61,50 @@ import io.rpcnet.tls.RpcCertificates;
  */
 @AutoConfiguration(after = SslAutoConfiguration.class)
 @ImportRuntimeHints(TransportRuntimeHints.class)
-@LazyUnlessSet("rpcnet.server")
-@EnableConfigurationProperties(ServerProperties.class)
+@EnableConfigurationProperties({ ServerProperties.class, NodeProperties.class })
 public final class TransportAutoConfiguration {
 
 	@Bean
+	static UnsetSettingsPostProcessor rpcUnsetSettingsPostProcessor(Environment environment) {
+		return new UnsetSettingsPostProcessor(environment);
+	}
+
+	@Bean
+	@ConditionalOnRpcServer
+	@ConditionalOnMissingBean(RpcServer.class)
+	RpcServer rpcServer(EventLoops loops, ServerProperties properties, TlsContexts tlsContexts,
+			ConnectionAcceptor acceptor, ServerNotices notices, NodeProperties node,
+			ObjectProvider<NodeMetadataContributor> contributors, ConfigurableApplicationContext application) {
+		return new RpcServerFactory(properties, loops, tlsContexts, acceptor, notices, application).create(node,
+				() -> rpcAttachedNode(node, application.getEnvironment(), contributors));
+	}
+
+	@Bean
+	@Conditional({ OnAttachedCondition.class, OnRpcServerCondition.class })
+	AttachedNode rpcAttachedNode(NodeProperties node, Environment environment,
+			ObjectProvider<NodeMetadataContributor> contributors) {
+		return new AttachedNode(NodeDescriber.describe(node, environment), () -> contributors.orderedStream().toList());
+	}
+
+	@Bean
+	@ConditionalOnRpcServer
+	ServerNotices rpcServerNotices() {
+		return new ServerNotices(new DrainNotices(), new ReadinessNotices());
+	}
+
+	@Bean
+	@Lazy
 	TlsContexts rpcTlsContexts(SslBundles bundles, Environment environment, ObjectProvider<SslProperties> ssl,
-			ObjectProvider<CertificateFollower> followers, ObjectProvider<RejectedPeerListener> rejected) {
+			ObjectProvider<CertificateFollower> followers, ObjectProvider<RejectedPeerListener> rejected,
+			ObjectProvider<CertificateProperties> certificates, ApplicationEventPublisher publisher) {
 		String bundle = environment.getProperty("rpcnet.server.ssl.bundle");
 		TlsContexts contexts = new TlsContexts(bundles, StringUtils.hasText(bundle) ? bundle : null,
 				DevelopmentMode.isEnabled(environment), environment, ApplicationResourceLoader.get(),
 				(name) -> read(ssl.getIfAvailable(), name))
 			.reject(() -> revoked(environment), ApplicationResourceLoader.get())
 			.reportTo(() -> rejected.orderedStream().toList());
+		certificates.ifAvailable((properties) -> contexts
+			.watch(new ExpiryWatch(properties, InstantSource.system(), publisher::publishEvent)));
 		contexts.onUse((name) -> followers.forEach((follower) -> follower.follow(contexts)));
 		return contexts;
 	}
@@ -111,26 +145,6 @@ public final class TransportAutoConfiguration {
 		return new SuspendingLifecycle(context);
 	}
 
-	/**
-	 * Post-processors that delay beans. Separate, because Spring loads the class that
-	 * declares a post-processor early.
-	 */
-	@Configuration(proxyBeanMethods = false)
-	static class WaitingConfiguration {
-
-		@Bean
-		@ConditionalOnMissingClass(EndpointJsonPostProcessor.JACKSON_OF_THE_APPLICATION)
-		static EndpointJsonPostProcessor rpcEndpointJsonPostProcessor() {
-			return new EndpointJsonPostProcessor();
-		}
-
-		@Bean
-		static UnsetSettingsPostProcessor rpcUnsetSettingsPostProcessor(Environment environment) {
-			return new UnsetSettingsPostProcessor(environment);
-		}
-
-	}
-
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(name = { "jakarta.servlet.ServletContextListener",
 			"org.springframework.web.context.WebApplicationContext" })
@@ -140,40 +154,6 @@ public final class TransportAutoConfiguration {
 		@Bean
 		ThreadExitListener rpcThreadExitListener() {
 			return new ThreadExitListener();
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnRpcServer
-	@EnableConfigurationProperties(NodeProperties.class)
-	static class ListenerConfiguration {
-
-		@Bean
-		@ConditionalOnMissingBean(RpcServer.class)
-		RpcServer rpcServer(EventLoops loops, ServerProperties properties, TlsContexts tlsContexts,
-				ConnectionAcceptor acceptor, DrainNotices notices, NodeProperties node,
-				ObjectProvider<NodeMetadataContributor> contributors, ConfigurableApplicationContext application) {
-			return new RpcServerFactory(properties, loops, tlsContexts, acceptor, notices, application).create(node,
-					() -> rpcAttachedNode(node, application.getEnvironment(), contributors));
-		}
-
-		@Bean
-		@Conditional(OnAttachedCondition.class)
-		AttachedNode rpcAttachedNode(NodeProperties node, Environment environment,
-				ObjectProvider<NodeMetadataContributor> contributors) {
-			return new AttachedNode(NodeDescriber.describe(node, environment),
-					() -> contributors.orderedStream().toList());
-		}
-
-		@Bean
-		DrainNotices rpcDrainNotices() {
-			return new DrainNotices();
-		}
-
-		@Bean
-		ReadinessNotices rpcReadinessNotices() {
-			return new ReadinessNotices();
 		}
 
 	}

@@ -5,7 +5,6 @@ import java.util.Map;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -15,14 +14,13 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndp
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.operations.CertificateReport;
 import io.rpcnet.internal.operations.HealthGroupPostProcessor;
 import io.rpcnet.internal.operations.TransportHealthIndicator;
-import io.rpcnet.internal.tls.ExpiryWatch;
+import io.rpcnet.internal.tls.TlsContexts;
 
 /**
  * Auto-configuration of the RPC listener's health indicator, which is part of the
@@ -44,20 +42,15 @@ public final class TransportHealthAutoConfiguration {
 		// An application's own listener may use other event loops: do not create ours
 		EventLoops used = (server instanceof RSocketRpcServer) ? loops.getIfAvailable() : null;
 		// Invalid properties must fail the startup, not the first liveness probe
-		beans.getBeanProvider(ExpiryWatch.class).getIfAvailable();
+		beans.getBeanProvider(TlsContexts.class).getIfAvailable();
 		return new TransportHealthIndicator(server, () -> (used != null) ? used.running() : Map.of(),
 				CertificateReport.of(beans), InstantSource.system());
 	}
 
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(Endpoint.class)
-	static class GroupConfiguration {
-
-		@Bean
-		HealthEndpointGroupsPostProcessor rpcnetHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
-			return new HealthGroupPostProcessor("liveness", "rpcnet", health);
-		}
-
+	@Bean
+	@ConditionalOnBean(HealthEndpointProperties.class)
+	HealthEndpointGroupsPostProcessor rpcnetHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
+		return new HealthGroupPostProcessor("liveness", "rpcnet", health);
 	}
 
 }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A value that is created when it is first needed, possibly on an event loop. So it never
- * blocks: threads that need the value at the same time may each create one, and the last
- * one is kept.
+ * blocks: threads that need the value at the same time may each create one, and all get
+ * the first one.
  *
  * @param <T> the type of the value
  */
@@ -21,18 +21,21 @@ public final class Lazy<T> implements Supplier<T> {
 		this.maker = maker;
 	}
 
-	boolean isMade() {
+	public boolean isMade() {
 		return this.made != null;
 	}
 
 	@Override
 	public T get() {
 		T known = this.made;
-		if (known == null) {
-			known = this.maker.get();
-			this.made = known;
+		return (known != null) ? known : keep(this.maker.get());
+	}
+
+	private synchronized T keep(T created) {
+		if (this.made == null) {
+			this.made = created;
 		}
-		return known;
+		return this.made;
 	}
 
 }

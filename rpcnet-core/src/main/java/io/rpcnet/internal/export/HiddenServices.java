@@ -1,13 +1,11 @@
 package io.rpcnet.internal.export;
 
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
@@ -22,18 +20,16 @@ import io.rpcnet.internal.log.StartupWarning;
  * @param serving whether the application exports services at all
  * @param exported whether a bean is a service that can be called
  */
-public record HiddenServices(ConfigurableListableBeanFactory beans, BooleanSupplier serving,
-		Predicate<Object> exported) implements SmartInitializingSingleton {
+public record HiddenServices(ConfigurableListableBeanFactory beans, boolean serving, Predicate<Object> exported) {
 
 	private static final Logger logger = LoggerFactory.getLogger(HiddenServices.class);
 
-	@Override
-	public void afterSingletonsInstantiated() {
-		boolean serving = this.serving.getAsBoolean();
+	public void check() {
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			BeanDefinition definition = this.beans.getBeanDefinition(name);
 			boolean hasFactory = definition.getFactoryMethodName() != null;
-			Object bean = ((hasFactory || !serving) && !isOfSpring(definition)) ? this.beans.getSingleton(name) : null;
+			Object bean = ((hasFactory || !this.serving) && !isOfSpring(definition)) ? this.beans.getSingleton(name)
+					: null;
 			if (bean != null && FactoryMethodServices.isService(AopUtils.getTargetClass(bean))
 					&& !this.exported.test(bean)) {
 				warn(name, AopUtils.getTargetClass(bean), definition.getFactoryMethodName());

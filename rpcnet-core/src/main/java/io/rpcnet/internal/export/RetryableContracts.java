@@ -6,7 +6,6 @@ import java.util.Map;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
@@ -22,8 +21,7 @@ import io.rpcnet.internal.log.StartupWarning;
  * @param contracts the exported contracts
  * @param beans the beans of the application
  */
-public record RetryableContracts(List<Contract> contracts,
-		ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton {
+public record RetryableContracts(List<Contract> contracts, ConfigurableListableBeanFactory beans) {
 
 	private static final Logger logger = LoggerFactory.getLogger(RetryableContracts.class);
 
@@ -36,8 +34,7 @@ public record RetryableContracts(List<Contract> contracts,
 			"org.springframework.retry.annotation.Retryable",
 			"org.springframework.retry.annotation.RetryConfiguration");
 
-	@Override
-	public void afterSingletonsInstantiated() {
+	public void check() {
 		// On a contract that is a class, the annotation applies to the service alone
 		this.contracts.stream().filter((contract) -> contract.type().isInterface()).forEach(this::check);
 	}

@@ -8,7 +8,6 @@ import java.util.TreeSet;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 
 import io.rpcnet.RpcError;
 import io.rpcnet.internal.contract.Contract;
@@ -22,12 +21,11 @@ import io.rpcnet.internal.log.StartupWarning;
  *
  * @param contracts the exported contracts
  */
-public record UnannotatedExceptions(List<Contract> contracts) implements SmartInitializingSingleton {
+public record UnannotatedExceptions(List<Contract> contracts) {
 
 	private static final Logger logger = LoggerFactory.getLogger(UnannotatedExceptions.class);
 
-	@Override
-	public void afterSingletonsInstantiated() {
+	public void check() {
 		Map<String, Set<String>> routes = new TreeMap<>();
 		for (Contract contract : this.contracts) {
 			for (ContractMethod method : contract.methods()) {

@@ -46,7 +46,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * Other nodes still connect to an unready node, so that nodes which need each other do
  * not deadlock at the start.
  */
-public final class ClusterReadiness implements SmartLifecycle {
+public final class ClusterReadiness implements SmartLifecycle, AutoCloseable {
 
 	private final int minWorkers;
 
@@ -60,7 +60,7 @@ public final class ClusterReadiness implements SmartLifecycle {
 
 	private final ReadinessLog log;
 
-	private volatile Supplier<@Nullable Minority> minority = () -> null;
+	private volatile @Nullable Majority majority;
 
 	private volatile boolean majorityRequired;
 
@@ -123,7 +123,7 @@ public final class ClusterReadiness implements SmartLifecycle {
 	 * @param required whether this node is unready while it is in the minority
 	 */
 	public void watch(Majority majority, boolean required) {
-		this.minority = majority::minority;
+		this.majority = majority;
 		this.majorityRequired = required;
 		majority.addListener(() -> changed(false));
 	}
@@ -132,7 +132,16 @@ public final class ClusterReadiness implements SmartLifecycle {
 	 * Return what this node sees if it is in the minority, otherwise null.
 	 */
 	public @Nullable Minority minority() {
-		return this.minority.get();
+		Majority watched = this.majority;
+		return (watched != null) ? watched.minority() : null;
+	}
+
+	@Override
+	public void close() {
+		Majority watched = this.majority;
+		if (watched != null) {
+			watched.close();
+		}
 	}
 
 	/**

@@ -2,16 +2,21 @@ package io.rpcnet.internal.server;
 
 import java.util.Locale;
 
+import io.micrometer.context.ContextRegistry;
 import io.rsocket.ConnectionSetupPayload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InitializingBean;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.connection.Attachment;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
+import io.rpcnet.internal.log.MdcAccessor;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.tls.CertificateNames;
@@ -24,7 +29,15 @@ import io.rpcnet.internal.wire.WireErrors;
 /**
  * Accepts connections whose metadata can hold a route.
  */
-public record RpcConnectionAcceptor(ServerRuntime runtime, RequestLimits limits) implements ConnectionAcceptor {
+public record RpcConnectionAcceptor(ServerRuntime runtime,
+		RequestLimits limits) implements ConnectionAcceptor, InitializingBean {
+
+	/** Let the MDC of accepted calls follow them to other threads. */
+	@Override
+	public void afterPropertiesSet() {
+		MdcAccessor.register(ContextRegistry.getInstance());
+		Schedulers.onScheduleHook("rpcnet", InternalRpcContext::propagateMdc);
+	}
 
 	@Override
 	public Mono<RSocket> accept(ConnectionSetupPayload setup, RpcPeer peer) {

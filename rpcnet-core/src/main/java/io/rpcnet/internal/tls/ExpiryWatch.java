@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.tls.CertificateExpiry;
 import io.rpcnet.tls.CertificateProperties;
@@ -52,6 +53,10 @@ public final class ExpiryWatch implements CertificateFollower, AutoCloseable {
 	 * @param publisher publishes each warning, and may block
 	 */
 	public ExpiryWatch(CertificateProperties properties, InstantSource clock, Consumer<CertificateExpiry> publisher) {
+		PropertyChecks.require(!properties.warnBefore().isNegative(), "rpcnet.certificates.warn-before",
+				properties.warnBefore(),
+				"It must be zero or longer. With zero, the warning is logged only once a certificate has expired.");
+		PropertyChecks.positive(properties.checkInterval(), "rpcnet.certificates.check-interval");
 		this.properties = properties;
 		this.clock = clock;
 		this.publisher = publisher;

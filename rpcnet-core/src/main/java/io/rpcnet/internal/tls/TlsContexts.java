@@ -64,6 +64,8 @@ public final class TlsContexts implements AutoCloseable {
 
 	private final TlsProviders providers = new TlsProviders();
 
+	private @Nullable ExpiryWatch expiry;
+
 	private RejectionNotifier rejections = RejectionNotifier.NONE;
 
 	private final Disposable.Swap revocationChecks = Disposables.swap();
@@ -268,12 +270,26 @@ public final class TlsContexts implements AutoCloseable {
 		return this;
 	}
 
+	/** Watch certificates from their first use until this is closed. */
+	public void watch(ExpiryWatch watch) {
+		this.expiry = watch;
+		onUse((bundle) -> watch.follow(this));
+	}
+
+	/** Return those of the given certificates that the watch warns about. */
+	public List<ChainCertificate> expiring(List<ChainCertificate> certificates) {
+		return (this.expiry != null) ? this.expiry.expiring(certificates) : List.of();
+	}
+
 	/**
 	 * Stop to look for changes of revoked certificates.
 	 */
 	@Override
 	public void close() {
 		this.revocationChecks.dispose();
+		if (this.expiry != null) {
+			this.expiry.close();
+		}
 	}
 
 	/**

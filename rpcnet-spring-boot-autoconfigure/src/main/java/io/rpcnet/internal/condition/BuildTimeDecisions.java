@@ -1,8 +1,6 @@
 package io.rpcnet.internal.condition;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.aot.AotDetector;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -19,16 +17,13 @@ import io.rpcnet.internal.server.route.RouteTable;
  *
  * @param environment the properties at startup
  */
-public record BuildTimeDecisions(Environment environment) implements BeanFactoryPostProcessor {
+public record BuildTimeDecisions(Environment environment) {
 
-	@Override
-	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		if (AotDetector.useGeneratedArtifacts()) {
-			check("forwarding", OnRpcNodeCondition.has(AttachGrants.class, beans),
-					OnForwardingCondition.byProperties(this.environment));
-			checkListener(beans);
-			checkMembership(beans);
-		}
+	public void check(ConfigurableListableBeanFactory beans) {
+		check("forwarding", OnRpcNodeCondition.has(AttachGrants.class, beans),
+				OnForwardingCondition.byProperties(this.environment));
+		checkListener(beans);
+		checkMembership(beans);
 	}
 
 	private void checkListener(ConfigurableListableBeanFactory beans) {

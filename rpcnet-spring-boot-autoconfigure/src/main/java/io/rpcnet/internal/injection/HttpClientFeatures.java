@@ -25,10 +25,10 @@ import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.client.RpcClientProperties.Discovery;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.client.ClientFallback;
-import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.token.RpcTokenProvider;
 
@@ -87,7 +87,7 @@ public final class HttpClientFeatures {
 					"The HTTP clients of '{}' and '{}' call the same nodes over RPC. If they are for different services, give each its own contract",
 					first, target);
 		}
-		ContractSettings own = this.beans.getBean(ClientSettings.class).contract(name);
+		ContractSettings own = this.beans.getBean(ClientRuntime.class).settings().contract(name);
 		RpcClientProperties properties = this.beans.getBean(RpcClientProperties.class);
 		Discovery discovery = (own.addresses().isEmpty() && properties.directors().isEmpty()) ? properties.discovery()
 				: null;
@@ -170,7 +170,10 @@ public final class HttpClientFeatures {
 	private boolean replacesHeaders(Class<?> contract, int sources) {
 		boolean token = !namesOf(RpcTokenProvider.class).isEmpty()
 				|| this.beans.getBean(RpcClientProperties.class).token() != null
-				|| this.beans.getBean(ClientSettings.class).contract(Contract.nameOf(contract)).token() != null;
+				|| this.beans.getBean(ClientRuntime.class)
+					.settings()
+					.contract(Contract.nameOf(contract))
+					.token() != null;
 		return !namesOf(RpcClientInterceptor.class).isEmpty()
 				|| namesOf(RpcCallLocal.class).size() + (token ? 1 : 0) >= sources;
 	}

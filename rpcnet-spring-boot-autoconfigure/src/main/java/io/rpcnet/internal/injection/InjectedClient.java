@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.beans.factory.InjectionPoint;
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.annotation.MergedAnnotation;
@@ -30,7 +30,7 @@ import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
  * @param beans contains the client
  * @param taggedClients contains the client if the injection point has tags
  */
-public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans, TaggedClients taggedClients) {
+public record InjectedClient(InjectionPoint point, ConfigurableListableBeanFactory beans, TaggedClients taggedClients) {
 
 	/**
 	 * Part of the name of each class that Mockito generates. Mockito is not a dependency.
@@ -74,7 +74,7 @@ public record InjectedClient(InjectionPoint point, ConfigurableBeanFactory beans
 		RpcClientFactory factory = RpcClientFactoryBean.require(this.beans.getBeanProvider(RpcClientFactory.class),
 				contract);
 		if (factory instanceof ProxyRpcClientFactory ours) {
-			return this.taggedClients.get(ours, contract, tags);
+			return this.taggedClients.get(ours, contract, tags, this.beans);
 		}
 		if (tags.isEmpty()) {
 			return factory.create(contract);

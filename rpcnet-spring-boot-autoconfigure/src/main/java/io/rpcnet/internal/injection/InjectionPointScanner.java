@@ -106,6 +106,9 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	}
 
 	private static void registerResolver(BeanDefinitionRegistry registry) {
+		if (registry.containsBeanDefinition("rpcInjectedClient")) {
+			return;
+		}
 		RootBeanDefinition injected = new RootBeanDefinition(InjectedClient.class);
 		injected.setScope(BeanDefinition.SCOPE_PROTOTYPE);
 		injected.setAutowireCandidate(false);

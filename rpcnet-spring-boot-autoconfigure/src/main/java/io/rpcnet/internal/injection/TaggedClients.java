@@ -29,20 +29,15 @@ public final class TaggedClients {
 
 	private final Map<Key, Object> clients = new ConcurrentHashMap<>();
 
-	private final AutowireCapableBeanFactory beans;
-
-	public TaggedClients(AutowireCapableBeanFactory beans) {
-		this.beans = beans;
-	}
-
 	// Not computeIfAbsent: post-processors create aspects, which may inject clients
-	Object get(ProxyRpcClientFactory factory, Class<?> contract, Map<String, String> tags) {
+	Object get(ProxyRpcClientFactory factory, Class<?> contract, Map<String, String> tags,
+			AutowireCapableBeanFactory beans) {
 		Key key = new Key(contract, Map.copyOf(tags));
 		Object known = this.clients.get(key);
 		if (known != null) {
 			return known;
 		}
-		Object created = postProcess(factory.create(contract, tags), ImportedContract.clientBeanName(contract));
+		Object created = postProcess(factory.create(contract, tags), ImportedContract.clientBeanName(contract), beans);
 		return Objects.requireNonNullElse(this.clients.putIfAbsent(key, created), created);
 	}
 
@@ -65,8 +60,8 @@ public final class TaggedClients {
 	// As Spring does for the object of a FactoryBean. initializeBean would also invoke
 	// lifecycle methods, which are remote calls on a client
 	@SuppressWarnings("deprecation")
-	private Object postProcess(Object client, String name) {
-		return this.beans.applyBeanPostProcessorsAfterInitialization(client, name);
+	private static Object postProcess(Object client, String name, AutowireCapableBeanFactory beans) {
+		return beans.applyBeanPostProcessorsAfterInitialization(client, name);
 	}
 
 	private record Key(Class<?> contract, Map<String, String> tags) {

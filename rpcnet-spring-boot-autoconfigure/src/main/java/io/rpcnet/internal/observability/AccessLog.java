@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 import io.rpcnet.CallLabels;
 import io.rpcnet.RpcContext;
@@ -15,6 +17,8 @@ import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.MonitoredCall;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.observability.AccessLogProperties;
 
 /**
  * Logs each call when it ends, with the logger {@value #LOGGER}.
@@ -22,6 +26,8 @@ import io.rpcnet.internal.contract.Interaction;
 public final class AccessLog implements CallMonitor {
 
 	static final String LOGGER = "io.rpcnet.access";
+
+	private static final String SERVICE_IN_ECS = "rpc_service";
 
 	private static final double NANOS_PER_MILLI = 1_000_000;
 
@@ -39,6 +45,31 @@ public final class AccessLog implements CallMonitor {
 	public AccessLog(boolean info, Duration slow) {
 		this.info = info;
 		this.slowNanos = slow.toNanos();
+	}
+
+	/** Create the log, and adapt the keys of calls to the application's log format. */
+	static AccessLog of(AccessLogProperties properties, Environment environment) {
+		CallLabels.useServiceKey(isEcs(environment) ? SERVICE_IN_ECS : CallLabels.SERVICE);
+		Printable.useStructured(isStructured(environment));
+		return new AccessLog(properties.info(), properties.slow());
+	}
+
+	// ECS defines a "service" object, and drops lines that have the key twice
+	private static boolean isEcs(Environment environment) {
+		return environment.getProperty("logging.structured.json.context.prefix") == null
+				&& ("ecs".equalsIgnoreCase(environment.getProperty("logging.structured.format.console"))
+						|| "ecs".equalsIgnoreCase(environment.getProperty("logging.structured.format.file")));
+	}
+
+	// Console and file get the same line, so one plain format decides
+	private static boolean isStructured(Environment environment) {
+		boolean file = has(environment, "logging.file.name") || has(environment, "logging.file.path");
+		return has(environment, "logging.structured.format.console")
+				&& (!file || has(environment, "logging.structured.format.file"));
+	}
+
+	private static boolean has(Environment environment, String name) {
+		return StringUtils.hasText(environment.getProperty(name));
 	}
 
 	@Override

@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import org.springframework.context.ApplicationListener;
-import org.springframework.context.event.ContextRefreshedEvent;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
@@ -27,7 +25,7 @@ import io.rpcnet.internal.contract.Contract;
  * The gauge of workers for each contract. A series exists while a worker exports the
  * contract, even if that worker drains or cannot be reached. Thread-safe.
  */
-public final class ContractMetrics implements MeterBinder, ApplicationListener<ContextRefreshedEvent> {
+public final class ContractMetrics implements MeterBinder {
 
 	private final ClusterMembership membership;
 
@@ -50,12 +48,6 @@ public final class ContractMetrics implements MeterBinder, ApplicationListener<C
 		refresh();
 	}
 
-	// No event reports this node's own contracts
-	@Override
-	public void onApplicationEvent(ContextRefreshedEvent event) {
-		refresh();
-	}
-
 	private synchronized void changed(ClusterEvent event) {
 		// Thousands of workers may attach, and each must cost no more than the first
 		if (event instanceof NodeJoined) {
@@ -66,7 +58,7 @@ public final class ContractMetrics implements MeterBinder, ApplicationListener<C
 		}
 	}
 
-	private synchronized void refresh() {
+	synchronized void refresh() {
 		Set<String> exported = this.membership.nodes()
 			.all()
 			.stream()

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 
 import io.rpcnet.internal.tls.ChainCertificate;
-import io.rpcnet.internal.tls.ExpiryWatch;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.tls.RpcCertificates;
 
@@ -26,7 +25,7 @@ public record CertificateReport(Supplier<List<ChainCertificate>> used, UnaryOper
 	/** Create a report that looks up its beans when it is read. */
 	public static CertificateReport of(BeanFactory beans) {
 		return new CertificateReport(() -> all(beans, TlsContexts.class, TlsContexts::certificates),
-				(used) -> all(beans, ExpiryWatch.class, (watch) -> watch.expiring(used)),
+				(used) -> all(beans, TlsContexts.class, (tls) -> tls.expiring(used)),
 				() -> all(beans, RpcCertificates.class, RpcCertificates::updates));
 	}
 

@@ -30,6 +30,7 @@ import io.rpcnet.internal.operations.NodeViews.Services;
 import io.rpcnet.internal.operations.NodeViews.Worker;
 import io.rpcnet.internal.operations.NodeViews.Workers;
 import io.rpcnet.internal.policy.CallPolicies;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.ForwardedOperator;
 import io.rpcnet.internal.settings.DevelopmentMode;
@@ -138,7 +139,8 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 	}
 
 	Optional<CallPolicies> policies() {
-		return Optional.ofNullable(this.application.getBeanProvider(CallPolicies.class).getIfAvailable());
+		return Optional.ofNullable(this.application.getBeanProvider(ClientRuntime.class).getIfAvailable())
+			.map(ClientRuntime::policies);
 	}
 
 	Overview overview() {

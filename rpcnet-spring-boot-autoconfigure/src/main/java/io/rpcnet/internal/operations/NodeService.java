@@ -7,10 +7,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.CallIdentity;
 import io.rpcnet.RpcContext;
@@ -18,7 +16,6 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.CatalogRequests;
-import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.Caller;
@@ -44,33 +41,17 @@ public final class NodeService implements NodeOperations {
 
 	private static final String CHANGE = "rpcnet.Node.change";
 
-	private static final Supplier<ObjectMapper> json = SingletonSupplier.of(PayloadCodecs::jsonMapper);
+	private final Supplier<NodeManagement> node;
 
-	private final Supplier<NodeReport> report;
-
-	private final Supplier<NodeControl> control;
-
-	private final Supplier<RemoteNodeClient> others;
-
-	private final AllNodes nodes;
-
-	/**
-	 * Create the service.
-	 * @param report returns the views of this node
-	 * @param control returns its actions
-	 * @param others returns the client for other nodes
-	 */
-	public NodeService(Supplier<NodeReport> report, Supplier<NodeControl> control, Supplier<RemoteNodeClient> others) {
-		this.report = report;
-		this.control = control;
-		this.others = others;
-		this.nodes = new AllNodes(report, others, json);
+	/** Create the service. It looks up the bean late, which depends on the routes. */
+	public NodeService(Supplier<NodeManagement> node) {
+		this.node = node;
 	}
 
 	@Override
 	public Mono<Object> view(String view, RpcContext context) {
 		Caller caller = OperatorRule.READ.require(context, VIEW);
-		return work(() -> this.report.get().find(view, caller));
+		return work(() -> this.node.get().report().find(view, caller));
 	}
 
 	private static <T> Mono<T> work(Callable<T> work) {
@@ -79,12 +60,12 @@ public final class NodeService implements NodeOperations {
 
 	@Override
 	public Mono<List<NodeResponse>> views(String view, RpcContext context) {
-		return this.nodes.views(view, OperatorRule.READ.require(context, VIEWS));
+		return this.node.get().allNodes().views(view, OperatorRule.READ.require(context, VIEWS));
 	}
 
 	@Override
 	public Mono<List<NodeResponse>> attached(String view, RpcContext context) {
-		return this.nodes.attached(view, OperatorRule.READ.require(context, ATTACHED));
+		return this.node.get().allNodes().attached(view, OperatorRule.READ.require(context, ATTACHED));
 	}
 
 	/**
@@ -97,18 +78,19 @@ public final class NodeService implements NodeOperations {
 	 */
 	public byte @Nullable [] askForContract(String contract, RpcContext context) {
 		Caller caller = (CallIdentity.of(context) instanceof Caller known) ? known : Caller.NOBODY;
-		byte[] name = json.get().writeValueAsBytes(contract);
-		ClusterReport cluster = this.report.get().cluster();
+		byte[] name = NodeManagement.JSON.get().writeValueAsBytes(contract);
+		ClusterReport cluster = this.node.get().report().cluster();
 		return Flux.fromIterable(cluster.others())
 			.filter((node) -> node.isCallable()
 					&& node.contracts().stream().anyMatch((exported) -> exported.name().equals(contract)))
 			// The next one is asked if a node does not respond
-			.concatMapDelayError(
-					(node) -> new CatalogRequests((route, data) -> this.others.get().ask(node, route, data, caller))
-						.contract(name, CATALOG_TIMEOUT))
+			.concatMapDelayError((node) -> new CatalogRequests(
+					(route, data) -> this.node.get().others().ask(node, route, data, caller))
+				.contract(name, CATALOG_TIMEOUT))
 			.next()
-			.switchIfEmpty(Mono.defer(() -> new RegionCatalogs(cluster.reachability().regions(), json.get())
-				.describe(contract, caller, context)))
+			.switchIfEmpty(
+					Mono.defer(() -> new RegionCatalogs(cluster.reachability().regions(), NodeManagement.JSON.get())
+						.describe(contract, caller, context)))
 			.block();
 	}
 
@@ -120,23 +102,25 @@ public final class NodeService implements NodeOperations {
 			return work(() -> run(change, context));
 		}
 		Change passedOn = new Change(change.action(), null, change.weight(), change.tags());
-		return this.others.get()
-			.ask(other, CHANGE, json.get().writeValueAsBytes(passedOn), caller)
+		return this.node.get()
+			.others()
+			.ask(other, CHANGE, NodeManagement.JSON.get().writeValueAsBytes(passedOn), caller)
 			.onErrorMap((failure) -> failure instanceof RpcException known && known.status() == RpcStatus.UNIMPLEMENTED,
 					(failure) -> new RpcException(RpcStatus.UNIMPLEMENTED,
 							"Node '%s' runs an earlier version of RpcNet. Use its actuator endpoint."
 								.formatted(other.label())))
 			.publishOn(RpcScheduler.REQUESTS.get())
-			.map((content) -> json.get().readTree(content));
+			.map((content) -> NodeManagement.JSON.get().readTree(content));
 	}
 
 	/** Return the other node with a name, or null if this one is meant. */
 	private @Nullable Node other(@Nullable String name) {
-		Member self = this.report.get().self();
+		Member self = this.node.get().report().self();
 		if (name == null || name.equals(self.id())) {
 			return null;
 		}
-		List<Node> named = this.report.get()
+		List<Node> named = this.node.get()
+			.report()
 			.cluster()
 			.others()
 			.stream()
@@ -155,7 +139,8 @@ public final class NodeService implements NodeOperations {
 	private Object run(Change change, RpcContext context) {
 		Object result;
 		try {
-			result = this.control.get()
+			result = this.node.get()
+				.control()
 				.change(change.action(), change.weight(), change.tags(),
 						new Requester(context.principal(), context.peer(), null));
 		}

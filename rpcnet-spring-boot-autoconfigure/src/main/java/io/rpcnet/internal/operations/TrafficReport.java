@@ -8,13 +8,15 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 import io.rpcnet.internal.balancer.ClientConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.diagnosis.RecentCalls;
 import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.NodeViews.InFlight;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.server.Callers;
+import io.rpcnet.internal.server.ServerRuntime;
 import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.server.limit.RequestLimits;
 
 /**
  * Describes the calls and connections of this node.
@@ -24,7 +26,7 @@ import io.rpcnet.internal.server.limit.InFlightCalls;
 public record TrafficReport(ConfigurableListableBeanFactory beans) {
 
 	int openConnections() {
-		return this.beans.getBeanProvider(OpenConnections.class).stream().mapToInt(OpenConnections::count).sum();
+		return ClientRuntime.openConnections(this.beans);
 	}
 
 	// Reading a view must not create the connections: the first client does
@@ -35,8 +37,8 @@ public record TrafficReport(ConfigurableListableBeanFactory beans) {
 	}
 
 	InFlight inFlight() {
-		InFlightCalls calls = this.beans.getBeanProvider(InFlightCalls.class).getIfAvailable();
-		return new InFlight((calls != null) ? calls.requests() : 0, (calls != null) ? calls.streams() : 0,
+		InFlightCalls calls = RequestLimits.callsIn(this.beans);
+		return new InFlight(calls.requests(), calls.streams(),
 				connections().mapToInt(ClientConnections.Connection::inFlight).sum());
 	}
 
@@ -51,7 +53,10 @@ public record TrafficReport(ConfigurableListableBeanFactory beans) {
 	}
 
 	List<Callers.Caller> callers() {
-		return this.beans.getBeanProvider(Callers.class).stream().flatMap((callers) -> callers.all().stream()).toList();
+		return this.beans.getBeanProvider(ServerRuntime.class)
+			.stream()
+			.flatMap((server) -> server.callers().all().stream())
+			.toList();
 	}
 
 }

@@ -52,6 +52,7 @@ import io.rpcnet.cli.RpcNetCommand;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.internal.policy.CallPolicies;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.transport.RpcServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -206,7 +207,7 @@ class PolicyRefreshTests {
 	@ValueSource(strings = { "rpcnet.client.attempt-timeout: soon", "rpcnet.client.retry.max-attempts: 0",
 			"rpcnet.server." + LIMIT + 0, HANDLERS + "methods.hold." + LIMIT + -1 })
 	void oneInvalidValueChangesNothing(String invalid, CapturedOutput output) throws IOException {
-		CallPolicies policies = worker.getBean(CallPolicies.class);
+		CallPolicies policies = worker.getBean(ClientRuntime.class).policies();
 		refresh(worker, "rpcnet.client.timeout: 1h", HANDLERS + LIMIT + 77, invalid);
 		worker.getBean(ContextRefresher.class).refresh();
 		assertThat(policies.client().current().timeout()).hasSeconds(10);
@@ -312,7 +313,7 @@ class PolicyRefreshTests {
 		refresh(caller, "rpcnet.client.contracts.policystock.methods.seconds.timeout: 9999999d",
 				CONTRACT + "methods.slow.timeout: 1h");
 		assertThat(stock.seconds().block()).isGreaterThan(3600);
-		assertThat(caller.getBean(CallPolicies.class).view(0).toString()).contains("value=3600s");
+		assertThat(caller.getBean(ClientRuntime.class).policies().view(0).toString()).contains("value=3600s");
 	}
 
 	@Test
@@ -358,7 +359,8 @@ class PolicyRefreshTests {
 						+ (key.matches("rpcnet.http.(contracts|anonymous)") ? "its value" : "needs a restart")))
 				.as(key)
 				.isNotEqualTo(marked);
-			assertThat(node.getBean(CallPolicies.class)
+			assertThat(node.getBean(ClientRuntime.class)
+				.policies()
 				.view(0)
 				.toString()
 				.matches(".*value=77(ms)?, source=" + key + ".*")).as(key).isEqualTo(marked);

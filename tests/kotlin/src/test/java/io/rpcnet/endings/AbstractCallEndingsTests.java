@@ -35,6 +35,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 
@@ -125,7 +126,7 @@ abstract class AbstractCallEndingsTests {
 		calls.forEach((call) -> trigger(call, ending));
 		await(() -> assertThat(calls)
 			.allSatisfy((call) -> assertThat(call.outcomes).as("%s", call.style).isNotEmpty()));
-		InFlightCalls open = this.worker.getBean(InFlightCalls.class);
+		InFlightCalls open = RequestLimits.callsIn(this.worker);
 		await(() -> assertThat(open.requests() + open.streams()).isZero());
 		assertAsyncMethodKeepsItsSlot(calls.get(Style.ASYNC.ordinal()));
 		calls.forEach((call) -> call.run.lastStep.complete(() -> "late"));
@@ -163,8 +164,7 @@ abstract class AbstractCallEndingsTests {
 
 	private void assertAsyncMethodKeepsItsSlot(Call call) {
 		if (!call.run.lastStep.isDone()) {
-			assertThat(this.worker.getBean(InFlightCalls.class).cancelledHandlers())
-				.containsKey("endings.Handlers.async");
+			assertThat(RequestLimits.callsIn(this.worker).cancelledHandlers()).containsKey("endings.Handlers.async");
 		}
 	}
 

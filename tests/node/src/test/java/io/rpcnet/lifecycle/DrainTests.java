@@ -35,6 +35,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -377,7 +378,7 @@ class DrainTests {
 	}
 
 	private static InFlightCalls calls(ConfigurableApplicationContext worker) {
-		return worker.getBean(InFlightCalls.class);
+		return RequestLimits.callsIn(worker);
 	}
 
 	private List<CompletableFuture<String>> hang(int calls) {

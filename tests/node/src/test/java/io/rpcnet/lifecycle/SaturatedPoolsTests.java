@@ -29,7 +29,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.SaturatedPools;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.cluster.WorkerRegistry;
-import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -92,7 +92,7 @@ class SaturatedPoolsTests {
 				"--rpcnet.certificates.revoked=optional:file:" + revoked);
 		assertThat(caller.getBean(Names.class).nameLater().block(SOON)).isEqualTo("node");
 		Files.writeString(revoked, stolen.getCertificate().getSerialNumber().toString(16));
-		Awaitility.await().atMost(SOON).until(() -> caller.getBean(OpenConnections.class).count() == 0);
+		Awaitility.await().atMost(SOON).until(() -> caller.getBean(ClientRuntime.class).open().count() == 0);
 		this.authority.write(directory, "node", this.authority.named("localhost"));
 		assertThat(caller.getBean(Names.class).nameLater().block(SOON)).isEqualTo("node");
 	}

@@ -20,7 +20,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.ClientConnections;
-import io.rpcnet.internal.operations.RemoteNodeClient;
+import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -89,7 +89,8 @@ class TakenAddressTests {
 
 	private void assertRejected() {
 		Node intended = this.member.getBean(ClusterMembership.class).self();
-		Mono<byte[]> ofOperator = this.caller.getBean(RemoteNodeClient.class)
+		Mono<byte[]> ofOperator = this.caller.getBean(NodeManagement.class)
+			.others()
 			.ask(intended, "test.Names.name", new byte[0], null);
 		for (Mono<?> call : List.of(this.caller.getBean(Names.class).nameLater(), ofOperator)) {
 			Awaitility.await()

@@ -54,7 +54,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -187,7 +187,9 @@ class WithheldTokensTests {
 				RouteMetadata.Destination.THIS_REGION);
 		Payload request = DefaultPayload.create(argument.getBytes(StandardCharsets.UTF_8),
 				ByteBufUtil.getBytes(metadata));
-		Mono<RSocket> connection = withholding.getBean(RpcConnectionFactory.class)
+		Mono<RSocket> connection = withholding.getBean(ClientRuntime.class)
+			.sockets()
+			.get()
 			.connect(rpc(to), null, null, token, (names) -> true);
 		return Mono
 			.usingWhen(connection, (open) -> open.requestResponse(request).map(WithheldTokensTests::read),

@@ -56,11 +56,9 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.cluster.ClusterMembership;
-import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.diagnosis.RecentCalls;
 import io.rpcnet.internal.operations.AllNodes;
-import io.rpcnet.internal.operations.NodeReport;
-import io.rpcnet.internal.operations.RemoteNodeClient;
+import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.transport.RpcServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -304,8 +302,7 @@ class WhyCommandTests {
 	@Test
 	void pageOfANodeHasNoMessagesAlthoughTheNodeMayReadThem() {
 		ConfigurableApplicationContext stock = started.get("stock");
-		AllNodes all = new AllNodes(() -> stock.getBean(NodeReport.class), () -> stock.getBean(RemoteNodeClient.class),
-				PayloadCodecs::jsonMapper);
+		AllNodes all = stock.getBean(NodeManagement.class).allNodes();
 		catchThrowable(orders::intercepted);
 		catchThrowable(orders::crash);
 		eventually(() -> assertThat(all.summaries().block()).asString()

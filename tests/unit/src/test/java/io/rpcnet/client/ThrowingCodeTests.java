@@ -38,6 +38,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.service.RpcExceptionMapper;
 import io.rpcnet.service.RpcServerInterceptor;
 
@@ -80,7 +81,7 @@ class ThrowingCodeTests {
 	private static Side start(NodesExtension nodes, Class<?> server, Class<?> client) {
 		ConfigurableApplicationContext running = nodes.start(server, "--rpcnet.server.max-concurrent-requests=2");
 		nodes.join("one", running, Map.of(), "thrown.Remote");
-		return new Side(nodes.start(client).getBean(Remote.class), running.getBean(InFlightCalls.class));
+		return new Side(nodes.start(client).getBean(Remote.class), RequestLimits.callsIn(running));
 	}
 
 	@BeforeEach

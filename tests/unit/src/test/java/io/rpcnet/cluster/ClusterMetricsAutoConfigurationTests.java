@@ -56,7 +56,7 @@ class ClusterMetricsAutoConfigurationTests {
 	void gaugesFollowTheMembers() {
 		ClusterView view = new ClusterView(node("self", NodeRole.DIRECTOR, NodeState.UP));
 		PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-		new ClusterMetrics(view, view.workers(), new Reachability()).bindTo(registry);
+		new ClusterMetrics(view, view.workers(), new Reachability(), () -> false, null, null).bindTo(registry);
 		view.update("1", node("a", NodeRole.WORKER, NodeState.UP));
 		view.update("2", node("b", NodeRole.WORKER, NodeState.DRAINING));
 		assertThat(registry.scrape()).contains("cluster_healthy_workers 1.0\n",

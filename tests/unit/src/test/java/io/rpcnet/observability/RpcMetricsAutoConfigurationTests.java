@@ -18,8 +18,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.observability.CallMetrics;
 import io.rpcnet.internal.observability.EventLoopClock;
-import io.rpcnet.internal.observability.MeteredCalls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +35,7 @@ class RpcMetricsAutoConfigurationTests {
 	@Test
 	void nothingIsRegisteredBeforeThereIsAMethod() {
 		this.contextRunner.withBean(SimpleMeterRegistry.class).run((context) -> {
-			assertThat(context).hasSingleBean(MeteredCalls.class);
+			assertThat(context).hasSingleBean(CallMetrics.class);
 			assertThat(context.getBean(MeterRegistry.class).find("rpc.requests").meters()).isEmpty();
 			assertThat(context.getBean(MeterRegistry.class).find("rpc.connections").meters()).isEmpty();
 		});
@@ -44,7 +44,7 @@ class RpcMetricsAutoConfigurationTests {
 	@Test
 	void whenThereIsNoRegistryThenNothingIsCounted() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(RpcMetricsAutoConfiguration.class))
-			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(MeteredCalls.class));
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(CallMetrics.class));
 	}
 
 	@Test
@@ -52,7 +52,7 @@ class RpcMetricsAutoConfigurationTests {
 		this.contextRunner.withBean("one", SimpleMeterRegistry.class)
 			.withBean("two", SimpleMeterRegistry.class)
 			.run((context) -> {
-				context.getBean(MeteredCalls.class)
+				context.getBean(CallMetrics.class)
 					.monitor(Side.SERVER, "a.B", "c", Interaction.REQUEST_RESPONSE)
 					.begun();
 				assertThat(context.getBean("one", MeterRegistry.class).get("rpc.requests.in.flight").gauge().value())
@@ -68,7 +68,7 @@ class RpcMetricsAutoConfigurationTests {
 			.withConfiguration(
 					AutoConfigurations.of(RpcMetricsAutoConfiguration.class, AccessLogAutoConfiguration.class))
 			.withClassLoader(new FilteredClassLoader(MeterRegistry.class))
-			.run((context) -> assertThat(context.getBeansOfType(CallMonitor.class)).containsOnlyKeys("rpcAccessLog"));
+			.run((context) -> assertThat(context.getBeansOfType(CallMonitor.class)).isEmpty());
 	}
 
 	@Test

@@ -35,6 +35,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
 
@@ -293,7 +294,7 @@ class CancellationTests {
 		static Setup start(NodesExtension nodes, String... arguments) {
 			ConfigurableApplicationContext server = nodes.start(Bank.class, arguments);
 			return new Setup(server, client(nodes, server.getBean(RpcServer.class).advertisedAddress()),
-					server.getBean(Bank.Gate.class), server.getBean(InFlightCalls.class));
+					server.getBean(Bank.Gate.class), RequestLimits.callsIn(server));
 		}
 
 		static Bank.Accounts client(NodesExtension nodes, String address) {

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -34,6 +35,14 @@ public final class RequestLimits {
 		this.maxPerConnection = maxPerConnection;
 		setMaxConcurrent(maxConcurrent);
 		this.open = open;
+	}
+
+	/**
+	 * Return the in-flight calls of an application, which has none without a listener.
+	 */
+	public static InFlightCalls callsIn(BeanFactory beans) {
+		RequestLimits limits = beans.getBeanProvider(RequestLimits.class).getIfAvailable();
+		return (limits != null) ? limits.open : new InFlightCalls();
 	}
 
 	/**

@@ -27,7 +27,7 @@ class ReplacedWorkerTests {
 	@Test
 	void whenTwoWorkersCrashThenEachNeedsANewWorker() {
 		ConfigurableApplicationContext observer = this.nodes.start(Observer.class, "--rpcnet.cluster.enabled=true");
-		NodeReport report = observer.getBean(NodeReport.class);
+		NodeReport report = observer.getBean(NodeManagement.class).report();
 		String seed = report.self().gossipAddress();
 		try (TestMember running = TestMember.start("running", null, seed);
 				TestMember one = TestMember.start("one", null, seed);

@@ -14,6 +14,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.client.RpcClientProperties.LoadBalancing.Strategy;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,11 +33,12 @@ class BalancingSettingsTests {
 
 	@Test
 	void byDefaultCostDecidesAndNewNodesStartSlowly() {
-		this.contextRunner.run((context) -> assertThat(context.getBean(Balancing.class)).satisfies((balancing) -> {
-			assertThat(balancing.strategy()).isEqualTo(Strategy.P2C);
-			assertThat(balancing.slowStart()).isEqualTo(Duration.ofSeconds(30).toNanos());
-			assertThat(balancing.zone()).isNull();
-		}));
+		this.contextRunner
+			.run((context) -> assertThat(context.getBean(ClientRuntime.class).balancing()).satisfies((balancing) -> {
+				assertThat(balancing.strategy()).isEqualTo(Strategy.P2C);
+				assertThat(balancing.slowStart()).isEqualTo(Duration.ofSeconds(30).toNanos());
+				assertThat(balancing.zone()).isNull();
+			}));
 	}
 
 	@Test
@@ -44,7 +46,7 @@ class BalancingSettingsTests {
 		this.contextRunner
 			.withPropertyValues(KEY + "strategy=least-connections", KEY + "slow-start=0", KEY + "prefer-zone=true",
 					"rpcnet.node.zone=a")
-			.run((context) -> assertThat(context.getBean(Balancing.class)).satisfies((balancing) -> {
+			.run((context) -> assertThat(context.getBean(ClientRuntime.class).balancing()).satisfies((balancing) -> {
 				assertThat(balancing.strategy()).isEqualTo(Strategy.LEAST_CONNECTIONS);
 				assertThat(balancing.slowStart()).isZero();
 				assertThat(balancing.zone()).isEqualTo("a");

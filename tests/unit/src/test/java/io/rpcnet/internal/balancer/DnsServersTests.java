@@ -41,6 +41,7 @@ import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.TestNameServer;
+import io.rpcnet.internal.policy.ClientRuntime;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -113,7 +114,7 @@ class DnsServersTests {
 		await().atMost(SOON).until(() -> connections().equals(addresses(TWO)));
 		one.release.tryEmitEmpty();
 		assertThat(held.get(1, TimeUnit.MINUTES)).isEqualTo(ONE);
-		await().atMost(SOON).until(() -> this.client.getBean(OpenConnections.class).count() == 1);
+		await().atMost(SOON).until(() -> this.client.getBean(ClientRuntime.class).open().count() == 1);
 	}
 
 	@Test

@@ -33,6 +33,7 @@ import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.balancer.FixedAddress;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -206,7 +207,7 @@ class ContractSettingsReaderTests {
 					"rpcnet.client.attempt-timeout=9s", COUNT + ".retry.backoff=1s", COUNT + ".retry.budget-percent=5",
 					COUNT + ".methods.annotated.retry.max-attempts=2", COUNT + ".methods.annotated.attempt-timeout=3s")
 			.run((context) -> {
-				ContractSettings settings = context.getBean(ClientSettings.class).contract("text.WordCount");
+				ContractSettings settings = context.getBean(ClientRuntime.class).settings().contract("text.WordCount");
 				Map<String, RetryPolicy> policies = new HashMap<>();
 				for (ContractMethod method : Contract.of(WordCount.class).methods()) {
 					policies.put(method.name(), settings.of(method, Map.of()).retry());
@@ -228,7 +229,8 @@ class ContractSettingsReaderTests {
 					COUNT + ".data_mime_type=application/CBOR", COUNT + ".addresses[0]=a:1",
 					COUNT + ".addresses[1]=[::1]:2", COUNT + ".methods.count.timeout=1s",
 					"rpcnet.client.contracts.text-words.tags.a=b")
-			.run((context) -> assertThat(context.getBean(ClientSettings.class).contract("text.WordCount").addresses())
+			.run((context) -> assertThat(
+					context.getBean(ClientRuntime.class).settings().contract("text.WordCount").addresses())
 				.containsExactly("a:1", "[::1]:2"));
 	}
 
@@ -274,7 +276,7 @@ class ContractSettingsReaderTests {
 	@Test
 	void formatMayHaveParameters() {
 		this.contextRunner.withPropertyValues("rpcnet.client.data-mime-type=Application/JSON; charset=UTF-8")
-			.run((context) -> assertThat(context.getBean(ClientSettings.class).dataMimeType())
+			.run((context) -> assertThat(context.getBean(ClientRuntime.class).settings().dataMimeType())
 				.isEqualTo("application/json"));
 	}
 

@@ -18,6 +18,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.observability.AccessLogAutoConfiguration;
 import io.rpcnet.tls.CertificatesAutoConfiguration;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -31,7 +32,9 @@ class UnsetSettingsPostProcessorTests {
 
 	private static final String BOUND = "rpcnet.client-" + RpcClientProperties.class.getName();
 
-	private static final String MADE = "rpcClientSettings";
+	private static final String MADE = ClientRuntime.NAME;
+
+	private static final String ACCESS_LOG = AccessLogAutoConfiguration.class.getName();
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, TransportAutoConfiguration.class,
@@ -41,8 +44,8 @@ class UnsetSettingsPostProcessorTests {
 	@Test
 	void whenNothingIsSetThenNothingIsMade() {
 		this.contextRunner.run((context) -> {
-			assertThat(singletons(context)).doesNotContain(BOUND, MADE, "rpcAccessLog", "rpcTlsContexts",
-					"rpcExpiryWatch", RpcClientAutoConfiguration.class.getName());
+			assertThat(singletons(context)).doesNotContain(BOUND, MADE, ACCESS_LOG, "rpcTlsContexts",
+					RpcClientAutoConfiguration.class.getName());
 			assertThat(context.getBean(RpcClientProperties.class).timeout()).isPositive();
 		});
 	}
@@ -50,7 +53,7 @@ class UnsetSettingsPostProcessorTests {
 	@Test
 	void whenSomethingIsSetThenWhatIsMadeOfItIsMadeAtStart() {
 		this.contextRunner.withPropertyValues("rpcnet.client.timeout=1s")
-			.run((context) -> assertThat(singletons(context)).contains(BOUND, MADE).doesNotContain("rpcAccessLog"));
+			.run((context) -> assertThat(singletons(context)).contains(BOUND, MADE).doesNotContain(ACCESS_LOG));
 	}
 
 	@Test
@@ -83,13 +86,13 @@ class UnsetSettingsPostProcessorTests {
 
 		};
 		this.contextRunner.withInitializer((context) -> context.getEnvironment().getPropertySources().addLast(unlisted))
-			.run((context) -> assertThat(singletons(context)).contains(BOUND, MADE, "rpcAccessLog", "rpcTlsContexts"));
+			.run((context) -> assertThat(singletons(context)).contains(BOUND, MADE, ACCESS_LOG));
 	}
 
 	@Test
 	void whatIsProcessedAheadOfTimeIsDecidedWhenItRuns() {
 		this.contextRunner.withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
-			.run((context) -> assertThat(singletons(context)).contains(BOUND, MADE, "rpcAccessLog", "rpcTlsContexts"));
+			.run((context) -> assertThat(singletons(context)).contains(BOUND, MADE, ACCESS_LOG));
 	}
 
 	private static String[] singletons(AssertableApplicationContext context) {

@@ -37,7 +37,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.service.RpcServerInterceptor;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -77,7 +77,7 @@ class ServletCallTests {
 		CompletableFuture<HttpResponse<String>> queued = send("thread");
 		// A call is open shortly before it is queued
 		Awaitility.await().atMost(SOON).until(() -> node.getBean(Application.class).scheduled.get() > before);
-		Awaitility.await().atMost(SOON).until(() -> node.getBean(InFlightCalls.class).requests() == 2);
+		Awaitility.await().atMost(SOON).until(() -> RequestLimits.callsIn(node).requests() == 2);
 		assertThat(queued).isNotDone();
 		service.release.release();
 		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(204);
@@ -88,7 +88,7 @@ class ServletCallTests {
 	void whenCallIsCutThenResponseDoesNotWaitForTheHandler() {
 
 		CompletableFuture<HttpResponse<String>> held = hold();
-		node.getBean(InFlightCalls.class).cutRequests(new RpcException(RpcStatus.DEADLINE_EXCEEDED, "Too late"));
+		RequestLimits.callsIn(node).cutRequests(new RpcException(RpcStatus.DEADLINE_EXCEEDED, "Too late"));
 		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(504);
 		// The client's next request must not queue behind the handler on that connection
 		assertThat(send("unknown")).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(404);

@@ -1,0 +1,11 @@
+package io.rpcnet.internal.connection;
+
+/**
+ * What a server announces to its connected callers.
+ *
+ * @param drain that it drains or resumes
+ * @param readiness whether its application is ready
+ */
+public record ServerNotices(DrainNotices drain, ReadinessNotices readiness) {
+
+}

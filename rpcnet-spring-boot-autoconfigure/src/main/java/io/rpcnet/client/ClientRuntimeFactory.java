@@ -1,0 +1,108 @@
+package io.rpcnet.client;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+
+import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
+import io.rpcnet.internal.call.CallLocals;
+import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.FutureThreads;
+import io.rpcnet.internal.client.TokenSettingsReader;
+import io.rpcnet.internal.codec.Lazy;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.injection.ImportedContract;
+import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.policy.CallPolicies;
+import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.settings.RelaxedNameSource;
+import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.transport.ServerProperties;
+
+/**
+ * Validates the properties of clients, and creates the {@link ClientRuntime}.
+ *
+ * @param properties the properties under {@code rpcnet.client}
+ * @param application provides the imported contracts, the formats and TLS
+ */
+record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicationContext application) {
+
+	ClientRuntime create(NodeProperties node, CallLocals locals) {
+		ClientPropertiesReader reader = new ClientPropertiesReader(this.properties);
+		boolean external = !reader.directors(node).isEmpty();
+		Environment environment = this.application.getEnvironment();
+		ClientSettings settings = settings(this.properties);
+		PeerIdentityPolicy servers = new PeerIdentityPolicyReader().client(settings, external)
+			.director(environment)
+			.imported(beans().getBeanProvider(ImportedContract.class))
+			.warnIfEmpty(environment)
+			.read(this::isEncrypted, () -> loops().areInMemory());
+		return new ClientRuntime(settings, new CallPolicies(this.application, settings, this::settings, this::methods),
+				servers, reader.balancing(node), new Lazy<>(() -> tokens(settings, locals)),
+				new Lazy<>(() -> sockets(reader, settings)), new OpenConnections(), new FutureThreads());
+	}
+
+	private ClientSettings settings(RpcClientProperties current) {
+		Environment environment = this.application.getEnvironment();
+		return new ContractSettingsReader(current,
+				RelaxedNameSource.bind(environment, ContractSettingsReader.CONTRACTS,
+						RpcClientProperties.Contract.class),
+				new Lazy<>(this::mimeTypes))
+			.read(RelaxedNameSource.keys(environment, ContractSettingsReader.CONTRACTS), this::imported);
+	}
+
+	private List<String> mimeTypes() {
+		List<PayloadCodec> own = beans().getBeanProvider(PayloadCodec.class).orderedStream().toList();
+		return PayloadCodecs.with(own).stream().map(PayloadCodec::mimeType).toList();
+	}
+
+	private List<Contract> imported() {
+		return beans().getBeanProvider(ImportedContract.class).stream().map(ImportedContract::read).toList();
+	}
+
+	private Stream<ContractMethod> methods() {
+		return Stream.concat(imported().stream().flatMap((contract) -> contract.methods().stream()),
+				(beans().getSingleton("rpcClientFactory") instanceof ProxyRpcClientFactory created) ? created.methods()
+						: Stream.empty());
+	}
+
+	private ClientTokens tokens(ClientSettings settings, CallLocals locals) {
+		return new TokenSettingsReader(beans(), locals).read(this.properties.token(), settings.contracts(),
+				this::isEncrypted,
+				beans().getBeanProvider(TokenWithholding.class).getIfAvailable(() -> TokenWithholding.NONE));
+	}
+
+	private RpcConnectionFactory sockets(ClientPropertiesReader reader, ClientSettings settings) {
+		EventLoops loops = loops();
+		return reader.connectionFactory(settings, () -> loops,
+				(isEncrypted() && !loops.areInMemory())
+						? reader.tls("The RPC client", beans().getBean(TlsContexts.class)) : null,
+				new CallerIntroductions(this.properties, beans()));
+	}
+
+	private boolean isEncrypted() {
+		return new ClientPropertiesReader(this.properties).isEncrypted(beans().getBean(ServerProperties.class));
+	}
+
+	private EventLoops loops() {
+		return beans().getBean(EventLoops.class);
+	}
+
+	private ConfigurableListableBeanFactory beans() {
+		return this.application.getBeanFactory();
+	}
+
+}

@@ -1,0 +1,53 @@
+package io.rpcnet.internal.policy;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
+
+import io.rpcnet.internal.balancer.Balancing;
+import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
+import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.FutureThreads;
+import io.rpcnet.internal.codec.Lazy;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.credentials.ClientTokens;
+
+/**
+ * The parts that all outgoing calls share. Creating it starts nothing.
+ *
+ * @param settings the settings of the startup
+ * @param policies the timeouts, retries and limits that apply now
+ * @param servers which nodes may serve each contract
+ * @param balancing how calls are spread over nodes
+ * @param tokens the tokens; lazy, because their providers are beans of the application
+ * @param sockets opens connections; lazy, because it requires TLS
+ * @param open counts open connections
+ * @param futures completes the futures of callers
+ */
+public record ClientRuntime(ClientSettings settings, CallPolicies policies, PeerIdentityPolicy servers,
+		Balancing balancing, Lazy<ClientTokens> tokens, Lazy<RpcConnectionFactory> sockets, OpenConnections open,
+		FutureThreads futures) implements SmartInitializingSingleton, AutoCloseable {
+
+	/** The name of the bean. */
+	public static final String NAME = "rpcClientRuntime";
+
+	/** Return the number of open connections, without creating the bean. */
+	public static int openConnections(SingletonBeanRegistry beans) {
+		return (beans.getSingleton(NAME) instanceof ClientRuntime runtime) ? runtime.open.count() : 0;
+	}
+
+	// Invalid properties fail the startup. A token that is missing later fails the calls
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.tokens.get();
+	}
+
+	@Override
+	public void close() {
+		if (this.tokens.isMade()) {
+			this.tokens.get().close();
+		}
+		this.futures.close();
+	}
+
+}
