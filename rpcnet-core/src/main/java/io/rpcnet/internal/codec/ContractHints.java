@@ -17,7 +17,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.codec.jackson.FileContent;
-import io.rpcnet.internal.codec.jackson.PayloadModule;
+import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.Projections;
 import io.rpcnet.internal.codec.jackson.SpringDataTypes;
 import io.rpcnet.internal.contract.Contract;
@@ -73,7 +73,7 @@ public final class ContractHints {
 			.filter(Projections::isProjection)
 			.forEach(hints.proxies()::registerJdkProxy);
 		bind(List.of(FileContent.class), hints.reflection());
-		if (PayloadModule.SPRING_DATA_PRESENT) {
+		if (PageSizes.SPRING_DATA_PRESENT) {
 			bind(List.copyOf(SpringDataTypes.models()), hints.reflection());
 		}
 	}

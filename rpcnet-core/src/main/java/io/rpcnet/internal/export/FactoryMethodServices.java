@@ -22,6 +22,7 @@ import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcService;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.settings.BoundProperties;
 
 /**
  * Finds services whose {@code @Bean} method declares only their contract as return type.
@@ -58,12 +59,18 @@ public final class FactoryMethodServices {
 	}
 
 	/**
-	 * Return whether a method of Spring or of this library creates a bean. Nearly all
-	 * beans are such ones, and none of them is a service.
+	 * Return whether Spring or this library defines a bean. Nearly all beans are such
+	 * ones, and none of them is a service or injects a client.
 	 */
 	public static boolean isOfLibrary(ConfigurableListableBeanFactory beans, String name) {
 		MethodMetadata method = factoryMethod(beans, name);
-		return method != null && isOfLibrary(method.getDeclaringClassName());
+		if (method != null) {
+			return isOfLibrary(method.getDeclaringClassName());
+		}
+		// Spring names imported configurations and properties beans after their class.
+		// Other beans of its classes may be factories of services
+		String type = beans.getBeanDefinition(name).getBeanClassName();
+		return type != null && name.endsWith(type) && (BoundProperties.prefix(name) != null || isOfLibrary(type));
 	}
 
 	private static boolean isOfLibrary(String declaring) {

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.export;
 
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -27,8 +26,7 @@ public final class ServiceBeans {
 	 * proxy, because the target may be another one at the next call.
 	 */
 	public static List<ServiceBean> in(ConfigurableListableBeanFactory beans) {
-		return Stream
-			.concat(Arrays.stream(beans.getBeanNamesForAnnotation(RpcService.class)), FactoryMethodServices.in(beans))
+		return Stream.concat(ServiceSearch.annotated(beans).stream(), FactoryMethodServices.in(beans))
 			.map((name) -> ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name)
 			.distinct()
 			.map((name) -> service(name, beans))

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.export;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -34,9 +35,20 @@ public final class ServiceSearch {
 			return known;
 		}
 		ServiceSearch search = new ServiceSearch(beans);
-		search.found = beans.getBeanNamesForAnnotation(RpcService.class).length > 0;
+		search.found = !annotated(beans).isEmpty();
 		beans.registerSingleton(NAME, search);
 		return search;
+	}
+
+	/**
+	 * Return the names of the beans with {@link RpcService}, without inspecting those of
+	 * libraries.
+	 */
+	static List<String> annotated(ConfigurableListableBeanFactory beans) {
+		List<String> names = new ArrayList<>();
+		beans.getBeanNamesIterator().forEachRemaining(names::add);
+		names.removeIf((name) -> !isService(name, beans));
+		return names;
 	}
 
 	public boolean hasService() {
@@ -46,15 +58,16 @@ public final class ServiceSearch {
 				.filter(this.checked::add)
 				.filter((name) -> !FactoryMethodServices.isOfLibrary(this.beans, name))
 				.toList();
-			this.found = (!first && added.stream().anyMatch(this::isService))
+			this.found = (!first && added.stream().anyMatch((name) -> isService(name, this.beans)))
 					|| FactoryMethodServices.among(added.stream(), this.beans).findAny().isPresent();
 		}
 		return this.found;
 	}
 
-	private boolean isService(String name) {
-		return !this.beans.getBeanDefinition(name).isAbstract()
-				&& this.beans.findAnnotationOnBean(name, RpcService.class) != null;
+	private static boolean isService(String name, ConfigurableListableBeanFactory beans) {
+		boolean skipped = beans.containsBeanDefinition(name)
+				&& (beans.getBeanDefinition(name).isAbstract() || FactoryMethodServices.isOfLibrary(beans, name));
+		return !skipped && beans.findAnnotationOnBean(name, RpcService.class) != null;
 	}
 
 }

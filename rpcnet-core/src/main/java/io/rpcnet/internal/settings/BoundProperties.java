@@ -40,8 +40,11 @@ public final class BoundProperties {
 	 * @return false only if certainly none is set
 	 */
 	public static boolean areSet(String prefix, Environment environment) {
-		ConfigurationPropertyName name = ConfigurationPropertyName.of(prefix);
-		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+		return areSet(ConfigurationPropertyName.of(prefix), ConfigurationPropertySources.get(environment));
+	}
+
+	static boolean areSet(ConfigurationPropertyName name, Iterable<ConfigurationPropertySource> sources) {
+		for (ConfigurationPropertySource source : sources) {
 			if (source.containsDescendantOf(name) != ConfigurationPropertyState.ABSENT) {
 				return true;
 			}

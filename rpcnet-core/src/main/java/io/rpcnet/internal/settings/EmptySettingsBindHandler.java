@@ -26,6 +26,14 @@ public final class EmptySettingsBindHandler extends AbstractBindHandler {
 		this.texts = texts;
 	}
 
+	// Boot then creates the record from its defaults, without a lookup for each component
+	@Override
+	public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+		boolean unset = context.getDepth() == 0 && target.getValue() == null && this.texts.prefixes().contains(name)
+				&& !BoundProperties.areSet(name, context.getSources());
+		return unset ? null : super.onStart(name, target, context);
+	}
+
 	@Override
 	public @Nullable Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 			Object result) {

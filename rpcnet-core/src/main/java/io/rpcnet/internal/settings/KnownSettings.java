@@ -46,6 +46,11 @@ record KnownSettings(String metadata) {
 		}
 	}
 
+	/** Return whether a property has exactly this name. */
+	boolean lists(String name) {
+		return this.metadata.indexOf(NAME + name + '"', this.metadata.indexOf(PROPERTIES)) >= 0;
+	}
+
 	/**
 	 * Return the names below {@code rpcnet}.
 	 */

@@ -42,12 +42,19 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 			return;
 		}
 		KnownSettings settings = KnownSettings.read();
-		List<String> known = settings.names();
+		List<String> known = areAllListed(settings) ? List.of() : settings.names();
 		if (!known.isEmpty()) {
 			warnOfUnknown(known, beans);
 			settings.containersOfRecords()
 				.forEach((container, type) -> warnOfUnknownBelow(container, ClassUtils.resolveClassName(type, null)));
 		}
+	}
+
+	// The usual case, which needs no comparison of relaxed names
+	private boolean areAllListed(KnownSettings settings) {
+		return WrittenProperties.sources(this.environment)
+			.allMatch((source) -> source.stream()
+				.allMatch((name) -> !ROOT.isAncestorOf(name) || settings.lists(name.toString())));
 	}
 
 	private void warnOfUnknown(List<String> known, ConfigurableListableBeanFactory beans) {

@@ -127,7 +127,7 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	static List<Class<?>> injectedBy(String name, ConfigurableListableBeanFactory beans) {
 		List<Class<?>> found = new ArrayList<>();
 		BeanDefinition definition = beans.getBeanDefinition(name);
-		if (definition.isAbstract() || FactoryMethodServices.isOfLibrary(beans, name)
+		if (definition.isAbstract() || name.equals(NAME) || FactoryMethodServices.isOfLibrary(beans, name)
 				|| Contract.isOfFramework(String.valueOf(definition.getBeanClassName()))) {
 			return found;
 		}

@@ -17,6 +17,9 @@ import io.rpcnet.internal.settings.PropertyChecks;
  */
 public record PageSizes(int standard, int max) {
 
+	public static final boolean SPRING_DATA_PRESENT = ClassUtils.isPresent("org.springframework.data.web.PagedModel",
+			PageSizes.class.getClassLoader());
+
 	/** As in Spring Data's web support. */
 	static final PageSizes DEFAULT = new PageSizes(20, 2000);
 
@@ -28,7 +31,7 @@ public record PageSizes(int standard, int max) {
 								DEFAULT.standard),
 						environment.getProperty("spring.data.web.pageable.max-page-size", Integer.class, DEFAULT.max))
 				: DEFAULT;
-		if (PayloadModule.SPRING_DATA_PRESENT
+		if (SPRING_DATA_PRESENT
 				&& ClassUtils.isPresent("org.springframework.web.method.support.HandlerMethodArgumentResolver",
 						PageSizes.class.getClassLoader())) {
 			sizes = new Resolver().customize(sizes, beans);

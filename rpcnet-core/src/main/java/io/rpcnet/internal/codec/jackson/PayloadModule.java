@@ -3,7 +3,6 @@ package io.rpcnet.internal.codec.jackson;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import org.springframework.util.ClassUtils;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
@@ -19,9 +18,6 @@ import tools.jackson.databind.ser.std.StdScalarSerializer;
  * never released.
  */
 public final class PayloadModule extends SimpleModule {
-
-	public static final boolean SPRING_DATA_PRESENT = ClassUtils.isPresent("org.springframework.data.web.PagedModel",
-			PayloadModule.class.getClassLoader());
 
 	PayloadModule() {
 		super("RpcNet payloads");
@@ -44,7 +40,7 @@ public final class PayloadModule extends SimpleModule {
 		context.addDeserializerModifier(new LegacyTimeDeserializers());
 		context.addDeserializerModifier(new Projections());
 		new FileTypes().addTo(context);
-		if (SPRING_DATA_PRESENT) {
+		if (PageSizes.SPRING_DATA_PRESENT) {
 			new SpringDataTypes().addTo(context);
 		}
 	}
