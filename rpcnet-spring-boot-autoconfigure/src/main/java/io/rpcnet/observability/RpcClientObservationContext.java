@@ -19,7 +19,7 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 
 	private final ContractMethod called;
 
-	private final String fullMethod;
+	private final ObservedMethod observed;
 
 	private final String requestId;
 
@@ -32,7 +32,7 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 	RpcClientObservationContext(ContractMethod called, String requestId) {
 		super(TraceHeaders::write, Kind.CLIENT);
 		this.called = called;
-		this.fullMethod = called.service() + "/" + called.name();
+		this.observed = ObservedMethod.of(called);
 		this.requestId = requestId;
 		this.headers = new TraceHeaders(null, null);
 		setCarrier(this.headers);
@@ -54,8 +54,9 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 		return this.called.name();
 	}
 
-	String fullMethod() {
-		return this.fullMethod;
+	/** Return what all calls of the method share. */
+	ObservedMethod observed() {
+		return this.observed;
 	}
 
 	/**

@@ -6,7 +6,6 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
 import io.rpcnet.observability.RpcClientObservationDocumentation.HighCardinalityKeys;
-import io.rpcnet.observability.RpcClientObservationDocumentation.LowCardinalityKeys;
 
 /**
  * Defines the name and the key values of observations of outgoing calls. A bean of this
@@ -29,17 +28,12 @@ public interface RpcClientObservationConvention extends ObservationConvention<Rp
 
 	@Override
 	default String getContextualName(RpcClientObservationContext context) {
-		return context.fullMethod();
+		return context.observed().fullName;
 	}
 
 	@Override
 	default KeyValues getLowCardinalityKeyValues(RpcClientObservationContext context) {
-		String outcome = context.getOutcome();
-		return KeyValues.of(LowCardinalityKeys.SYSTEM.withValue("rpcnet"),
-				SystemNameKey.SYSTEM_NAME.withValue("rpcnet"),
-				LowCardinalityKeys.SERVICE.withValue(context.getService()),
-				LowCardinalityKeys.METHOD.withValue(context.fullMethod()),
-				LowCardinalityKeys.STATUS.withValue((outcome != null) ? outcome : KeyValue.NONE_VALUE));
+		return context.observed().keyValues(context.getOutcome());
 	}
 
 	@Override

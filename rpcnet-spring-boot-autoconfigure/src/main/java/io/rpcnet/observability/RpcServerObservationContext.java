@@ -17,7 +17,7 @@ public final class RpcServerObservationContext extends ReceiverContext<TraceHead
 
 	private final ContractMethod called;
 
-	private final String fullMethod;
+	private final ObservedMethod observed;
 
 	private final String requestId;
 
@@ -28,7 +28,7 @@ public final class RpcServerObservationContext extends ReceiverContext<TraceHead
 	RpcServerObservationContext(ContractMethod called, String requestId, String peer, TraceHeaders headers) {
 		super(TraceHeaders::get, Kind.SERVER);
 		this.called = called;
-		this.fullMethod = called.service() + "/" + called.name();
+		this.observed = ObservedMethod.of(called);
 		this.requestId = requestId;
 		this.peer = peer;
 		setCarrier(headers);
@@ -50,8 +50,9 @@ public final class RpcServerObservationContext extends ReceiverContext<TraceHead
 		return this.called.name();
 	}
 
-	String fullMethod() {
-		return this.fullMethod;
+	/** Return what all calls of the method share. */
+	ObservedMethod observed() {
+		return this.observed;
 	}
 
 	/**

@@ -1,12 +1,10 @@
 package io.rpcnet.observability;
 
-import io.micrometer.common.KeyValue;
 import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
 import io.rpcnet.observability.RpcServerObservationDocumentation.HighCardinalityKeys;
-import io.rpcnet.observability.RpcServerObservationDocumentation.LowCardinalityKeys;
 
 /**
  * Defines the name and the key values of observations of received calls. A bean of this
@@ -29,17 +27,12 @@ public interface RpcServerObservationConvention extends ObservationConvention<Rp
 
 	@Override
 	default String getContextualName(RpcServerObservationContext context) {
-		return context.fullMethod();
+		return context.observed().fullName;
 	}
 
 	@Override
 	default KeyValues getLowCardinalityKeyValues(RpcServerObservationContext context) {
-		String outcome = context.getOutcome();
-		return KeyValues.of(LowCardinalityKeys.SYSTEM.withValue("rpcnet"),
-				SystemNameKey.SYSTEM_NAME.withValue("rpcnet"),
-				LowCardinalityKeys.SERVICE.withValue(context.getService()),
-				LowCardinalityKeys.METHOD.withValue(context.fullMethod()),
-				LowCardinalityKeys.STATUS.withValue((outcome != null) ? outcome : KeyValue.NONE_VALUE));
+		return context.observed().keyValues(context.getOutcome());
 	}
 
 	@Override
