@@ -46,7 +46,7 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 	RouteTable create(ServerProperties server, ObjectProvider<PayloadCodec> codecs, Scheduler handlers) {
 		ConfigurableListableBeanFactory beans = this.application.getBeanFactory();
 		if (server.ssl().enabled()) {
-			beans.getBeanProvider(TlsContexts.class).ifAvailable(TlsContexts::openAhead);
+			beans.getBeanProvider(TlsContexts.class).ifAvailable(BackgroundInitialization::start);
 		}
 		List<ServiceBean> services = ServiceBeans.in(beans);
 		NonServiceBeans.check(beans, services);
