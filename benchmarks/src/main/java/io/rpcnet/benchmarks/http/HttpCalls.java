@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.rpcnet.benchmarks.harness.Arguments;
@@ -33,7 +34,7 @@ public final class HttpCalls extends Tool {
 	/** The higher load comes first, because it warms up the JVM sooner. */
 	private static final List<Integer> CONNECTIONS = List.of(64, 1);
 
-	private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(3);
+	private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(5);
 
 	/** The compilers count as idle below this time in a pair of measurements. */
 	private static final int IDLE_COMPILE_MILLIS = 40;
@@ -112,11 +113,24 @@ public final class HttpCalls extends Tool {
 			long before = server.ask("sample", Sample.class).compileMillis();
 			controller.run(Duration.ofSeconds(1));
 			gateway.run(Duration.ofSeconds(1));
+			awaitIdle(server, end);
 			if (server.ask("sample", Sample.class).compileMillis() - before < IDLE_COMPILE_MILLIS) {
 				return;
 			}
 		}
 		warn("the compilers are still busy with " + gateway.path());
+	}
+
+	// Beside 64 busy threads, the compilers get so little CPU time that they seem to have
+	// finished
+	private static void awaitIdle(Jvm server, long end) throws Exception {
+		long before;
+		do {
+			before = server.ask("sample", Sample.class).cpuNanos();
+			Thread.sleep(100);
+		}
+		while (server.ask("sample", Sample.class).cpuNanos() - before > TimeUnit.MILLISECONDS
+			.toNanos(IDLE_COMPILE_MILLIS) && System.nanoTime() - end < 0);
 	}
 
 	private Result compare(Stack stack, String method, Load controller, Load gateway) throws Exception {
