@@ -38,6 +38,8 @@ public final class StartUp extends Tool {
 
 	private final boolean steps;
 
+	private final boolean firstCall;
+
 	private final Path classPaths;
 
 	private final Path json;
@@ -51,6 +53,7 @@ public final class StartUp extends Tool {
 		this.contenders = given.some("--only", StartUpContender.values());
 		this.rounds = given.number("--rounds", 99, 9);
 		this.steps = given.has("--steps");
+		this.firstCall = given.has("--first-call");
 		this.classPaths = Path.of(given.text("--class-paths", "benchmarks/class-paths"));
 		this.json = Path.of(given.text("--json", "start-up.json"));
 	}
@@ -61,8 +64,8 @@ public final class StartUp extends Tool {
 	 * @throws Exception if that is not possible
 	 */
 	public static void main(String[] arguments) throws Exception {
-		run("start-up", arguments, (given) -> new StartUp(
-				new Arguments(given, Set.of("--steps"), Set.of("--only", "--rounds", "--json", "--class-paths"))));
+		run("start-up", arguments, (given) -> new StartUp(new Arguments(given, Set.of("--steps", "--first-call"),
+				Set.of("--only", "--rounds", "--json", "--class-paths"))));
 	}
 
 	@Override
@@ -104,6 +107,7 @@ public final class StartUp extends Tool {
 		StartUpContender contender = entrant.contender();
 		List<String> options = new ArrayList<>(OPTIONS);
 		options.add("-D" + StartUpProcess.STEPS + "=" + this.steps);
+		options.add("-D" + StartUpProcess.FIRST_CALL + "=" + this.firstCall);
 		List<String> arguments = new ArrayList<>(List.of(contender.name()));
 		arguments.addAll(contender.arguments(certificates.bundle()));
 		try (Jvm jvm = new Jvm("application of " + entrant, options, entrant.classPath(), StartUpProcess.class,
@@ -114,8 +118,8 @@ public final class StartUp extends Tool {
 
 	private void print(Map<Entrant<StartUpContender>, List<Started>> measured) {
 		System.out.printf("Start of an application; medians of %d%n", this.rounds);
-		System.out.print(format("%-24s%20s%12s%10s%12s%12s%12s%10s%10s%n", "", "ms until ready", "added ms", "CPU ms",
-				"added CPU", "heap KiB", "added KiB", "classes", "threads"));
+		System.out.print(format("%-24s%20s%12s%10s%12s%12s%12s%10s%10s%8s%15s%n", "", "ms until ready", "added ms",
+				"CPU ms", "added CPU", "heap KiB", "added KiB", "classes", "threads", "beans", "first call ms"));
 		measured.forEach((contender, rounds) -> System.out.print(row(contender, rounds, measured)));
 		System.out.println();
 		compare(measured);
@@ -176,10 +180,11 @@ public final class StartUp extends Tool {
 		result.put("addedHeap", addedHeap);
 		result.put("rounds", rounds);
 		this.results.add(result);
-		return format("%-24s%20s%12.0f%10.0f%12.0f%12.0f%12.0f%10.0f%10.0f%n", contender,
+		return format("%-24s%20s%12.0f%10.0f%12.0f%12.0f%12.0f%10.0f%10.0f%8.0f%15.0f%n", contender,
 				format("%.0f (%.0f-%.0f)", millis.median(), millis.least(), millis.most()), added,
 				median(rounds, Started::cpuMillis), addedCpu, median(rounds, Started::heap) / 1024, addedHeap / 1024,
-				median(rounds, Started::classes), median(rounds, Started::threads));
+				median(rounds, Started::classes), median(rounds, Started::threads), median(rounds, Started::beans),
+				median(rounds, Started::firstCallMillis));
 	}
 
 	private static double added(List<Started> rounds, List<Started> empty, ToDoubleFunction<Started> figure) {
@@ -201,10 +206,13 @@ public final class StartUp extends Tool {
 	 * @param cpuMillis the CPU time of the process until then
 	 * @param heap the bytes of live objects
 	 * @param classes how many classes were loaded
+	 * @param beans how many beans were defined
+	 * @param firstCallMillis the time of the first call, with {@code --first-call}
 	 * @param threads how many threads there were
 	 * @param steps the longest steps, with {@code --steps}
 	 */
-	record Started(double millis, double cpuMillis, double heap, int classes, int threads, String steps) {
+	record Started(double millis, double cpuMillis, double heap, int classes, int beans, double firstCallMillis,
+			int threads, String steps) {
 
 	}
 

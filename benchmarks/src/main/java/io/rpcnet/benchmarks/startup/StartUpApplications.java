@@ -1,13 +1,19 @@
 package io.rpcnet.benchmarks.startup;
 
+import java.util.concurrent.TimeUnit;
+
 import io.grpc.BindableService;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.rpcnet.benchmarks.echo.Echo;
+import io.rpcnet.benchmarks.echo.EchoRecord;
 import io.rpcnet.benchmarks.echo.GrpcEcho;
 import io.rpcnet.benchmarks.echo.RpcNetServer;
 import io.rpcnet.benchmarks.echo.SpringServer;
+import io.rpcnet.client.RpcClientFactory;
 
 /**
  * The smallest applications. Each is loaded with its own classpath alone.
@@ -27,6 +33,15 @@ final class StartUpApplications {
 	@EnableAutoConfiguration
 	@Import(RpcNetServer.ReactiveEcho.class)
 	static class WithRpcNet {
+
+		/**
+		 * Return the milliseconds to create a client, to connect it and to make one call.
+		 */
+		static long callItself(ApplicationContext context) {
+			long start = System.nanoTime();
+			context.getBean(RpcClientFactory.class).create(Echo.class).record(EchoRecord.SAMPLE).block();
+			return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+		}
 
 	}
 

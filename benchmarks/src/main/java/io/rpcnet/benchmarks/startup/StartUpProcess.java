@@ -11,6 +11,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.metrics.buffering.BufferingApplicationStartup;
 import org.springframework.boot.context.metrics.buffering.StartupTimeline;
 import org.springframework.boot.context.metrics.buffering.StartupTimeline.TimelineEvent;
+import org.springframework.context.ConfigurableApplicationContext;
 
 import io.rpcnet.benchmarks.harness.Pipe;
 
@@ -24,6 +25,8 @@ import io.rpcnet.benchmarks.harness.Pipe;
 public final class StartUpProcess {
 
 	static final String STEPS = "benchmarks.steps";
+
+	static final String FIRST_CALL = "benchmarks.first-call";
 
 	private static final int MOST_STEPS = 25;
 
@@ -42,11 +45,13 @@ public final class StartUpProcess {
 		if (Boolean.getBoolean(STEPS)) {
 			application.setApplicationStartup(steps);
 		}
-		application.run(Arrays.copyOfRange(arguments, 1, arguments.length));
+		ConfigurableApplicationContext context = application.run(Arrays.copyOfRange(arguments, 1, arguments.length));
 		long millis = System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();
 		double cpu = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime() / 1e6;
 		int threads = ManagementFactory.getThreadMXBean().getThreadCount();
 		int classes = ManagementFactory.getClassLoadingMXBean().getLoadedClassCount();
+		long firstCall = (Boolean.getBoolean(FIRST_CALL) && contender == StartUpContender.RPCNET)
+				? StartUpApplications.WithRpcNet.callItself(context) : 0;
 		for (int i = 0; i < 4; i++) {
 			System.gc();
 			// Cleaners run beside the collector
@@ -55,8 +60,9 @@ public final class StartUpProcess {
 		long heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
 		System.out.println(Pipe.ANSWER + String.format(Locale.ROOT,
 				"{\"json\":\"{\\\"millis\\\":%d,\\\"cpuMillis\\\":%.0f,\\\"heap\\\":%d,\\\"classes\\\":%d,"
-						+ "\\\"threads\\\":%d,\\\"steps\\\":\\\"%s\\\"}\",\"failure\":\"\"}",
-				millis, cpu, heap, classes, threads, describe(steps.getBufferedTimeline())));
+						+ "\\\"beans\\\":%d,\\\"firstCallMillis\\\":%d,\\\"threads\\\":%d,\\\"steps\\\":\\\"%s\\\"}\",\"failure\":\"\"}",
+				millis, cpu, heap, classes, context.getBeanDefinitionCount(), firstCall, threads,
+				describe(steps.getBufferedTimeline())));
 		System.in.read();
 		System.exit(0);
 	}
