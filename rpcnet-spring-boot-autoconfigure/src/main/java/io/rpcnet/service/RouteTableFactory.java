@@ -45,8 +45,9 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 	 */
 	RouteTable create(ServerProperties server, ObjectProvider<PayloadCodec> codecs, Scheduler handlers) {
 		ConfigurableListableBeanFactory beans = this.application.getBeanFactory();
-		if (server.ssl().enabled()) {
-			beans.getBeanProvider(TlsContexts.class).ifAvailable(BackgroundInitialization::start);
+		// The switch also turns off the background initialization of Spring Boot
+		if (server.ssl().enabled() && !Boolean.getBoolean("spring.backgroundpreinitializer.ignore")) {
+			beans.getBeanProvider(TlsContexts.class).ifAvailable(TlsContexts::openAhead);
 		}
 		List<ServiceBean> services = ServiceBeans.in(beans);
 		NonServiceBeans.check(beans, services);
