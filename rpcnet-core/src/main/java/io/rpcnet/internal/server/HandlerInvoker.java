@@ -52,7 +52,7 @@ final class HandlerInvoker {
 			// Another thread reads the arguments, when the buffer may hold another frame
 			BorrowedPayload.keep(payload);
 		}
-		else if (result.style() != ResultStyle.SUSPENDING && !result.optional()) {
+		else if (result.style() != ResultStyle.SUSPENDING && !result.optional() && !needsReleaseHook(result)) {
 			invokeReactive(call, payload, subscriber);
 			return;
 		}
@@ -107,7 +107,13 @@ final class HandlerInvoker {
 					: reactiveResult(call, arguments);
 			case PLAIN -> method.mayBlock() ? blockingResult(call, arguments) : reactiveResult(call, arguments);
 		};
-		return declared.optional() ? result.mapNotNull(HandlerInvoker::unwrap) : result;
+		Mono<Object> value = declared.optional() ? result.mapNotNull(HandlerInvoker::unwrap) : result;
+		return needsReleaseHook(declared) ? value.contextWrite(LateResults.HOOK) : value;
+	}
+
+	private static boolean needsReleaseHook(ContractMethod.Result declared) {
+		return LateResults.arePossible(declared)
+				&& (declared.style() == ResultStyle.PLAIN || declared.style() == ResultStyle.FUTURE);
 	}
 
 	// Kotlin's Unit is not a result

@@ -198,6 +198,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 
 	private void endCancelled(@Nullable Object result, @Nullable Throwable failure) {
 		try {
+			this.call.discard(result);
 			if (failure != null) {
 				ServerFailures.logLate(this.call, failure);
 			}

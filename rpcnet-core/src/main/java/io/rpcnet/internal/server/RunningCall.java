@@ -62,6 +62,13 @@ abstract class RunningCall extends MonitoredServerCall {
 		}
 	}
 
+	/** Release a result that is too late to be sent. */
+	final void discard(@Nullable Object result) {
+		if (LateResults.arePossible(serviceMethod().contractMethod().result())) {
+			LateResults.release(result);
+		}
+	}
+
 	/** Set the publisher that a fatal error aborts. */
 	final void respondWith(UserCodeErrors.Abortable response) {
 		this.response = response;

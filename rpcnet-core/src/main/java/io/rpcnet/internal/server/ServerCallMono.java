@@ -6,7 +6,6 @@ import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
@@ -122,7 +121,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 
 	@Override
 	protected final void discard(Object item) {
-		Operators.onDiscard(item, currentContext());
+		this.call.discard(item);
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package io.rpcnet.endings;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.buffer.ByteBuf;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -45,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Crosses each {@link Style} of handler with each {@link Ending} of a call. However a
  * call ends, it has one outcome, is counted once, and leaves no slot taken and nothing on
- * a thread. The leak detection of all tests checks its buffers.
+ * a thread. Its result is a pooled buffer, which is released once.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class AbstractCallEndingsTests {
@@ -129,7 +131,7 @@ abstract class AbstractCallEndingsTests {
 		InFlightCalls open = RequestLimits.callsIn(this.worker);
 		await(() -> assertThat(open.requests() + open.streams()).isZero());
 		assertAsyncMethodKeepsItsSlot(calls.get(Style.ASYNC.ordinal()));
-		calls.forEach((call) -> call.run.lastStep.complete(() -> "late"));
+		calls.forEach((call) -> call.run.finish("late"));
 		await(() -> assertThat(open.cancelledHandlers()).isEmpty());
 		this.worker.getBean(RpcDrain.class).resume();
 		this.link.leadTo(port(this.worker));
@@ -137,13 +139,15 @@ abstract class AbstractCallEndingsTests {
 			await(() -> assertThat(counted(call.style)).as("%s", call.style)
 				.isEqualTo(call.countedBefore.stream().map((n) -> n + 1).toList()));
 			assertThat(call.outcomes).as("%s", call.style).containsExactly(ending.outcome);
+			await(() -> assertThat(call.run.results).as("%s", call.style).allMatch((result) -> result.refCnt() == 1));
+			call.run.results.forEach(ByteBuf::release);
 		}
 		assertThreadsAreClean();
 	}
 
 	private void trigger(Call call, Ending ending) {
 		switch (ending) {
-			case RESULT -> call.run.lastStep.complete(() -> "OK");
+			case RESULT -> call.run.finish("OK");
 			case EXCEPTION -> call.run.lastStep.complete(() -> {
 				throw new IllegalStateException("expected");
 			});
@@ -199,7 +203,7 @@ abstract class AbstractCallEndingsTests {
 	}
 
 	/** A call, and each outcome that its caller sees. */
-	private final class Call extends BaseSubscriber<String> {
+	private final class Call extends BaseSubscriber<byte[]> {
 
 		private final Run run = new Run();
 
@@ -223,8 +227,8 @@ abstract class AbstractCallEndingsTests {
 		}
 
 		@Override
-		protected void hookOnNext(String item) {
-			this.result = item;
+		protected void hookOnNext(byte[] item) {
+			this.result = new String(item, StandardCharsets.UTF_8);
 		}
 
 		@Override
@@ -255,7 +259,7 @@ abstract class AbstractCallEndingsTests {
 			this.method = method;
 		}
 
-		Publisher<String> call(Client client, Handlers.Coroutines coroutines, String id) {
+		Publisher<byte[]> call(Client client, Handlers.Coroutines coroutines, String id) {
 			return switch (this) {
 				case BLOCKING -> client.blocking(id);
 				case NON_BLOCKING -> client.nonBlocking(id);
@@ -288,23 +292,23 @@ abstract class AbstractCallEndingsTests {
 	@RpcContract(name = "endings.Handlers")
 	interface Client {
 
-		Mono<String> blocking(String id);
+		Mono<byte[]> blocking(String id);
 
-		Mono<String> nonBlocking(String id);
+		Mono<byte[]> nonBlocking(String id);
 
-		Mono<String> future(String id);
+		Mono<byte[]> future(String id);
 
-		Mono<String> async(String id);
+		Mono<byte[]> async(String id);
 
-		Mono<String> mono(String id);
+		Mono<byte[]> mono(String id);
 
-		Flux<String> flux(String id);
+		Flux<byte[]> flux(String id);
 
-		Flux<String> sink(String id);
+		Flux<byte[]> sink(String id);
 
-		Flux<String> channel(Flux<String> ids);
+		Flux<byte[]> channel(Flux<String> ids);
 
-		Mono<String> upload(Flux<String> ids);
+		Mono<byte[]> upload(Flux<String> ids);
 
 	}
 

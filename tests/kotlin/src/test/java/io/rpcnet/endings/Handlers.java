@@ -3,6 +3,7 @@ package io.rpcnet.endings;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.netty.buffer.ByteBuf;
 import org.springframework.scheduling.annotation.Async;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -19,23 +20,23 @@ import io.rpcnet.RpcService;
 @RpcContract(name = "endings.Handlers")
 interface Handlers {
 
-	String blocking(String id) throws Exception;
+	ByteBuf blocking(String id);
 
-	CompletableFuture<String> nonBlocking(String id);
+	CompletableFuture<ByteBuf> nonBlocking(String id);
 
-	CompletableFuture<String> future(String id);
+	CompletableFuture<ByteBuf> future(String id);
 
-	CompletableFuture<String> async(String id) throws Exception;
+	CompletableFuture<ByteBuf> async(String id);
 
-	Mono<String> mono(String id);
+	Mono<ByteBuf> mono(String id);
 
-	Flux<String> flux(String id);
+	Flux<ByteBuf> flux(String id);
 
-	Flux<String> sink(String id);
+	Flux<ByteBuf> sink(String id);
 
-	Flux<String> channel(Flux<String> ids);
+	Flux<ByteBuf> channel(Flux<String> ids);
 
-	CompletableFuture<String> upload(Flux<String> ids);
+	CompletableFuture<ByteBuf> upload(Flux<String> ids);
 
 	/**
 	 * The implementation. Each reactive handler takes its last step on another kind of
@@ -45,54 +46,55 @@ interface Handlers {
 	class Service implements Handlers {
 
 		@Override
-		public String blocking(String id) throws Exception {
-			return Run.start(id).get().get();
+		public ByteBuf blocking(String id) {
+			// Like a computation, it does not notice an interrupt
+			return Run.start(id).join().get();
 		}
 
 		@Override
 		@RpcNonBlocking
-		public CompletableFuture<String> nonBlocking(String id) {
+		public CompletableFuture<ByteBuf> nonBlocking(String id) {
 			return future(id);
 		}
 
 		@Override
-		public CompletableFuture<String> future(String id) {
+		public CompletableFuture<ByteBuf> future(String id) {
 			return Run.start(id).thenApplyAsync(Supplier::get);
 		}
 
 		@Async
 		@Override
-		public CompletableFuture<String> async(String id) throws Exception {
+		public CompletableFuture<ByteBuf> async(String id) {
 			return CompletableFuture.completedFuture(blocking(id));
 		}
 
 		@Override
-		public Mono<String> mono(String id) {
+		public Mono<ByteBuf> mono(String id) {
 			return Mono.fromFuture(Run.start(id)).map(Supplier::get);
 		}
 
 		@Override
-		public Flux<String> flux(String id) {
-			CompletableFuture<Supplier<String>> lastStep = Run.start(id);
+		public Flux<ByteBuf> flux(String id) {
+			CompletableFuture<Supplier<ByteBuf>> lastStep = Run.start(id);
 			return Mono.fromCallable(() -> lastStep.get().get()).subscribeOn(Schedulers.boundedElastic()).flux();
 		}
 
 		@Override
-		public Flux<String> sink(String id) {
-			Sinks.Many<Supplier<String>> steps = Sinks.many().unicast().onBackpressureBuffer();
+		public Flux<ByteBuf> sink(String id) {
+			Sinks.Many<Supplier<ByteBuf>> steps = Sinks.many().unicast().onBackpressureBuffer();
 			Run.start(id).thenAcceptAsync(steps::tryEmitNext);
 			return steps.asFlux().hide().map(Supplier::get).take(1);
 		}
 
 		@Override
-		public Flux<String> channel(Flux<String> ids) {
+		public Flux<ByteBuf> channel(Flux<String> ids) {
 			return ids.concatMap((id) -> Mono.fromFuture(Run.start(id)))
 				.publishOn(Schedulers.parallel())
 				.map(Supplier::get);
 		}
 
 		@Override
-		public CompletableFuture<String> upload(Flux<String> ids) {
+		public CompletableFuture<ByteBuf> upload(Flux<String> ids) {
 			return future(ids.blockLast());
 		}
 
@@ -104,7 +106,7 @@ interface Handlers {
 	@RpcContract(name = "endings.Coroutines")
 	interface Coroutines {
 
-		Mono<String> coroutine(String id);
+		Mono<byte[]> coroutine(String id);
 
 	}
 

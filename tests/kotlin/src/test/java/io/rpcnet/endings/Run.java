@@ -5,10 +5,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.PooledByteBufAllocator;
 import org.slf4j.MDC;
 
 import io.rpcnet.RpcContext;
@@ -30,7 +34,10 @@ public final class Run {
 	final CompletableFuture<List<String>> started = new CompletableFuture<>();
 
 	/** Completes with the handler's last step. */
-	final CompletableFuture<Supplier<String>> lastStep = new CompletableFuture<>();
+	final CompletableFuture<Supplier<ByteBuf>> lastStep = new CompletableFuture<>();
+
+	/** The results that the handler has created. */
+	final List<ByteBuf> results = new CopyOnWriteArrayList<>();
 
 	Run() {
 		runs.put(this.id, this);
@@ -41,13 +48,22 @@ public final class Run {
 	 * @param id the id of the run
 	 * @return the handler's last step, as soon as the test has chosen it
 	 */
-	public static CompletableFuture<Supplier<String>> start(String id) {
+	public static CompletableFuture<Supplier<ByteBuf>> start(String id) {
 		Run run = runs.remove(id);
 		run.started.complete(leftovers());
 		if (RpcContext.handled() != null) {
 			MDC.put(LEFT_BEHIND, id);
 		}
 		return run.lastStep.copy();
+	}
+
+	/** Let the handler return a pooled buffer, of which the test keeps one reference. */
+	void finish(String text) {
+		this.lastStep.complete(() -> {
+			ByteBuf result = ByteBufUtil.writeUtf8(PooledByteBufAllocator.DEFAULT, text).retain();
+			this.results.add(result);
+			return result;
+		});
 	}
 
 	static List<String> leftovers() {

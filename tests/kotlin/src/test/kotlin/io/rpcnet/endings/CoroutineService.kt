@@ -1,5 +1,6 @@
 package io.rpcnet.endings
 
+import io.netty.buffer.ByteBuf
 import io.rpcnet.RpcContract
 import io.rpcnet.RpcService
 import kotlinx.coroutines.future.await
@@ -9,6 +10,6 @@ import kotlinx.coroutines.future.await
 @RpcContract(name = "endings.Coroutines")
 class CoroutineService {
 
-	suspend fun coroutine(id: String): String = Run.start(id).await().get()
+	suspend fun coroutine(id: String): ByteBuf = Run.start(id).await().get()
 
 }
