@@ -3,6 +3,7 @@ package io.rpcnet.internal.balancer;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
 import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
 
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.wire.BearerToken;
@@ -31,6 +32,8 @@ public final class Attempt {
 
 	/** What is notified if the node becomes unresponsive. */
 	private volatile @Nullable PendingResponse pending;
+
+	private volatile @Nullable Disposable timer;
 
 	/**
 	 * Whether the call has begun on the connection, so that its outcome counts for the
@@ -79,11 +82,24 @@ public final class Attempt {
 		this.held = used;
 	}
 
+	/** Cancel a timer when the attempt releases its connection. */
+	public void limitWith(Disposable timer) {
+		this.timer = timer;
+		// release() writes and reads in the opposite order
+		if (this.held == null) {
+			timer.dispose();
+		}
+	}
+
 	/** End the attempt on the connection that it holds, if any. */
 	public void release() {
 		NodeConnection used = (this.held != null) ? HELD.getAndSet(this, null) : null;
 		if (used != null) {
 			used.end();
+			Disposable running = this.timer;
+			if (running != null) {
+				running.dispose();
+			}
 			forget(used);
 		}
 	}

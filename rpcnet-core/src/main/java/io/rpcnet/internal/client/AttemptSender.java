@@ -1,6 +1,5 @@
 package io.rpcnet.internal.client;
 
-import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
@@ -272,16 +271,14 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	private void startAttemptTimeout() {
 		Duration timeout = this.call.retryPolicy().attemptTimeout();
 		if (timeout != null && RetryClassifier.allowsDuplicates(this.call)) {
-			// Most calls end long before the timeout, and must not stay in memory until
-			// then
-			WeakReference<AttemptSender> sender = new WeakReference<>(this);
-			RpcScheduler.TIMERS.get().schedule(() -> expire(sender.get()), timeout.toNanos(), TimeUnit.NANOSECONDS);
+			this.attempt
+				.limitWith(RpcScheduler.TIMERS.get().schedule(this::expire, timeout.toNanos(), TimeUnit.NANOSECONDS));
 		}
 	}
 
-	private static void expire(@Nullable AttemptSender sender) {
-		if (sender != null && sender.isWaiting()) {
-			sender.retriesOrCreate().expire(sender);
+	private void expire() {
+		if (isWaiting()) {
+			retriesOrCreate().expire(this);
 		}
 	}
 

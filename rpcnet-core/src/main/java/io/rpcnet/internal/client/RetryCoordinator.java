@@ -38,8 +38,14 @@ final class RetryCoordinator {
 	/** After this many lost connections, the call itself may be crashing the nodes. */
 	private static final int MAX_LOST = 2;
 
-	/** The longest wait until the only node of a large request may have memory for it. */
+	/**
+	 * The longest first wait until the only node of a large request may have memory for
+	 * it.
+	 */
 	private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	/** That wait doubles with each rejection, this many times. */
+	private static final int MEMORY_DOUBLINGS = 3;
 
 	private final ClientCall call;
 
@@ -61,6 +67,8 @@ final class RetryCoordinator {
 	private int sent = 1;
 
 	private int lost;
+
+	private int memoryWaits;
 
 	/** The attempt that decided how the call ended, or else the last one. */
 	private Attempt last;
@@ -142,7 +150,7 @@ final class RetryCoordinator {
 	 */
 	private long delay(Attempt failed, RetryReason reason, Throwable failure) {
 		if (WireErrors.isWithoutMemory(failure)) {
-			return canGoElsewhere(failed, failure) ? 0 : inTime(ThreadLocalRandom.current().nextLong(MEMORY_NANOS));
+			return canGoElsewhere(failed, failure) ? 0 : inTime(memoryDelay());
 		}
 		if (reason == RetryReason.UNEXECUTED) {
 			boolean another = this.sent < Math.max(MAX_UNEXECUTED, this.policy.maxAttempts());
@@ -155,8 +163,16 @@ final class RetryCoordinator {
 			return (++this.lost < MAX_LOST) ? 0 : -1;
 		}
 		long delay = inTime(this.policy.delay(this.sent, retryAfter(failure)));
-		return (delay >= 0 && this.budget.tryTake(this.call.retryPolicy().budgetPercent(), System.nanoTime())) ? delay
-				: -1;
+		return (delay >= 0 && this.budget.tryTake(this.policy.budgetPercent(), System.nanoTime())) ? delay : -1;
+	}
+
+	// A call whose deadline is near still gets its short waits
+	private long memoryDelay() {
+		long longest = MEMORY_NANOS << Math.min(this.memoryWaits++, MEMORY_DOUBLINGS);
+		Duration remaining = this.call.deadline().remaining();
+		return ThreadLocalRandom.current()
+			.nextLong(
+					(remaining != null) ? Math.max(MEMORY_NANOS, Math.min(longest, remaining.toNanos() / 8)) : longest);
 	}
 
 	/** Return a delay, or -1 if the call has ended by then. */
@@ -282,7 +298,7 @@ final class RetryCoordinator {
 			Set<String> avoided = new HashSet<>(this.rejecting);
 			avoided.addAll(this.failing);
 			other = selector().pickResponsive(this.call.tags(), avoided);
-			if (other == null || !this.budget.tryTake(this.call.retryPolicy().budgetPercent(), System.nanoTime())) {
+			if (other == null || !this.budget.tryTake(this.policy.budgetPercent(), System.nanoTime())) {
 				this.failing.remove(chosen.node().id());
 				return;
 			}

@@ -2,15 +2,20 @@ package io.rpcnet.internal.balancer;
 
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.List;
 
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.rsocket.RSocket;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.call.NodeMonitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link Attempt}.
@@ -36,6 +41,20 @@ class AttemptTests {
 			System.gc();
 			return call.get() == null;
 		});
+	}
+
+	@Test
+	void timerIsCancelledWhetherItStartsBeforeOrAfterTheEnd() {
+		this.connection.start();
+		this.connection.begin();
+		Attempt attempt = new Attempt();
+		attempt.hold(this.connection);
+		List<Disposable> timers = List.of(Disposables.single(), Disposables.single());
+		attempt.limitWith(timers.get(0));
+		assertThat(timers).noneMatch(Disposable::isDisposed);
+		attempt.release();
+		attempt.limitWith(timers.get(1));
+		assertThat(timers).allMatch(Disposable::isDisposed);
 	}
 
 	private WeakReference<PendingResponse> answeredCall() {
