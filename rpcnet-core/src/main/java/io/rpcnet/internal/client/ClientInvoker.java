@@ -75,12 +75,12 @@ public final class ClientInvoker {
 			Flux<Object> remote = many(method, arguments);
 			Flux<Object> results = withDeclaredErrors(method,
 					(fallback != null) ? fallback.apply(method, arguments, remote) : remote);
-			return adapter.fromPublisher(named ? results : HiddenContext.check(route, results));
+			return adapter.fromPublisher(named ? results : method.hiddenContext().check(route, results));
 		}
 		Mono<Object> result = single(method, arguments, fallback);
 		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? ContextualFuture.of(withCallersContext(result), method.tracer())
-				: adapter.fromPublisher(named ? result : HiddenContext.check(route, result));
+				: adapter.fromPublisher(named ? result : method.hiddenContext().check(route, result));
 	}
 
 	// Automatic context propagation replaces the thread-locals by the subscriber's

@@ -12,6 +12,7 @@ import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.TokenRelay;
@@ -39,14 +40,28 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param budget limits the retries of the contract
  * @param latency the mean latency of its calls, which all copies share
  * @param sharedResults warns of calls that may get the context of another caller
+ * @param hiddenContext warns of calls that lose the context of their thread
  */
 public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, NodeSelector selector,
 		Supplier<Policy> policy, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
 		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerSource callers, @Nullable CachedToken ownToken,
-		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, SharedResults sharedResults) {
+		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, SharedResults sharedResults,
+		HiddenContext hiddenContext) {
 
 	public ClientMethod {
 		interceptors = List.copyOf(interceptors);
+	}
+
+	/**
+	 * Create the method of a director, which has neither interceptors nor its own tokens.
+	 */
+	public static ClientMethod forwarded(ContractMethod method, int version, MethodCodec codec, NodeSelector selector,
+			Supplier<Policy> policy, MethodMonitor monitor, CallTracer tracer, @Nullable VoucherSource vouchers,
+			RetryBudget budget) {
+		return new ClientMethod(method, version, codec, selector, policy, List.of(), monitor, tracer, null,
+				CallerSource.THREAD, null, vouchers, budget,
+				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new SharedResults(),
+				new HiddenContext());
 	}
 
 	/**
@@ -62,13 +77,13 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	public ClientMethod with(Supplier<Policy> policy) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.selector, policy, this.interceptors,
 				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.sharedResults);
+				this.latency, this.sharedResults, this.hiddenContext);
 	}
 
 	public ClientMethod with(NodeSelector selector) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, selector, this.policy, this.interceptors,
 				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.sharedResults);
+				this.latency, this.sharedResults, this.hiddenContext);
 	}
 
 	/**

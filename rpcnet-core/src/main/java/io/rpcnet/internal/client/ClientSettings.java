@@ -1,7 +1,6 @@
 package io.rpcnet.internal.client;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -26,8 +25,7 @@ public record ClientSettings(Duration timeout, @Nullable Duration waitForWorker,
 	/** Return the settings of a contract: its own, or else those of all contracts. */
 	public ContractSettings contract(String name) {
 		ContractSettings own = this.contracts.get(name);
-		return (own != null) ? own : new ContractSettings(this.timeout, null, this.waitForWorker, this.dataMimeType,
-				Map.of(), List.of(), Map.of(), null, null, 0, this.retry, List.of());
+		return (own != null) ? own : ContractSettings.inheritedFrom(this);
 	}
 
 	public boolean hasAddresses() {

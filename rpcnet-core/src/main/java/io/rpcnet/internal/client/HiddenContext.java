@@ -1,7 +1,7 @@
 package io.rpcnet.internal.client;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.micrometer.context.ContextRegistry;
 import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
@@ -18,31 +18,32 @@ import reactor.util.context.ContextView;
  * context, which is empty after {@code subscribe()} or {@code toFuture()}. The call does
  * not capture them itself, because the subscriber may be shared by several callers.
  */
-final class HiddenContext {
+public final class HiddenContext {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClientCall.class);
 
-	private static final Set<String> reportedRoutes = ConcurrentHashMap.newKeySet();
+	/** The check adds an operator, so only this many calls of a method get it. */
+	private final AtomicInteger checksLeft = new AtomicInteger(200);
 
-	private HiddenContext() {
-	}
+	private final AtomicBoolean reported = new AtomicBoolean();
 
-	static Mono<Object> check(String route, Mono<Object> result) {
-		return isPossible(route) ? result.transformDeferredContextual((call, context) -> check(route, call, context))
+	Mono<Object> check(String route, Mono<Object> result) {
+		return isPossible() ? result.transformDeferredContextual((call, context) -> check(route, call, context))
 				: result;
 	}
 
-	static Flux<Object> check(String route, Flux<Object> results) {
-		return isPossible(route) ? results.transformDeferredContextual((call, context) -> check(route, call, context))
+	Flux<Object> check(String route, Flux<Object> results) {
+		return isPossible() ? results.transformDeferredContextual((call, context) -> check(route, call, context))
 				: results;
 	}
 
-	private static boolean isPossible(String route) {
-		return Hooks.isAutomaticContextPropagationEnabled() && !reportedRoutes.contains(route);
+	private boolean isPossible() {
+		return Hooks.isAutomaticContextPropagationEnabled() && this.checksLeft.get() > 0
+				&& this.checksLeft.getAndDecrement() > 0;
 	}
 
-	private static <T> T check(String route, T call, ContextView subscriber) {
-		if (subscriber.isEmpty() && threadHasContext() && reportedRoutes.add(route)) {
+	private <T> T check(String route, T call, ContextView subscriber) {
+		if (subscriber.isEmpty() && threadHasContext() && !this.reported.getAndSet(true)) {
 			logger.warn("'{}' is called without the token, trace, request id and deadline of its thread, because "
 					+ "'spring.reactor.context-propagation=auto' hides them from subscribe() and toFuture(). "
 					+ "Add contextCapture() before that method", route);

@@ -2,7 +2,6 @@ package io.rpcnet.internal.forward;
 
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.MethodAwareSelector;
-import io.rpcnet.internal.balancer.MethodLatency;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
@@ -22,11 +20,9 @@ import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.RetryBudget;
 import io.rpcnet.internal.client.RetryPolicy;
-import io.rpcnet.internal.client.SharedResults;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
-import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -120,12 +116,11 @@ final class ForwardedContract {
 	 */
 	ClientMethod method(CallMetadata request, @Nullable String dataMimeType, Interaction interaction,
 			MethodCodec codec) {
-		return new ClientMethod(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
+		return ClientMethod.forwarded(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
 				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, request.route(),
 						request.version(), interaction == Interaction.FIRE_AND_FORGET),
-				policy(request, dataMimeType), List.of(), Objects.requireNonNull(this.monitors.get(interaction)),
-				this.tracer, null, CallerSource.THREAD, null, this.vouchers, this.budget,
-				new MethodLatency(interaction != Interaction.FIRE_AND_FORGET), new SharedResults());
+				policy(request, dataMimeType), Objects.requireNonNull(this.monitors.get(interaction)), this.tracer,
+				this.vouchers, this.budget);
 	}
 
 }
