@@ -47,13 +47,13 @@ final class UnresponsivePeerDetector implements Runnable {
 	private void start() {
 		// Forget what was received before
 		this.connection.getAndClearReceived();
-		this.connection.sender().isUploading();
+		this.connection.sender().pollUploadProgress();
 		this.repeated = this.connection.timer().repeat(this, PERIOD.toNanos(), PERIOD.toNanos());
 	}
 
 	@Override
 	public void run() {
-		boolean uploading = this.connection.sender().isUploading();
+		boolean uploading = this.connection.sender().pollUploadProgress();
 		if (this.connection.getAndClearReceived() || (uploading && !isUnresponsive())) {
 			this.quiet = 0;
 		}

@@ -447,7 +447,7 @@ public final class FrameSender {
 	 * Until then it cannot respond. Call on the event loop.
 	 * @return whether what is sent now would only wait behind other bytes
 	 */
-	public boolean isUploading() {
+	public boolean pollUploadProgress() {
 		ChannelOutboundBuffer buffer = this.channel.unsafe().outboundBuffer();
 		Object before = this.head;
 		long progressBefore = this.headProgress;
