@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
@@ -543,7 +544,8 @@ public final class RpcContext {
 					"'mimeType' must be 1 to 128 printable ASCII characters without spaces");
 			Assert.isTrue(!isReserved(mimeType),
 					"'mimeType' must not start with 'message/x.rsocket.' or 'message/x.rpcnet.'");
-			this.metadata.put(mimeType, text);
+			this.metadata.put(mimeType, Objects.requireNonNull(text,
+					() -> "The metadata '" + mimeType + "' must not be null. Omit the entry instead"));
 			return this;
 		}
 
