@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.util.ResourceLeakDetector;
 import io.rsocket.Payload;
 import io.rsocket.test.TransportTest;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.net.LoopAllocator;
 import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
 
@@ -170,6 +172,30 @@ class RSocketTransportTests {
 
 	@Nested
 	class Tls extends Transport {
+
+		@Override
+		TransportPair<InetSocketAddress, NettyListener> connect() {
+			return tls();
+		}
+
+	}
+
+	/**
+	 * With the buffers of production, which {@link LoopAllocator} does not use while
+	 * Netty looks for leaks.
+	 */
+	@Nested
+	class TlsWithReusedBuffers extends Transport {
+
+		@BeforeAll
+		static void reuseBuffers() {
+			ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.SIMPLE);
+		}
+
+		@AfterAll
+		static void detectLeaks() {
+			ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
+		}
 
 		@Override
 		TransportPair<InetSocketAddress, NettyListener> connect() {
