@@ -15,9 +15,9 @@ import io.rpcnet.internal.connection.IntendedMemberCheck;
 import io.rpcnet.internal.connection.ListenerSettings;
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.connection.ReadinessNotices;
-import io.rpcnet.internal.connection.ServerNotices;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.operations.MembershipLookup;
+import io.rpcnet.internal.operations.ServerNotices;
 import io.rpcnet.internal.tls.TlsContexts;
 
 /**

@@ -1,4 +1,7 @@
-package io.rpcnet.internal.connection;
+package io.rpcnet.internal.operations;
+
+import io.rpcnet.internal.connection.DrainNotices;
+import io.rpcnet.internal.connection.ReadinessNotices;
 
 /**
  * What a server announces to its connected callers.
