@@ -1,5 +1,8 @@
 package io.rpcnet;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +50,7 @@ class ArchitectureTests {
 	 */
 	private static final List<Set<String>> LAYERS = List.of(Set.of("injection", "condition", "http.adapter"),
 			Set.of("http"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
-			Set.of("forward", "operations"), Set.of("policy"), Set.of("client", "server", "cloud"),
+			Set.of("operations"), Set.of("forward"), Set.of("policy"), Set.of("client", "server", "cloud"),
 			Set.of("server.route"), Set.of("server.limit", "server.pool"),
 			Set.of("balancer", "export", "observability"), Set.of("readiness", "schema"),
 			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
@@ -268,6 +271,30 @@ class ArchitectureTests {
 				name.matches(".*Async|.*Timeout|delayedExecutor") && !parameters.contains("Executor");
 			default -> name.equals("parallelStream");
 		};
+	}
+
+	@Test
+	void onlyListedClassesUseInternalsOfLibraries() throws IOException {
+		List<String> users = classes.stream()
+			.filter(ArchitectureTests::usesInternals)
+			.map((type) -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+			.distinct()
+			.toList();
+		assertThat(users).containsExactlyInAnyOrder("DeadlineWatch", "EnumSetModifier", "FatalErrors", "FrameSender",
+				"GetterOnlyCollections", "JacksonInternals", "NettyWarInitializer", "Projections",
+				"SealedTypeIntrospector", "SharedResults", "TlsProviders");
+		assertThat(Files.readString(Path.of("../../CONTRIBUTING.md")).split("## Code that relies on internals")[1]
+			.split("## ")[0]).contains(users);
+	}
+
+	private static boolean usesInternals(JavaClass type) {
+		return type.getDirectDependenciesFromSelf()
+			.stream()
+			.map((dependency) -> dependency.getTargetClass().getBaseComponentType().getName())
+			.anyMatch((name) -> name.matches("(?!io\\.rpcnet).*(\\.(impl|internal)\\..*|StackWalker|\\$Unsafe)"))
+				|| type.getMethodCallsFromSelf()
+					.stream()
+					.anyMatch((call) -> call.getName().matches("_(de)?serializationContext"));
 	}
 
 	@Test

@@ -35,6 +35,7 @@ import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
 import io.rpcnet.internal.codec.jackson.DeclaredType;
 import io.rpcnet.internal.codec.jackson.FileTypes;
+import io.rpcnet.internal.codec.jackson.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
@@ -131,7 +132,7 @@ final class HiddenFields {
 					compare(rpc, http.get(), payload, rpc.constructType(payload.type()), null, null, 0);
 				}
 			}
-			catch (RuntimeException ex) {
+			catch (RuntimeException | LinkageError ex) {
 				// The application is closing, or startup has reported an unusable type
 				logger.debug("Cannot compare the fields of '{}'", payload.route(), ex);
 			}
@@ -192,7 +193,7 @@ final class HiddenFields {
 	/** Return the properties that a mapper reads, by their names in the class. */
 	private static Map<String, BeanProperty> read(ObjectMapper mapper, JavaType type, @Nullable BeanProperty place) {
 		Map<String, BeanProperty> found = new TreeMap<>();
-		DeserializationContext context = mapper._deserializationContext();
+		DeserializationContext context = JacksonInternals.deserializationContext(mapper);
 		ValueDeserializer<?> reader = context.findContextualValueDeserializer(type, place);
 		if (((reader.getDelegatee() != null) ? reader.getDelegatee() : reader) instanceof BeanDeserializerBase bean) {
 			for (BeanPropertyDefinition declared : context.introspectBeanDescription(type).findProperties()) {

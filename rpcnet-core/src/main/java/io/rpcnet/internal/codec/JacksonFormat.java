@@ -101,7 +101,13 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	}
 
 	private static @Nullable String why(ObjectMapper mapper, JavaType type, boolean reading) {
-		return reading ? UnusableTypes.whyUnreadable(mapper, type) : UnusableTypes.whyUnwritable(mapper, type);
+		try {
+			return reading ? UnusableTypes.whyUnreadable(mapper, type) : UnusableTypes.whyUnwritable(mapper, type);
+		}
+		catch (LinkageError ex) {
+			// See JacksonInternals
+			return null;
+		}
 	}
 
 	private boolean isKnownToBean(JavaType type, boolean reading) {

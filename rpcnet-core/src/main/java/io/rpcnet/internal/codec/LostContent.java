@@ -39,10 +39,10 @@ import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.PropertyWriter;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
-import tools.jackson.databind.ser.impl.UnknownSerializer;
 
 import io.rpcnet.internal.codec.jackson.FieldNames;
 import io.rpcnet.internal.codec.jackson.GetterOnlyCollections;
+import io.rpcnet.internal.codec.jackson.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.LostProperties;
 import io.rpcnet.internal.codec.jackson.PatternZone;
@@ -109,11 +109,12 @@ final class LostContent {
 				.toList()) {
 				add(new TypeInspector(this.mapper).inspect(subtype), names);
 				if (!names.isSent() && subtype.isConcrete()
-						&& this.mapper._deserializationContext().findTypeDeserializer(type) != null) {
+						&& JacksonInternals.deserializationContext(this.mapper).findTypeDeserializer(type) != null) {
 					warnOfFailure(names, subtype, UnusableTypes.whyUnreadable(this.mapper, subtype));
 				}
 			}
-			ValueSerializer<?> writer = this.mapper._serializationContext().findContentValueSerializer(type, null);
+			ValueSerializer<?> writer = JacksonInternals.serializationContext(this.mapper)
+				.findContentValueSerializer(type, null);
 			boolean bean = writer instanceof BeanSerializerBase;
 			if (first && bean) {
 				checkDays(type, writer);
@@ -125,13 +126,13 @@ final class LostContent {
 			if (type.isContainerType() && first && !bean) {
 				checkContainer(type.getRawClass());
 			}
-			else if (!type.isContainerType() && (bean || writer instanceof UnknownSerializer)
-					&& this.mapper._deserializationContext()
+			else if (!type.isContainerType() && (bean || JacksonInternals.writesNothing(writer))
+					&& JacksonInternals.deserializationContext(this.mapper)
 						.findContextualValueDeserializer(type, null) instanceof BeanDeserializerBase reader) {
 				checkBean(type, properties(writer), reader, names, first);
 			}
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | LinkageError ex) {
 			// Cannot be written or read at all, which is reported at startup
 		}
 	}
@@ -207,7 +208,8 @@ final class LostContent {
 		Class<?> raw = type.getRawClass();
 		Map<String, SettableBeanProperty> read = new LinkedHashMap<>();
 		reader.properties().forEachRemaining((property) -> read.put(property.getName(), property));
-		BeanDescription description = this.mapper._deserializationContext().introspectBeanDescription(type);
+		BeanDescription description = JacksonInternals.deserializationContext(this.mapper)
+			.introspectBeanDescription(type);
 		if (Libraries.contain(raw)) {
 			if (first && Collections.disjoint(written.keySet(), read.keySet())) {
 				StartupWarning.LOST_PROPERTY.reportFor(raw.getName(), logger,
@@ -336,7 +338,7 @@ final class LostContent {
 	private @Nullable Object sample(Class<?> type, BeanDeserializerBase reader) {
 		ValueInstantiator creator = reader.getValueInstantiator();
 		Object created = creator.canCreateUsingDefault()
-				? creator.createUsingDefault(this.mapper._deserializationContext()) : null;
+				? creator.createUsingDefault(JacksonInternals.deserializationContext(this.mapper)) : null;
 		// Otherwise, it is a builder
 		return type.isInstance(created) ? created : null;
 	}

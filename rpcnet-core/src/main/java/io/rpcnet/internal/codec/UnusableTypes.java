@@ -24,9 +24,9 @@ import tools.jackson.databind.deser.std.ContainerDeserializerBase;
 import tools.jackson.databind.deser.std.ReferenceTypeDeserializer;
 import tools.jackson.databind.deser.std.StdConvertingDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
-import tools.jackson.databind.ser.impl.UnknownSerializer;
 
 import io.rpcnet.internal.codec.jackson.FieldNames;
+import io.rpcnet.internal.codec.jackson.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.LegacyTime;
 import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.OrderedCollections;
@@ -55,7 +55,7 @@ final class UnusableTypes {
 			if (type.isContainerType() || type.isReferenceType()) {
 				return whyUnwritable(mapper, type.getContentType());
 			}
-			return (!SealedSerializers.handles(type) && isMute(mapper._serializationContext(), type))
+			return (!SealedSerializers.handles(type) && isMute(JacksonInternals.serializationContext(mapper), type))
 					? "%s has no getters, so its values would be lost. %s".formatted(JacksonFormat.display(type),
 							Replacements.ofClass(type.getRawClass(), "Make it a record, or add getters"))
 					: null;
@@ -67,7 +67,7 @@ final class UnusableTypes {
 
 	// Jackson writes such a value as an object without fields, and reports nothing
 	private static boolean isMute(SerializationContext context, JavaType type) {
-		return context.findRootValueSerializer(type) instanceof UnknownSerializer && type.isConcrete()
+		return JacksonInternals.writesNothing(context.findRootValueSerializer(type)) && type.isConcrete()
 				&& !Libraries.contain(type.getRawClass()) && holdsValues(type.getRawClass());
 	}
 
@@ -82,7 +82,7 @@ final class UnusableTypes {
 	 * Return why values of a type, or values in them, cannot be read, or null.
 	 */
 	static @Nullable String whyUnreadable(ObjectMapper mapper, JavaType type) {
-		return new UnusableTypes(mapper._deserializationContext()).whyUnreadable(type);
+		return new UnusableTypes(JacksonInternals.deserializationContext(mapper)).whyUnreadable(type);
 	}
 
 	private @Nullable String whyUnreadable(JavaType type) {

@@ -22,6 +22,8 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.util.ClassUtil;
 
+import io.rpcnet.internal.codec.jackson.JacksonInternals;
+
 /**
  * The properties that Jackson's deserializer accepts for a class.
  */
@@ -42,7 +44,7 @@ final class AcceptedProperties {
 
 	AcceptedProperties(ObjectMapper mapper, JavaType type) {
 		this.mapper = mapper;
-		this.context = mapper._deserializationContext();
+		this.context = JacksonInternals.deserializationContext(mapper);
 		this.type = type;
 		this.deserializer = find();
 		if (this.deserializer instanceof BeanDeserializerBase bean && isKnown()) {

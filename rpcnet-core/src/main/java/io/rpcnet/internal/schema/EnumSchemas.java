@@ -14,6 +14,8 @@ import tools.jackson.databind.deser.jdk.EnumDeserializer;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.rpcnet.internal.codec.jackson.JacksonInternals;
+
 /**
  * Describes enums by serializing their constants.
  */
@@ -59,7 +61,7 @@ final class EnumSchemas {
 				&& !names.equals(values.stream().map((value) -> value.asString("")).toList())) {
 			names.forEach(definition.putArray(Keywords.ENUM_NAMES)::add);
 		}
-		describeDeserializer(mapper._deserializationContext(), type, values, definition);
+		describeDeserializer(JacksonInternals.deserializationContext(mapper), type, values, definition);
 	}
 
 	private static List<JsonNode> values(ObjectMapper mapper, JavaType type) {

@@ -223,7 +223,7 @@ record SchemaWriter(ObjectMapper mapper, ConstraintReader constraints, Definitio
 		try {
 			describe.run();
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | LinkageError ex) {
 			// A custom serializer may throw anything here
 			logger.debug("Cannot generate a schema for {}", type, ex);
 			schema.retain("title");
