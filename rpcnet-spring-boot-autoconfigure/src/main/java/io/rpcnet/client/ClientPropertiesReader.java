@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.balancer.Balancing;
+import io.rpcnet.internal.balancer.strategy.Balancing;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
 import io.rpcnet.internal.cluster.AttachedSettingsReader;

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.balancer.DirectorNodes;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.NodeDirectory;
-import io.rpcnet.internal.balancer.NodeIdentities;
 import io.rpcnet.internal.balancer.SelectionRules;
+import io.rpcnet.internal.balancer.discovery.DirectorNodes;
+import io.rpcnet.internal.balancer.discovery.NodeDirectory;
+import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.call.Side;

@@ -9,9 +9,9 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.ClusterMembership;
-import io.rpcnet.internal.balancer.DirectorNodes;
-import io.rpcnet.internal.balancer.NodeDirectory;
-import io.rpcnet.internal.balancer.NodeDiscovery;
+import io.rpcnet.internal.balancer.discovery.DirectorNodes;
+import io.rpcnet.internal.balancer.discovery.NodeDirectory;
+import io.rpcnet.internal.balancer.discovery.NodeDiscovery;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;

@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
-import io.rpcnet.internal.balancer.NodeDiscovery;
-import io.rpcnet.internal.balancer.NodeDiscovery.ServedContract;
+import io.rpcnet.internal.balancer.discovery.NodeDiscovery;
+import io.rpcnet.internal.balancer.discovery.NodeDiscovery.ServedContract;
 import io.rpcnet.internal.cloud.DiscoveredNodes;
 import io.rpcnet.internal.cloud.MemberDiscoveryClient;
 

@@ -14,12 +14,12 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.jwt.LocalIssuer;
-import io.rpcnet.internal.security.AccessReport;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.RuleSettings;
 import io.rpcnet.internal.security.SecurityKeys;
-import io.rpcnet.internal.security.SecurityRefresh;
 import io.rpcnet.internal.security.TokenGate;
+import io.rpcnet.internal.security.review.AccessReport;
+import io.rpcnet.internal.security.review.SecurityRefresh;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.security.CallGateAutoConfiguration;
 import io.rpcnet.security.SecurityProperties;

@@ -27,7 +27,6 @@ import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.jwt.TokenRuntimeHints;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.operations.CertificateReport;
-import io.rpcnet.internal.security.AccessReport;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CertificateCallers;
 import io.rpcnet.internal.security.RejectedCallListener;
@@ -35,6 +34,7 @@ import io.rpcnet.internal.security.TokenCallers;
 import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.TokenReader;
+import io.rpcnet.internal.security.review.AccessReport;
 import io.rpcnet.internal.settings.JwtProperties;
 
 /**

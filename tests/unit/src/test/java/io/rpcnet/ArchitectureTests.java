@@ -52,7 +52,8 @@ class ArchitectureTests {
 			Set.of("http"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
 			Set.of("operations"), Set.of("forward"), Set.of("policy"), Set.of("client", "server", "cloud"),
 			Set.of("server.route"), Set.of("server.limit", "server.pool"),
-			Set.of("balancer", "export", "observability"), Set.of("readiness", "schema"),
+			Set.of("balancer", "export", "observability"), Set.of("balancer.strategy"), Set.of("balancer.node"),
+			Set.of("balancer.discovery", "security.review"), Set.of("readiness", "schema"),
 			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
 			Set.of("codec", "net", "security", "diagnosis"), Set.of("codec.jackson", "call", "tls", "jwt"),
 			Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"), Set.of("log"));
@@ -135,9 +136,8 @@ class ArchitectureTests {
 
 	@Test
 	void packagesAreSmallEnoughToBrowse() {
-		// The obvious splits of these two packages would create cycles
 		Map<String, Long> sizes = classes
-			.that(JavaClass.Predicates.resideOutsideOfPackages(INTERNAL + "balancer", INTERNAL + "security"))
+
 			.stream()
 			.filter((type) -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
 			.collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));

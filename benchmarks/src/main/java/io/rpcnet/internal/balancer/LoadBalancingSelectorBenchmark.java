@@ -25,6 +25,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.net.EventLoops;
 

@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.connection.Attachment.Confirmation;
 import io.rpcnet.internal.thread.RpcScheduler;
 

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
 
+import io.rpcnet.internal.balancer.discovery.FixedAddress;
+import io.rpcnet.internal.balancer.discovery.PeriodicLookup;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.net.EventLoops;
@@ -22,7 +25,7 @@ import io.rpcnet.internal.net.HostAndPort;
  * The servers of a {@code dns:} address. If a lookup fails, the known servers stay.
  * Thread-safe.
  * <p>
- * Unlike {@link DirectorNodes}, it bypasses the JVM's DNS cache, because each pod of a
+ * Unlike {@code DirectorNodes}, it bypasses the JVM's DNS cache, because each pod of a
  * rolling update has a new address.
  */
 final class DnsServers extends PeriodicLookup {

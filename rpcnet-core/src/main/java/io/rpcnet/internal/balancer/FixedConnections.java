@@ -15,6 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.rpcnet.internal.balancer.discovery.FixedAddress;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.HostAndPort;
 

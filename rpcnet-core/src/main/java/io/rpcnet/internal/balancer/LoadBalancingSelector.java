@@ -28,6 +28,11 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.balancer.discovery.DirectorNodes;
+import io.rpcnet.internal.balancer.discovery.FixedAddress;
+import io.rpcnet.internal.balancer.discovery.NodeDirectory;
+import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.balancer.strategy.Candidates;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -146,7 +151,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 				|| node.exports(this.contract.name(), version);
 	}
 
-	Candidates candidates() {
+	public Candidates candidates() {
 		return this.candidates;
 	}
 
@@ -155,7 +160,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return this.connections.changes();
 	}
 
-	void candidates(List<NodeConnection> exporting) {
+	public void candidates(List<NodeConnection> exporting) {
 		change((before) -> exporting);
 	}
 

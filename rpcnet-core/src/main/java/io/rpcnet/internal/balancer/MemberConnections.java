@@ -16,6 +16,8 @@ import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeUpdated;
+import io.rpcnet.internal.balancer.discovery.NodeDirectory;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;

@@ -12,6 +12,9 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.balancer.node.KnownMethods;
+import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.balancer.node.NodeMethod;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NodeReadiness;

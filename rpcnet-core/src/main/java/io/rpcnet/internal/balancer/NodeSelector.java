@@ -7,6 +7,8 @@ import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.balancer.node.NodeConnection;
+
 /**
  * Finds the node for each call of one contract. Thread-safe.
  */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.connection.Attachment.Confirmation;
 
 /**

@@ -1,5 +1,8 @@
 package io.rpcnet.internal.balancer;
 
+import io.rpcnet.internal.balancer.strategy.Balancing;
+import io.rpcnet.internal.balancer.strategy.NodeIdentities;
+
 /**
  * The rules by which all selectors of one {@link NodeConnections} choose nodes.
  *

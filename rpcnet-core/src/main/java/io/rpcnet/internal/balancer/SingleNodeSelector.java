@@ -6,6 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.balancer.node.NodeConnection;
+
 /**
  * Chooses a certain node, as a broadcast does with one node after the other. Its calls go
  * nowhere else, whatever its response is.

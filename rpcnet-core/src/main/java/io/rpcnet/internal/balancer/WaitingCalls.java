@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
+import io.rpcnet.internal.balancer.node.NodeConnection;
+
 /**
  * The calls of one contract that wait for a node, in order of arrival. Thread-safe.
  * <p>

@@ -13,10 +13,10 @@ import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.balancer.Attempt;
-import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeSelector;
-import io.rpcnet.internal.balancer.PendingResponse;
+import io.rpcnet.internal.balancer.node.Attempt;
+import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.balancer.node.PendingResponse;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.cluster.AttachedMembers;

@@ -8,7 +8,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.codec.ValueCodec;
-import io.rpcnet.internal.balancer.Attempt;
+import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.call.CallFlux;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.wire.OwnedPayload;

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.client.RpcClientInterceptor;
-import io.rpcnet.internal.balancer.MethodLatency;
 import io.rpcnet.internal.balancer.NodeSelector;
+import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.codec.MethodCodec;

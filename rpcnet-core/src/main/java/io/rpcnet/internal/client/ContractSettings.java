@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.client.RpcClientProperties;
-import io.rpcnet.internal.balancer.FixedAddress;
+import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.settings.ConfigurableNames;
 

@@ -14,8 +14,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 
 import io.rpcnet.client.RpcClientProperties;
-import io.rpcnet.internal.balancer.FixedAddress;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
+import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.cluster.NodePropertiesReader;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.balancer.Attempt;
-import io.rpcnet.internal.balancer.MethodLatency;
-import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeSelector;
+import io.rpcnet.internal.balancer.node.Attempt;
+import io.rpcnet.internal.balancer.node.MethodLatency;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.thread.RpcScheduler;

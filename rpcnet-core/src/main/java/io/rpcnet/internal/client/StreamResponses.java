@@ -11,7 +11,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
-import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 
 /**
  * The responses to a call of a stream or channel. The call may be retried until the first

@@ -17,7 +17,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
-import io.rpcnet.internal.balancer.NodeIdentities;
+import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;

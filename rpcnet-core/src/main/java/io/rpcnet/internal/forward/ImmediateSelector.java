@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
-import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeSelector;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**

@@ -9,8 +9,8 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
-import io.rpcnet.internal.balancer.NodeConnection;
 import io.rpcnet.internal.balancer.NodeSelector;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 
 /**
  * Finds a worker of this region for each call of a contract, or a director of another

@@ -7,10 +7,10 @@ import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.balancer.DirectorNodes;
-import io.rpcnet.internal.balancer.FixedAddress;
 import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnector;
+import io.rpcnet.internal.balancer.discovery.DirectorNodes;
+import io.rpcnet.internal.balancer.discovery.FixedAddress;
 
 /**
  * Opens the right kind of connection to an address: to an attached worker, a fixed

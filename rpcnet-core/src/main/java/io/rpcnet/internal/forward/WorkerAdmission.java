@@ -14,7 +14,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
-import io.rpcnet.internal.balancer.NodeIdentities;
+import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.NodeDescriber;

@@ -67,7 +67,7 @@ public final class AccessRules {
 	 * Compute the rules without applying them.
 	 * @throws FailureAnalyzedException if a property is wrong
 	 */
-	Decisions decide(RuleSettings settings) {
+	public Decisions decide(RuleSettings settings) {
 		List<ExportedContract> services = this.exported.get();
 		Map<String, Set<String>> methods = new HashMap<>();
 		services.forEach((service) -> service.contract()
@@ -83,7 +83,7 @@ public final class AccessRules {
 				AccessRule.of((chosen != null) ? chosen : any ? DefaultRule.AUTHENTICATED : DefaultRule.PERMIT));
 	}
 
-	void use(Decisions decisions) {
+	public void use(Decisions decisions) {
 		this.decisions = decisions;
 		this.listener.run();
 	}
@@ -195,7 +195,7 @@ public final class AccessRules {
 						.toList();
 		}
 
-		int count(Contract contract) {
+		public int count(Contract contract) {
 			return this.explicit.getOrDefault(contract, Map.of()).size();
 		}
 

@@ -22,7 +22,7 @@ import io.rpcnet.internal.settings.WrittenProperties.Written;
  */
 public final class SecurityKeys {
 
-	static final String IDENTITIES = "rpcnet.security.identities";
+	public static final String IDENTITIES = "rpcnet.security.identities";
 
 	/** The CLI and the web UI recognize a denial by this name, in single quotes. */
 	static final String DIRECTORS = "rpcnet.security.directors";

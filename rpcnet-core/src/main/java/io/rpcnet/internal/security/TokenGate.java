@@ -66,7 +66,7 @@ public final class TokenGate implements CallGate {
 	/**
 	 * Replace the properties, also for the calls of open connections.
 	 */
-	void use(CertificateCallers certificates, boolean enforced) {
+	public void use(CertificateCallers certificates, boolean enforced) {
 		this.settings = new Settings(certificates, enforced);
 	}
 

@@ -29,6 +29,7 @@ import reactor.test.StepVerifier;
 import io.rpcnet.RpcException;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.net.EventLoops;
 
@@ -36,7 +37,7 @@ import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for {@link LoadBalancingSelector}, with calls that wait for a node. */
-class LoadBalancingSelectorTests {
+public class LoadBalancingSelectorTests {
 
 	private static final NodeContract AWAITED = new NodeContract("test.Awaited", 1);
 
@@ -252,11 +253,11 @@ class LoadBalancingSelectorTests {
 		return new LoadBalancingSelector(AWAITED, connections, Duration.ofMillis(1), List.of());
 	}
 
-	static final class JoiningMembership extends FixedMembership implements Joining {
+	public static final class JoiningMembership extends FixedMembership implements Joining {
 
 		private final CompletableFuture<Void> decided;
 
-		JoiningMembership(CompletableFuture<Void> decided) {
+		public JoiningMembership(CompletableFuture<Void> decided) {
 			this.decided = decided;
 		}
 

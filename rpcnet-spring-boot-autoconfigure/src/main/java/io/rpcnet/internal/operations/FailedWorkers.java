@@ -17,7 +17,7 @@ import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.NodeUpdated;
-import io.rpcnet.internal.balancer.NodeIdentities;
+import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 import io.rpcnet.internal.cluster.ClusterView;
 
 /**

@@ -17,7 +17,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.balancer.NodeDirectory;
+import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.cluster.Suspects;

@@ -24,7 +24,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.observability.AuditTrail;
-import io.rpcnet.internal.security.SecurityRefresh;
+import io.rpcnet.internal.security.review.SecurityRefresh;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.HandlerSettings;
 import io.rpcnet.internal.server.route.RouteTable;

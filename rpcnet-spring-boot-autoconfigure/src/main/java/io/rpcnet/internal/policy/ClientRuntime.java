@@ -3,9 +3,9 @@ package io.rpcnet.internal.policy;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 
-import io.rpcnet.internal.balancer.Balancing;
 import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
+import io.rpcnet.internal.balancer.strategy.Balancing;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.FutureThreads;
 import io.rpcnet.internal.codec.Lazy;

@@ -8,7 +8,7 @@ import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.ObjectMapper;
 
-import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.operations.RegionCatalogs;

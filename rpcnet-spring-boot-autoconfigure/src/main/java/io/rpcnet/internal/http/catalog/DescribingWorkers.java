@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.rpcnet.cluster.NodeContract;
-import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.cluster.AttachedMembers;
 
 /**

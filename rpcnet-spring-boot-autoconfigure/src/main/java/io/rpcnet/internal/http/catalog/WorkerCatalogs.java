@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
-import io.rpcnet.internal.balancer.NodeConnection;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.wire.NotExecutedException;

@@ -13,7 +13,7 @@ import org.springframework.cloud.client.ServiceInstance;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.internal.balancer.NodeDiscovery.ServedContract;
+import io.rpcnet.internal.balancer.discovery.NodeDiscovery.ServedContract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -48,7 +48,7 @@ import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link FixedAddress}: contracts with configured servers, and their payload
+ * Tests for {@code FixedAddress}: contracts with configured servers, and their payload
  * formats.
  */
 class FixedAddressTests {

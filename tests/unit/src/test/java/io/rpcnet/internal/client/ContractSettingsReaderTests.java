@@ -30,7 +30,7 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.client.RpcClientInterceptor;
-import io.rpcnet.internal.balancer.FixedAddress;
+import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.policy.ClientRuntime;

@@ -25,7 +25,7 @@ import io.rpcnet.service.RpcServiceAutoConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link AccessReport}.
+ * Tests for {@code AccessReport}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class AccessReportTests {

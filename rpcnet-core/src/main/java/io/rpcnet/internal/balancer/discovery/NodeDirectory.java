@@ -1,0 +1,83 @@
+package io.rpcnet.internal.balancer.discovery;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.cluster.ClosedMembership;
+import io.rpcnet.internal.cluster.Joining;
+
+/**
+ * The nodes that this application can discover, and what their source reports about
+ * itself. Thread-safe.
+ *
+ * @param membership the source of nodes, or null if there is none
+ * @param disabledBy the property and its value that disable service discovery, or null
+ */
+public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable String disabledBy) {
+
+	/**
+	 * Return all members of the cluster, callable or not, including this node. Empty
+	 * without membership.
+	 */
+	public List<Node> nodes() {
+		return (this.membership != null) ? this.membership.nodes().all() : List.of();
+	}
+
+	/**
+	 * Return the directors that calls go to, or null if they go to the nodes themselves.
+	 */
+	public @Nullable DirectorNodes directors() {
+		return (this.membership instanceof DirectorNodes directors) ? directors : null;
+	}
+
+	/**
+	 * Return whether the ids of the nodes are those that the nodes have given themselves.
+	 */
+	public boolean isGossip() {
+		return this.membership instanceof Joining;
+	}
+
+	/** Return a future that completes when this node has heard of the first members. */
+	public CompletableFuture<Void> settled() {
+		return (this.membership instanceof Joining joining) ? joining.settled().toCompletableFuture()
+				: CompletableFuture.completedFuture(null);
+	}
+
+	/** Join the cluster now, if the application is still starting. */
+	public void joinEarly() {
+		if (this.membership instanceof Joining joining && !joining.decided().toCompletableFuture().isDone()) {
+			joining.joinEarly();
+		}
+	}
+
+	/**
+	 * Return a publisher that completes when this node has joined the cluster, or has
+	 * found no other member.
+	 */
+	public Mono<Void> joined() {
+		// All callers wait for the same future, so a cancelled caller must not cancel it
+		return (this.membership instanceof Joining joining)
+				? Mono.fromFuture(joining.decided().toCompletableFuture(), true) : Mono.empty();
+	}
+
+	/** Return a publisher that completes when the nodes have been looked up once. */
+	public Mono<Void> firstLookup() {
+		return (this.membership instanceof PeriodicLookup lookup) ? lookup.firstLookup() : Mono.empty();
+	}
+
+	/**
+	 * Return why no node will ever export a contract that none exports now, or null if a
+	 * node may.
+	 */
+	public @Nullable String missing(NodeContract contract) {
+		return (this.membership instanceof ClosedMembership complete)
+				? complete.missing(contract.name(), contract.version()) : null;
+	}
+
+}

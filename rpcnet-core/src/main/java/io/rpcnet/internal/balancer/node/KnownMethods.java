@@ -1,0 +1,126 @@
+package io.rpcnet.internal.balancer.node;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.rsocket.RSocket;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.internal.wire.WireErrors;
+
+/**
+ * What is known of the methods of the node at the other end of a connection. They never
+ * change while it runs. A new connection may lead to its successor, and starts without
+ * knowledge.
+ * <p>
+ * The node is only asked if a call needs them. Thread-safe.
+ */
+public final class KnownMethods {
+
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.KnownMethods");
+
+	/** How long calls wait for a node to list its methods. */
+	public static final Duration PATIENCE = Duration.ofSeconds(5);
+
+	/** A node that rejects more methods is asked for those that it has. */
+	private static final int MANY = 16;
+
+	/** Limited, as the routes of forwarded calls come from the network. */
+	private static final int MAX_REJECTED = 1000;
+
+	private final RSocket node;
+
+	private final Runnable changed;
+
+	private final AtomicBoolean requested = new AtomicBoolean();
+
+	private final CompletableFuture<Void> settled = new CompletableFuture<>();
+
+	/** The methods that it has rejected, until it lists which ones it has. */
+	private final Set<NodeMethod> rejected = ConcurrentHashMap.newKeySet();
+
+	private volatile @Nullable Set<NodeMethod> listed;
+
+	private volatile boolean unsure = true;
+
+	/**
+	 * Create the knowledge of a new connection.
+	 * @param changed is run when more is known
+	 */
+	KnownMethods(RSocket node, Runnable changed) {
+		this.node = node;
+		this.changed = changed;
+	}
+
+	/** Return whether the node certainly does not have a method. */
+	public boolean isMissing(NodeMethod method) {
+		Set<NodeMethod> known = this.listed;
+		// A director may forward a contract that it does not export itself
+		return (known != null) ? !known.contains(method) && known.contains(method.any())
+				: this.rejected.contains(method);
+	}
+
+	/** Return whether the node may still list which methods it has. */
+	public boolean isUnsure() {
+		return this.unsure;
+	}
+
+	/** Record that the node has rejected a call because it does not have the method. */
+	public void reject(NodeMethod method) {
+		if (this.listed == null && this.rejected.size() < MAX_REJECTED && this.rejected.add(method)) {
+			this.changed.run();
+		}
+		if (this.rejected.size() > MANY) {
+			ask();
+		}
+	}
+
+	/**
+	 * Ask the node for its methods, once.
+	 * @return completes when it has listed them, or is not expected to any more
+	 */
+	public Mono<Void> ask() {
+		if (this.requested.compareAndSet(false, true)) {
+			NodeCatalog.request(this.node)
+				.retryWhen(Retry.backoff(10, Duration.ofSeconds(1))
+					.scheduler(RpcScheduler.TIMERS.get())
+					.filter(KnownMethods::isBusy))
+				.subscribe(this::learn, this::giveUp);
+			RpcScheduler.TIMERS.get().schedule(this::settle, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		return Mono.fromFuture(this.settled, true);
+	}
+
+	private static boolean isBusy(Throwable failure) {
+		return WireErrors.hasStatus(failure, RpcStatus.RESOURCE_EXHAUSTED);
+	}
+
+	private void learn(Set<NodeMethod> methods) {
+		this.listed = methods;
+		settle();
+	}
+
+	private void giveUp(Throwable failure) {
+		logger.debug("Cannot get the list of methods from a node: {}", Printable.text(failure));
+		settle();
+	}
+
+	private void settle() {
+		this.unsure = false;
+		this.changed.run();
+		this.settled.complete(null);
+	}
+
+}

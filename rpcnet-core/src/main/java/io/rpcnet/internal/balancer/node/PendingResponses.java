@@ -1,0 +1,125 @@
+package io.rpcnet.internal.balancer.node;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.rsocket.RSocket;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.rpcnet.internal.connection.RpcConnectionFactory;
+
+/**
+ * The attempts that have waited for some time for a response over one connection. While
+ * there are any, the connection is watched. If its node becomes unresponsive, they may be
+ * sent to other nodes, and new calls avoid it until it responds again. Thread-safe.
+ */
+final class PendingResponses {
+
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.AwaitedAnswers");
+
+	/**
+	 * The node is unresponsive if it has sent nothing when so many checks have passed.
+	 */
+	private static final int PROBES = 7;
+
+	private final RSocket socket;
+
+	private final String node;
+
+	private final @Nullable Duration patience;
+
+	private final Runnable doubted;
+
+	private final Set<PendingResponse> waiting = ConcurrentHashMap.newKeySet();
+
+	private final AtomicBoolean watched = new AtomicBoolean();
+
+	private volatile boolean doubtful;
+
+	private volatile boolean unresponsive;
+
+	/** In nanoseconds of {@code System.nanoTime()}. */
+	private long unresponsiveSince;
+
+	private volatile int probes;
+
+	/**
+	 * Create an empty set.
+	 * @param node the name of the node, for the log
+	 * @param patience how long the node may be unresponsive before the connection is
+	 * closed, or null for as long as the connection allows
+	 * @param doubted is run when the node might be about to become unresponsive
+	 */
+	PendingResponses(RSocket socket, String node, @Nullable Duration patience, Runnable doubted) {
+		this.socket = socket;
+		this.node = node;
+		this.patience = patience;
+		this.doubted = doubted;
+	}
+
+	/** Return whether the node might be about to become unresponsive. */
+	boolean isDoubtful() {
+		return this.doubtful;
+	}
+
+	boolean isUnresponsive() {
+		return this.unresponsive;
+	}
+
+	void add(PendingResponse response) {
+		this.waiting.add(response);
+		watch();
+	}
+
+	void remove(PendingResponse ended) {
+		this.waiting.remove(ended);
+	}
+
+	/** Find out whether the node responds, although no attempt waits for it. */
+	void probe() {
+		this.probes = PROBES;
+		watch();
+	}
+
+	private void watch() {
+		if (this.watched.compareAndSet(false, true)) {
+			RpcConnectionFactory.watchResponsiveness(this.socket, this::check);
+		}
+	}
+
+	private boolean check(boolean doubtful, boolean unresponsive) {
+		boolean doubted = doubtful && !this.doubtful;
+		this.doubtful = doubtful;
+		if (doubted) {
+			this.doubted.run();
+		}
+		if (this.unresponsive != unresponsive) {
+			this.unresponsive = unresponsive;
+			this.unresponsiveSince = System.nanoTime() - RpcConnectionFactory.UNRESPONSIVE_AFTER.toNanos();
+			logger.info(unresponsive ? "Node {} is unresponsive: calls go to other nodes until it responds"
+					: "Node {} is responding again", this.node);
+		}
+		this.waiting.removeIf((response) -> !response.isWaiting());
+		if (unresponsive && this.patience != null
+				&& System.nanoTime() - this.unresponsiveSince >= this.patience.toNanos()) {
+			this.socket.dispose();
+			return false;
+		}
+		if (unresponsive) {
+			this.waiting.forEach(PendingResponse::nodeIsUnresponsive);
+			return true;
+		}
+		if (!this.waiting.isEmpty() || --this.probes > 0) {
+			return true;
+		}
+		this.watched.set(false);
+		// An attempt may have been added meanwhile
+		return !this.waiting.isEmpty() && this.watched.compareAndSet(false, true);
+	}
+
+}

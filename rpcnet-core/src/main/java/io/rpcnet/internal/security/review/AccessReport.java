@@ -1,0 +1,156 @@
+package io.rpcnet.internal.security.review;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.stereotype.Controller;
+
+import io.rpcnet.internal.jwt.HttpTokens;
+import io.rpcnet.internal.jwt.TokenDecoders;
+import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.security.AccessRules;
+import io.rpcnet.internal.security.ExportedContract;
+import io.rpcnet.internal.security.SecurityKeys;
+import io.rpcnet.internal.tls.ChainCertificate;
+import io.rpcnet.security.SecurityProperties;
+
+/**
+ * Logs once at startup who may call, and warns of properties that protect less than they
+ * seem to.
+ *
+ * @param issuer returns the issuer of the accepted tokens, or null when none are accepted
+ * @param certificates returns the certificates of this node
+ */
+public record AccessReport(SecurityProperties settings, AccessRules rules, Supplier<@Nullable String> issuer,
+		Supplier<List<ChainCertificate>> certificates,
+		ListableBeanFactory beans) implements SmartInitializingSingleton {
+
+	// Logging configurations refer to this name
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.security.AccessReport");
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		AccessRules.Decisions decided = this.rules.now();
+		List<ExportedContract> services = decided.services()
+			.stream()
+			.filter((service) -> !service.contract().isBuiltIn())
+			.toList();
+		int methods = services.stream().mapToInt((service) -> service.contract().methods().size()).sum();
+		if (methods == 0) {
+			return;
+		}
+		String tokens = acceptedIssuer();
+		int closed = services.stream().mapToInt((service) -> decided.count(service.contract())).sum();
+		logger.info(
+				"{} of {} methods have an access rule, and {} may call the "
+						+ "remaining methods. Callers are identified by {}",
+				closed, methods, switch (decided.otherwise().kind()) {
+					case PERMIT -> "any caller that can connect";
+					case AUTHENTICATED -> "every authenticated caller";
+					case DENY -> "no caller";
+				}, identification(tokens));
+		if (!this.settings.enforce()) {
+			StartupWarning.RULES_NOT_ENFORCED.report(logger,
+					"Access rules are not enforced, because 'rpcnet.security.enforce' is false");
+		}
+		if (closed == 0 && this.settings.defaultRule() == null
+				&& MethodSecurity.checked(services).findAny().isEmpty()) {
+			warnOfNoRule(tokens);
+		}
+		warnOfWebSecurity(services, decided, tokens);
+		warnOfSharedNames();
+		List<String> uncallable = MethodSecurity.findUncallable(services, this.beans);
+		if (!uncallable.isEmpty()) {
+			StartupWarning.REACTIVE_METHOD_SECURITY.report(logger,
+					"Spring Security rejects every call to {}: @EnableReactiveMethodSecurity "
+							+ "cannot check blocking methods. Use @EnableMethodSecurity instead, or "
+							+ "change the methods to return a Mono or Flux",
+					uncallable);
+		}
+	}
+
+	private @Nullable String acceptedIssuer() {
+		try {
+			return this.issuer.get();
+		}
+		catch (BeansException ex) {
+			// The bean that verifies tokens has already reported the problem
+			return null;
+		}
+	}
+
+	private String identification(@Nullable String tokens) {
+		int names = this.settings.identities().size();
+		return ((tokens != null) ? "tokens from %s and certificates".formatted(tokens) : "certificates")
+				+ ((names > 0) ? " (%d in '%s')".formatted(names, SecurityKeys.IDENTITIES) : "");
+	}
+
+	// Development mode accepts tokens without being asked to, so they show no intention
+	private void warnOfNoRule(@Nullable String tokens) {
+		String reason = privilegedNames().findAny().isPresent() ? "'rpcnet.security.identities' is set"
+				: (tokens != null && !tokens.equals(TokenDecoders.DEVELOPMENT))
+						? "tokens from " + tokens + " are verified" : null;
+		if (reason != null) {
+			StartupWarning.MISSING_ACCESS_RULE.report(logger,
+					"Any caller that can connect may call every method, although {}: no method has an access "
+							+ "rule. Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
+					reason);
+		}
+	}
+
+	private void warnOfWebSecurity(List<ExportedContract> services, AccessRules.Decisions decided,
+			@Nullable String tokens) {
+		if (!HttpTokens.hasFilterChain(this.beans)) {
+			return;
+		}
+		List<String> open = services.stream()
+			.filter((service) -> AnnotatedElementUtils.hasAnnotation(service.service(), Controller.class)
+					&& decided.count(service.contract()) == 0)
+			.map((service) -> service.contract().name())
+			.toList();
+		if (!open.isEmpty() && this.settings.defaultRule() == null) {
+			StartupWarning.BYPASSED_FILTER_CHAIN.report(logger,
+					"RPC calls to the controllers of {} bypass the security filter chain, and have no access rule. Without a token, their user is the name in the caller's certificate, also for auditing. "
+							+ "Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
+					open);
+		}
+		if ((tokens == null || tokens.equals(TokenDecoders.DEVELOPMENT)) && HttpTokens.hasIntrospector(this.beans)) {
+			StartupWarning.UNVERIFIED_TOKENS.report(logger,
+					"The application accepts opaque tokens over HTTP, but RPC calls support only JWTs, so a relayed token identifies no user. Keep such calls on HTTP, or pass the user with an RpcCallLocal");
+		}
+	}
+
+	// Wildcards are left out: they are meant for several certificates
+	private void warnOfSharedNames() {
+		List<String> own = this.certificates.get()
+			.stream()
+			.flatMap((certificate) -> certificate.alternativeNames().stream())
+			.toList();
+		List<String> shared = privilegedNames()
+			.filter((name) -> own.stream().anyMatch(("DNS:" + name)::equalsIgnoreCase))
+			.toList();
+		if (!shared.isEmpty()) {
+			StartupWarning.SHARED_IDENTITY.report(logger,
+					"'{}' grants permissions to {}, which this node's own certificate also "
+							+ "contains. Every node with such a certificate has these permissions. Use a "
+							+ "name that only the caller's certificate contains",
+					SecurityKeys.IDENTITIES, shared);
+		}
+	}
+
+	// Inspecting a node needs no access rule, and members may allow it to each other
+	private Stream<String> privilegedNames() {
+		Map<String, List<String>> identities = this.settings.identities();
+		return identities.keySet().stream().filter((name) -> !List.of("rpcnet:read").equals(identities.get(name)));
+	}
+
+}

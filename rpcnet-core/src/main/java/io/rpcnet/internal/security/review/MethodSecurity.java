@@ -1,0 +1,56 @@
+package io.rpcnet.internal.security.review;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.annotation.MergedAnnotations;
+
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.security.ExportedContract;
+
+/**
+ * Checks how Spring Security's method security treats services. Refers to its types by
+ * name, because an application may not have it on the classpath.
+ */
+final class MethodSecurity {
+
+	private static final List<String> ANNOTATIONS = Stream
+		.of("PreAuthorize", "PostAuthorize", "PreFilter", "PostFilter")
+		.map("org.springframework.security.access.prepost."::concat)
+		.toList();
+
+	/** The beans of {@code @EnableReactiveMethodSecurity}. */
+	private static final List<String> REACTIVE = List.of("_reactiveMethodSecurityConfiguration",
+			"org.springframework.security.config.annotation.method.configuration.ReactiveMethodSecurityConfiguration");
+
+	private MethodSecurity() {
+	}
+
+	/**
+	 * Return the routes of methods that always fail under
+	 * {@code @EnableReactiveMethodSecurity}: those with a security expression that return
+	 * no {@code Publisher}. Empty where blocking methods are checked as well.
+	 */
+	static List<String> findUncallable(List<ExportedContract> exported, ListableBeanFactory beans) {
+		return REACTIVE.stream().noneMatch(beans::containsBean) ? List.of()
+				: checked(exported).filter((method) -> !method.result().style().isReactive())
+					.map(ContractMethod::route)
+					.sorted()
+					.toList();
+	}
+
+	/** Return the methods to which a security expression applies. */
+	static Stream<ContractMethod> checked(List<ExportedContract> exported) {
+		return exported.stream()
+			.flatMap(
+					(each) -> each.contract().methods().stream().filter((method) -> isChecked(method, each.service())));
+	}
+
+	private static boolean isChecked(ContractMethod method, Class<?> service) {
+		return Stream.of(method.handler(service), method.handler(service).getDeclaringClass(), service)
+			.map((element) -> MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
+			.anyMatch((found) -> ANNOTATIONS.stream().anyMatch(found::isPresent));
+	}
+
+}
