@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assumptions.assumeThatCode;
  * Runs both applications with the certificates and the permission of the guide's Getting
  * started page, if OpenSSL is installed.
  */
-@Tag("whole")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class GettingStartedTests {
 

@@ -25,7 +25,7 @@ class LargePayloadTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@EnumSource(Format.class)
 	void namesAreNotKept(Format format) {
 		assertThat(keptOf(() -> {

@@ -45,7 +45,7 @@ class ContractListenerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenOnlyAPartIsStartedThenNothingIsMissing() {
 		assertThatNoException().isThrownBy(() -> run(new MockedService()));
 		assertThatNoException().isThrownBy(() -> run(new Slice()));

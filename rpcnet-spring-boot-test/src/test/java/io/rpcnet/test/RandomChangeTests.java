@@ -33,8 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * <p>
  * {@code -Dchanges.seeds=50} tries more changes.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class RandomChangeTests {
 
 	private static final int CHANGES = 150;

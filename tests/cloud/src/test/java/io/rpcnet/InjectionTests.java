@@ -31,8 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that our beans do not compete with those of an application: its only bean of a
  * type is injected everywhere, unless the type is ours.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class InjectionTests {
 
 	private static final String OURS = "io.rpcnet.";

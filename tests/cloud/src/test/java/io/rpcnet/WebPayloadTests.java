@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests for the warnings at startup about payload types of web applications that cannot
  * be sent.
  */
-@Tag("whole")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class WebPayloadTests {
 
@@ -51,7 +51,7 @@ class WebPayloadTests {
 	}
 
 	@Test
-	void answerToHttpIsRefused() {
+	void responseToHttpIsRejected() {
 		assertThatThrownBy(() -> start(WebService.class)).rootCause().hasMessageContaining("ResponseEntity");
 	}
 

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for whole applications with only the starter and an {@code application.yml}. They
  * find each other by gossip and call each other, all over mutual TLS.
  */
-@Tag("whole")
+@Tag("slow")
 class ClusterIntegrationTests {
 
 	// The first node creates the keys for all

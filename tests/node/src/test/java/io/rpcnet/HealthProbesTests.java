@@ -86,7 +86,7 @@ class HealthProbesTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "--rpcnet.node.role=director", "--rpcnet.node.role=worker",
 			"--rpcnet.cluster.readiness.required-contracts=nobody",
 			"--rpcnet.cluster.readiness.required-contracts=greeter", "--rpcnet.cluster.enabled=false" })
@@ -130,7 +130,7 @@ class HealthProbesTests {
 	}
 
 	@Test
-	void nodeThatRefusesCallsIsAliveAndNotReady() {
+	void nodeThatRejectsCallsIsAliveAndNotReady() {
 		worker.getBean(ClusterReadiness.class).setAccepting(false);
 		assertThat(get(worker, "/actuator/health/readiness")).startsWith("503");
 		assertThat(get(worker, "/actuator/health/rpcnetCluster")).contains("draining");
@@ -140,7 +140,7 @@ class HealthProbesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void nodeWithoutAClusterIsJudgedByItself() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.cluster.enabled=false",
 				"--rpcnet.cluster.readiness.min-workers=2")) {
@@ -162,8 +162,8 @@ class HealthProbesTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void separateManagementPortAnswersAndSoDoTheAdditionalPaths() {
+	@Tag("slow")
+	void separateManagementPortRespondsAndSoDoTheAdditionalPaths() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--management.server.port=0",
 				"--rpcnet.node.role=director", "--management.endpoint.health.probes.add-additional-paths=true")) {
 			int management = node.getEnvironment().getRequiredProperty("local.management.port", Integer.class);
@@ -175,7 +175,7 @@ class HealthProbesTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "management.health.rpcnet.enabled=false", "management.endpoint.health.access=none",
 			"rpcnet.server.enabled=false", "management.health.defaults.enabled=false",
 			"management.endpoint.health.group.readiness.show-details=never", "spring.main.lazy-initialization=true" })
@@ -186,7 +186,7 @@ class HealthProbesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whatIsSwitchedOffIsInNoGroup() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.node.role=director",
 				"--management.health.rpcnet-cluster.enabled=false")) {
@@ -196,7 +196,7 @@ class HealthProbesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void withoutProbesThereAreNoGroups() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class,
 				"--management.endpoint.health.probes.enabled=false")) {
@@ -207,7 +207,7 @@ class HealthProbesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whatTheApplicationSaysOfAGroupWins() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class, "--rpcnet.node.role=director",
 				"--management.endpoint.health.group.readiness.include=readinessState",
@@ -219,7 +219,7 @@ class HealthProbesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void otherGroupsOfTheApplicationStayAsTheyAre() {
 		try (ConfigurableApplicationContext node = nodes.start(Application.class,
 				"--management.endpoint.health.group.mine.include=ping")) {

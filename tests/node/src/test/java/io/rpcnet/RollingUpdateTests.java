@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for a cluster whose workers are replaced, one by one, by those of a version with
  * more methods, while 200 calls a second use the new methods.
  */
-@Tag("whole")
+@Tag("slow")
 class RollingUpdateTests {
 
 	// The load needs at least 20 seconds for its 4,000 calls

@@ -41,7 +41,7 @@ class LeakDetectionExtensionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenLeakWasToldThenTheNextClassPasses() {
 		run(LeakingToo.class).containerEvents().assertStatistics((events) -> events.failed(1));
 		run(Tidy.class).containerEvents().assertStatistics((events) -> events.failed(0));

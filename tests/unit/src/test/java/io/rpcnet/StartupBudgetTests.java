@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * than the table below lists. These counts determine its share of the startup time, and
  * can be reproduced on a busy machine. Raise a value only in a commit that says why.
  */
-@Tag("whole")
+@Tag("slow")
 class StartupBudgetTests {
 
 	/** Timers and the version of the JDK change a few classes. */

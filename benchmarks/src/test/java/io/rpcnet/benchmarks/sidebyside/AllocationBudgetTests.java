@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * results: lower a value when you save bytes, and raise one only in a commit that says
  * why.
  */
-@Tag("whole")
+@Tag("slow")
 class AllocationBudgetTests {
 
 	private static final double TOLERANCE = 1.05;

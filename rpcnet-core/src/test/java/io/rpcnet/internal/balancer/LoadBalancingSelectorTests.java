@@ -177,7 +177,7 @@ public class LoadBalancingSelectorTests {
 	}
 
 	@Test
-	void whenTheMemberRefusesThenTheCallThatWaitsForItFails() {
+	void whenTheMemberRejectsThenTheCallThatWaitsForItFails() {
 		StepVerifier.withVirtualTime(this::pickOrWaitAsUsual)
 			.expectSubscription()
 			.expectNoEvent(Duration.ofSeconds(9))

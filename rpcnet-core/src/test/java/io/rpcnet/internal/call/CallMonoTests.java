@@ -265,7 +265,7 @@ class CallMonoTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callThatHasEndedIsForgottenLongBeforeItsDeadline() {
 		VirtualTimeScheduler timer = VirtualTimeScheduler.create();
 		Call call = new Call(Mono.never(), LATER);
@@ -288,7 +288,7 @@ class CallMonoTests {
 	}
 
 	@Test
-	void cancellingBeforeAnAnswerEndsTheCall() {
+	void cancellingBeforeAResponseEndsTheCall() {
 		call(Mono.never(), LATER).subscribe().dispose();
 		assertThat(this.ends).containsExactly(false);
 	}

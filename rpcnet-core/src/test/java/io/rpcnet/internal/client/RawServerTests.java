@@ -147,7 +147,7 @@ class RawServerTests {
 	}
 
 	@Test
-	void whoFindsNoConnectionLearnsWhyTheServerRefusesIt() {
+	void whoFindsNoConnectionLearnsWhyTheServerRejectsIt() {
 		String reason = "100% refused\n" + "x".repeat(1000);
 		CloseableChannel server = RSocketServer.create((setup, socket) -> Mono.error(new IllegalStateException(reason)))
 			.bindNow(TcpServerTransport.create("127.0.0.1", 0));

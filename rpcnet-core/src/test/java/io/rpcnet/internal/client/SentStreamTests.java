@@ -35,7 +35,7 @@ class SentStreamTests {
 	}
 
 	@Test
-	void whenRefusedAttemptSubscribesLateThenTheNextOneKeepsTheStream() {
+	void whenRejectedAttemptSubscribesLateThenTheNextOneKeepsTheStream() {
 		SentStream stream = new SentStream(Flux.just("a", "b"));
 		Flux<Object> refused = stream.attempt();
 		Node node = new Node((subscription) -> {
@@ -47,7 +47,7 @@ class SentStreamTests {
 	}
 
 	@Test
-	void whenNodeAnswersBeforeItAsksThenItGetsTheFirstItemToo() {
+	void whenNodeRespondsBeforeItAsksThenItGetsTheFirstItemToo() {
 		SentStream stream = new SentStream(Flux.just("a", "b"));
 		refuseFirstItemOf(stream);
 		Node node = new Node((subscription) -> {

@@ -71,7 +71,7 @@ class StreamResponsesTests {
 	}
 
 	@Test
-	void whenNodesRefuseAChannelThenTheNextGetsAllOfIt() {
+	void whenNodesRejectAChannelThenTheNextGetsAllOfIt() {
 		Echo echo = client();
 		for (int seed = 0; seed < CALLS; seed++) {
 			Random random = new Random(seed);

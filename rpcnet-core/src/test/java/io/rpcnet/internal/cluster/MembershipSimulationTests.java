@@ -440,7 +440,7 @@ class MembershipSimulationTests {
 		assertThat(cluster.unready()).isEmpty();
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@Simulation
 	void oneClusterSurvivesKillsAndAPartition(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);

@@ -117,9 +117,9 @@ class CborEquivalenceTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@MethodSource("types")
-	void damagedBytesAreReadOrRefusedAsJacksonDoes(JavaType type) {
+	void damagedBytesAreReadOrRejectedAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
 		ValueCodec jackson = new JacksonValueCodec(format, type);
 		byte[] bytes = {};
@@ -134,9 +134,9 @@ class CborEquivalenceTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@MethodSource("types")
-	void cutOffBytesAreRefusedAsJacksonDoes(JavaType type) {
+	void cutOffBytesAreRejectedAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
 		ValueCodec jackson = new JacksonValueCodec(format, type);
 		byte[] bytes = ByteBufUtil.getBytes(jackson.encode(value(type, 2)));
@@ -147,7 +147,7 @@ class CborEquivalenceTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@MethodSource("types")
 	void fieldsOfAnyOrderNumberAndTypeAreReadAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
@@ -203,7 +203,7 @@ class CborEquivalenceTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void arrayIsWhatJacksonMakesOfIt() {
 		List<JavaType> types = Stream.of(Texts.class, int.class, byte[].class, Integer.class, Numbers.class)
 			.map(mapper::constructType)
@@ -273,7 +273,7 @@ class CborEquivalenceTests {
 	}
 
 	@Test
-	void valueThatHoldsItselfIsRefusedAsJacksonDoes() {
+	void valueThatHoldsItselfIsRejectedAsJacksonDoes() {
 		List<Tree> children = new ArrayList<>();
 		Tree tree = new Tree(children);
 		children.add(tree);

@@ -220,7 +220,7 @@ class JacksonPayloadCodecTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@EnumSource
 	void giantNumberIsAnInvalidArgument(Format format) {
 		byte[] digits = Format.JSON.bytes(new BigDecimal("1".repeat(100_000)));
@@ -242,7 +242,7 @@ class JacksonPayloadCodecTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void randomBytesAreReadOrRefusedButNothingElse(Format format) {
+	void randomBytesAreReadOrRejectedButNothingElse(Format format) {
 		Random random = new Random(42);
 		List<ValueCodec> codecs = List.of(format.value(Sample.class), format.value(Object.class),
 				format.value(SealedTypesTests.Shape.class), format.array(Sample.class, String.class));

@@ -69,7 +69,7 @@ class MethodCodecsTests {
 	}
 
 	@Test
-	void mixtureThatNoFormatCanCarryIsRefusedWithTheReasonOfEach() {
+	void mixtureThatNoFormatCanCarryIsRejectedWithTheReasonOfEach() {
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> codecs("mixture"))
 			.satisfies((ex) -> {
 				assertThat(ex.analysis().getDescription().lines()).hasSize(3)

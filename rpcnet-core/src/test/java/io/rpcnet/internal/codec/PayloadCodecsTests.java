@@ -37,7 +37,7 @@ class PayloadCodecsTests {
 	}
 
 	@Test
-	void twoCodecsOfOneMimeTypeAreRefused() {
+	void twoCodecsOfOneMimeTypeAreRejected() {
 		PayloadCodec own = new OwnCodec("application/x-own");
 		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(() -> PayloadCodecs.with(List.of(own, new OwnCodec("application/x-own"))))
@@ -46,7 +46,7 @@ class PayloadCodecsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "json", "Application/json", "application/json;charset=utf-8", "a/b c", "a/" })
-	void impossibleMimeTypeIsRefused(String mimeType) {
+	void impossibleMimeTypeIsRejected(String mimeType) {
 		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(() -> PayloadCodecs.with(List.of(new OwnCodec(mimeType))))
 			.satisfies((ex) -> assertThat(ex.analysis().getDescription()).contains("'" + mimeType + "'"));

@@ -57,7 +57,7 @@ class ProtobufPayloadCodecTests {
 	}
 
 	@Test
-	void nullIsRefused() {
+	void nullIsRejected() {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> this.codec.value(StringValue.class).encode(null))
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.INTERNAL))
 			.withMessageContaining("StringValue");
@@ -84,7 +84,7 @@ class ProtobufPayloadCodecTests {
 	}
 
 	@Test
-	void randomBytesAreReadOrRefusedButNothingElse() {
+	void randomBytesAreReadOrRejectedButNothingElse() {
 		Random random = new Random(42);
 		ValueCodec values = this.codec.value(Struct.class);
 		for (int round = 0; round < 2_000; round++) {
@@ -113,7 +113,7 @@ class ProtobufPayloadCodecTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void otherFormatsRefuseMessagesWhereverTheyAre(Format format) {
+	void otherFormatsRejectMessagesWhereverTheyAre(Format format) {
 		for (Class<?> type : List.of(Timestamp.class, MessageLite.class, Timestamp[].class, Event.class, Bean.class)) {
 			assertThatIllegalArgumentException().isThrownBy(() -> format.value(type))
 				.withMessageContaining("application/protobuf");

@@ -120,7 +120,7 @@ class RawCodecTests {
 	}
 
 	@Test
-	void nullIsRefused() {
+	void nullIsRejected() {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> argument(ByteBuf.class).encode(null))
 			.withMessageContainingAll("null", "ByteBuf");
 	}

@@ -173,14 +173,14 @@ class SealedTypesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void nonSealedTypeIsRefused(Format format) {
+	void nonSealedTypeIsRejected(Format format) {
 		assertThatIllegalArgumentException().isThrownBy(() -> format.value(Leaky.class))
 			.withMessageContainingAll(Open.class.getName(), Leaky.class.getName(), "non-sealed");
 	}
 
 	@ParameterizedTest
 	@EnumSource
-	void oneNameForTwoTypesIsRefusedHoweverDeepTheyAre(Format format) {
+	void oneNameForTwoTypesIsRejectedHoweverDeepTheyAre(Format format) {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> format.array(String.class, new ParameterizedTypeReference<Map<String, Deep>>() {
 			}.getType()))
@@ -189,7 +189,7 @@ class SealedTypesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void subtypeThatIsNoObjectIsRefused(Format format) {
+	void subtypeThatIsNoObjectIsRejected(Format format) {
 		assertThatIllegalArgumentException().isThrownBy(() -> format.value(Level.class))
 			.withMessageContainingAll(Fixed.class.getName(), "enum");
 		assertThatIllegalArgumentException().isThrownBy(() -> format.value(Key.class))
@@ -198,14 +198,14 @@ class SealedTypesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void subtypesWithoutTypeInfoAreRefused(Format format) {
+	void subtypesWithoutTypeInfoAreRejected(Format format) {
 		assertThatIllegalArgumentException().isThrownBy(() -> format.value(Halfway.class))
 			.withMessageContainingAll(Halfway.class.getName(), "@JsonSubTypes", "@JsonTypeName");
 	}
 
 	@ParameterizedTest
 	@EnumSource
-	void classNamesOnTheWireAreRefused(Format format) {
+	void classNamesOnTheWireAreRejected(Format format) {
 		assertThatIllegalArgumentException().isThrownBy(() -> format.value(ByClass.class))
 			.withMessageContaining("@JsonTypeInfo");
 		assertThatIllegalArgumentException().isThrownBy(() -> format.value(ByClassInside.class))

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that objects of all kinds of classes arrive whole, or that the log names what
  * they lose. The classes and objects are random, but the same in each run.
  */
-@Tag("whole")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class WholeContentTests {
 

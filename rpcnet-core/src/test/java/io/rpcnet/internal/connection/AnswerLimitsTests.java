@@ -73,7 +73,7 @@ class AnswerLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 10_001, 100_000, 1_000_000 })
-	void whenAnswerIsTooLargeThenItsCallFails(int size) {
+	void whenResponseIsTooLargeThenItsCallFails(int size) {
 		connect(10_000);
 		for (int round = 0; round < 3; round++) {
 			assertTooLarge(this.client.requestResponse(text("#" + size)));
@@ -112,7 +112,7 @@ class AnswerLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void requestAndAnswerTravelInFragments(boolean ours) {
+	void requestAndResponseTravelInFragments(boolean ours) {
 		connect(ours);
 		Payload request = ByteBufPayload.create(zeros(10 * MIB));
 		StepVerifier.create(this.client.requestResponse(request).map(AnswerLimitsTests::size))
@@ -123,7 +123,7 @@ class AnswerLimitsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(booleans = { true, false })
 	void itemsOfAStreamTravelInFragments(boolean ours) {
 		connect(ours);
@@ -136,7 +136,7 @@ class AnswerLimitsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(booleans = { true, false })
 	void itemsOfAChannelTravelInFragments(boolean ours) {
 		connect(ours);
@@ -157,9 +157,9 @@ class AnswerLimitsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(booleans = { true, false })
-	void contentOfALargeAnswerIsIntact(boolean ours) {
+	void contentOfALargeResponseIsIntact(boolean ours) {
 		connect(ours);
 		String content = IntStream.range(0, MIB / 4).mapToObj("%08d"::formatted).collect(Collectors.joining());
 		Payload answer = this.client.requestResponse(text(content)).block(SOON);

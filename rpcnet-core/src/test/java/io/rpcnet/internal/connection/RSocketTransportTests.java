@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs rsocket-java's tests for transports. Two of them send far less here, because they
  * would take a minute.
  */
-@Tag("whole")
+@Tag("slow")
 class RSocketTransportTests {
 
 	private static final TestCertificates authority = new TestCertificates();

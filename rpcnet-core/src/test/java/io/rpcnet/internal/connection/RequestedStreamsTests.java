@@ -122,7 +122,7 @@ class RequestedStreamsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void randomFramesArriveAlike() {
 		for (int i = 0; i < 100; i++) {
 			long seed = i;

@@ -133,7 +133,7 @@ class ResumedSessionTests {
 	}
 
 	@EachTls
-	void whenACertificateHasExpiredSinceTheSessionBeganThenItIsRefused(SslProvider provider, String protocol)
+	void whenACertificateHasExpiredSinceTheSessionBeganThenItIsRejected(SslProvider provider, String protocol)
 			throws Exception {
 		SslBundle server = authority.bundle("server");
 		ReturningPeer client = new ReturningPeer(authority.bundle(authority.expired("client")), protocol);

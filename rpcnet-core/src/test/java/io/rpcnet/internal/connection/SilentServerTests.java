@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 class SilentServerTests {
 
 	@Test
-	void serverThatAsksAndDoesNotAnswerCountsAsLost() throws IOException {
+	void serverThatAsksAndDoesNotRespondCountsAsLost() throws IOException {
 		try (EventLoops loops = new EventLoops("test-client", 1);
 				ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			CompletableFuture<RSocket> connecting = TestConnections

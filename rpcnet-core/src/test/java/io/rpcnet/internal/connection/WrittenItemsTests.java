@@ -93,7 +93,7 @@ class WrittenItemsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(ints = { SMALL_FRAME, TestListener.MAX_FRAME })
 	void randomStreamsAreSentAlike(int maxFrame) {
 		for (int i = 0; i < 50; i++) {

@@ -152,73 +152,73 @@ class ContractTests {
 	}
 
 	@Test
-	void overloadsAreRefused() {
+	void overloadsAreRejected() {
 		assertRefused(Overloaded.class, "'Overloaded'", "rename");
 	}
 
 	@Test
-	void javaStreamIsRefused() {
+	void javaStreamIsRejected() {
 		assertRefused(JavaStream.class, " Stream", "CompletableFuture");
 	}
 
 	@Test
-	void futureThatIsNoCompletableFutureIsRefused() {
+	void futureThatIsNoCompletableFutureIsRejected() {
 		assertRefused(PlainFuture.class, " Future", "CompletableFuture");
 	}
 
 	@Test
-	void publisherInsideAPublisherIsRefused() {
+	void publisherInsideAPublisherIsRejected() {
 		assertRefused(Nested.class, " Flux", "type");
 	}
 
 	@Test
-	void onewayWithAResultIsRefused() {
+	void onewayWithAResultIsRejected() {
 		assertRefused(OnewayWithResult.class, "oneway", "@RpcMethod(oneway = true)");
 	}
 
 	@Test
-	void monoParameterIsRefused() {
+	void monoParameterIsRejected() {
 		assertRefused(MonoParameter.class, "parameter 0", "Flux");
 	}
 
 	@Test
-	void valueAfterTheStreamIsRefused() {
+	void valueAfterTheStreamIsRejected() {
 		assertRefused(ValueAfterStream.class, "stream", "last");
 	}
 
 	@Test
-	void twoStreamsAreRefused() {
+	void twoStreamsAreRejected() {
 		assertRefused(TwoStreams.class, "more than one", "Merge");
 	}
 
 	@Test
-	void typeVariableIsRefused() {
+	void typeVariableIsRejected() {
 		assertRefused(Generic.class, "parameter 0", "concrete type");
 	}
 
 	@Test
-	void wildcardWithALowerBoundOrForAClassIsRefused() {
+	void wildcardWithALowerBoundOrForAClassIsRejected() {
 		assertRefused(LowerBound.class, "parameter 0", "'super'");
 		assertRefused(AnyClass.class, "parameter 0", "concrete type");
 	}
 
 	@Test
-	void impossibleTimeoutIsRefused() {
+	void impossibleTimeoutIsRejected() {
 		assertRefused(BadTimeout.class, "'soon'", "500ms");
 	}
 
 	@Test
-	void impossibleNameIsRefused() {
+	void impossibleNameIsRejected() {
 		assertRefused(BadName.class, "'no spaces'", "@RpcContract(name = …)");
 	}
 
 	@Test
-	void versionBelowOneIsRefused() {
+	void versionBelowOneIsRejected() {
 		assertRefused(BadVersion.class, "version 0", "@RpcContract(version = …)");
 	}
 
 	@Test
-	void contractWithoutMethodsIsRefused() {
+	void contractWithoutMethodsIsRejected() {
 		assertRefused(Serializable.class, "no method", "public method");
 	}
 

@@ -138,7 +138,7 @@ class RecentCallsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void millionDistinctRoutesAndMessagesTakeLessThanAMegabyte() {
 		flood(1_000_000, monitor(Side.SERVER, CallMonitor.UNKNOWN), monitor(Side.FORWARD, "Stock"),
 				monitor(Side.SERVER, "Stock"), monitor(Side.CLIENT, "Stock"));

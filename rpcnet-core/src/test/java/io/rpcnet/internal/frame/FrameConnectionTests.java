@@ -122,7 +122,7 @@ class FrameConnectionTests {
 	}
 
 	@Test
-	void framesInOneSegmentAreAnsweredInOrder() throws Exception {
+	void framesInOneSegmentAreServedInOrder() throws Exception {
 		byte[][] frames = IntStream.range(0, 200)
 			.mapToObj((number) -> RawPeer.request(2 * number + 1, "n" + number))
 			.toArray(byte[][]::new);
@@ -172,7 +172,7 @@ class FrameConnectionTests {
 	}
 
 	@Test
-	void whenPeerVanishesInTheMiddleOfAFrameThenOthersAreAnswered() throws Exception {
+	void whenPeerVanishesInTheMiddleOfAFrameThenOthersAreServed() throws Exception {
 		for (int round = 0; round < 20; round++) {
 			RawPeer peer = setUp();
 			peer.send(RawPeer.join(RawPeer.announcement(50_000), new byte[10_000]));
@@ -182,8 +182,8 @@ class FrameConnectionTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenPeerVanishesBeforeItsAnswersThenOthersAreAnswered() throws Exception {
+	@Tag("slow")
+	void whenPeerVanishesBeforeItsResponsesThenOthersAreServed() throws Exception {
 		for (int round = 0; round < 20; round++) {
 			RawPeer peer = setUp();
 			for (int number = 0; number < 20; number++) {

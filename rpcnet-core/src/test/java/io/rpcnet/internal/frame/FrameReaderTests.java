@@ -66,7 +66,7 @@ class FrameReaderTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(ints = { 1000, 16 * 1024, 300_000 })
 	void fragmentsOfSeveralPayloadsKeepTheirContent(int piece) {
 		Random random = new Random(42);
@@ -169,7 +169,7 @@ class FrameReaderTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void memoryForFragmentsIsGivenBackWhenNoneIsToCome() {
 		for (int i = 0; i < 10; i++) {
 			receive(fragment(1, i == 0, true, new byte[FRAGMENT]), WHOLE);

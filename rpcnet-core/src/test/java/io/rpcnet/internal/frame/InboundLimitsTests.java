@@ -165,7 +165,7 @@ class InboundLimitsTests {
 	}
 
 	@Test
-	void whenRefusedPayloadNeverEndsThenCloses() throws IOException {
+	void whenRejectedPayloadNeverEndsThenCloses() throws IOException {
 		this.peer.send(request(FrameType.REQUEST_RESPONSE, 1, true, 0, MAX_PAYLOAD + 1));
 		assertRefused(1, TOO_LARGE, false);
 		assertThat(isClosedWhileSending(part(1, true, 0, 50_000))).isTrue();
@@ -211,7 +211,7 @@ class InboundLimitsTests {
 	}
 
 	@Test
-	void whenRSocketRefusesAFragmentThenItsStreamIsForgotten() throws IOException {
+	void whenRSocketRejectsAFragmentThenItsStreamIsForgotten() throws IOException {
 		for (int streamId = 1; streamId < 20; streamId += 2) {
 			this.peer.send(request(FrameType.REQUEST_RESPONSE, streamId, true, 0, 1000));
 			this.peer.send(part(streamId, true, 0, 1));
@@ -244,7 +244,7 @@ class InboundLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void smallestFragmentsArePutTogetherInOneGo() throws IOException {
 		stop();
 		start(64_000_000);
@@ -372,8 +372,8 @@ class InboundLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void fragmentsOfAnswersThatWereGivenUpAreNotHeld() {
+	@Tag("slow")
+	void fragmentsOfResponsesThatWereGivenUpAreNotHeld() {
 		EmbeddedChannel channel = new EmbeddedChannel();
 		FrameConnection connection = new FrameConnection(channel,
 				FrameLimits.ofClient(TestListener.MAX_FRAME, 100_000, MAX_STREAMS));

@@ -151,7 +151,7 @@ class LargePayloadTests {
 	}
 
 	@Test
-	void cancellingWhatAChannelReceivesLeavesItsAnswer() {
+	void cancellingWhatAChannelReceivesLeavesItsResponse() {
 		open(FrameLimits.SERVER);
 		large(1, MANY);
 		List<String> before = sent();
@@ -162,7 +162,7 @@ class LargePayloadTests {
 	}
 
 	@Test
-	void whenAnswerIsNotWantedAnyMoreThenWhatIsLeftOfItIsDropped() {
+	void whenResponseIsNotWantedAnyMoreThenWhatIsLeftOfItIsDropped() {
 		open(FrameLimits.SERVER);
 		List<ByteBuf> fragments = large(1, MANY);
 		large(3, MANY);
@@ -172,7 +172,7 @@ class LargePayloadTests {
 	}
 
 	@Test
-	void whenRequestIsRefusedThenWhatIsLeftOfItIsDropped() {
+	void whenRequestIsRejectedThenWhatIsLeftOfItIsDropped() {
 		open(FrameLimits.CLIENT);
 		List<ByteBuf> fragments = large(1, MANY);
 		receive(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 1, new IllegalStateException("failed")));
@@ -216,7 +216,7 @@ class LargePayloadTests {
 	}
 
 	@Test
-	void disposingClosesInTheEndThoughThePeerDoesNotAnswer() {
+	void disposingClosesInTheEndThoughThePeerDoesNotRespond() {
 		open(FrameLimits.SERVER);
 		List<ByteBuf> fragments = large(1, MANY);
 		this.network.stuck = true;
@@ -239,7 +239,7 @@ class LargePayloadTests {
 	}
 
 	@Test
-	void peerThatNeverAnswersGetsTheWholePayload() {
+	void peerThatNeverRespondsGetsTheWholePayload() {
 		open(FrameLimits.SERVER);
 		large(1, MANY);
 		List<String> frames = sent();
@@ -319,7 +319,7 @@ class LargePayloadTests {
 	}
 
 	@Test
-	void peerThatNeverAnswersGetsTheWholeStream() {
+	void peerThatNeverRespondsGetsTheWholeStream() {
 		open(FrameLimits.SERVER);
 		AtomicInteger produced = rows(1, MANY_ROWS);
 		pass(Duration.ofMillis(4999));

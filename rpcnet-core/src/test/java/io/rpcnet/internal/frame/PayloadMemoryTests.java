@@ -113,7 +113,7 @@ class PayloadMemoryTests {
 	}
 
 	@Test
-	void whenMemoryIsFullThenOnePayloadGoesOnAndOthersAreRefusedUnexecuted() {
+	void whenMemoryIsFullThenOnePayloadGoesOnAndOthersAreRejectedUnexecuted() {
 		EmbeddedChannel other = connect();
 		fragments(this.peer, 1, 20);
 		fragments(other, 1, 19);
@@ -126,7 +126,7 @@ class PayloadMemoryTests {
 	}
 
 	@Test
-	void payloadThatAloneNeedsMostOfTheMemoryIsRefused() {
+	void payloadThatAloneNeedsMostOfTheMemoryIsRejected() {
 		fragments(this.peer, 1, 49);
 		assertThat(sent(this.peer)).isEmpty();
 		fragments(this.peer, 1, 2);
@@ -134,7 +134,7 @@ class PayloadMemoryTests {
 	}
 
 	@Test
-	void whenMemoryIsShortThenPayloadsWhoseSendersHaveStoppedAreRefused() {
+	void whenMemoryIsShortThenPayloadsWhoseSendersHaveStoppedAreRejected() {
 		fragments(this.peer, 1, 35);
 		pass(Duration.ofSeconds(30));
 		assertThat(sent(this.peer)).isEmpty();

@@ -110,7 +110,7 @@ class RequestResponseRequesterTests {
 	}
 
 	@Test
-	void requestsOfManyThreadsGetTheirOwnAnswers() throws IOException {
+	void requestsOfManyThreadsGetTheirOwnResponses() throws IOException {
 		int requests = 1000;
 		CompletableFuture<List<String>> answers = Flux.range(0, requests)
 			.parallel(4)
@@ -133,7 +133,7 @@ class RequestResponseRequesterTests {
 	}
 
 	@Test
-	void answerInFragmentsIsPutTogether() throws IOException {
+	void responseInFragmentsIsPutTogether() throws IOException {
 		CompletableFuture<String> answer = request("x");
 		int streamId = nextRequest();
 		send(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, true, false, true, null, text("one ")));
@@ -143,7 +143,7 @@ class RequestResponseRequesterTests {
 	}
 
 	@Test
-	void whatComesBehindTheAnswerIsIgnored() throws IOException {
+	void whatComesBehindTheResponseIsIgnored() throws IOException {
 		CompletableFuture<String> answer = request("x");
 		int streamId = nextRequest();
 		answer(streamId, "first");
@@ -154,7 +154,7 @@ class RequestResponseRequesterTests {
 	}
 
 	@Test
-	void completionWithoutAnswerIsEmpty() throws IOException {
+	void completionWithoutResponseIsEmpty() throws IOException {
 		CompletableFuture<String> answer = request("x");
 		send(PayloadFrameCodec.encodeComplete(FrameAllocator.INSTANCE, nextRequest()));
 		assertThat(answer.join()).isNull();
@@ -187,7 +187,7 @@ class RequestResponseRequesterTests {
 	}
 
 	@Test
-	void requestIsSentWhenItsAnswerIsAskedForAndOnce() throws IOException {
+	void requestIsSentWhenItsResponseIsAskedForAndOnce() throws IOException {
 		StepVerifier.create(this.client.requestResponse(payload("x")), 0)
 			.thenRequest(1)
 			.thenRequest(1)

@@ -55,7 +55,7 @@ class RequestResponseResponderTests {
 	}
 
 	@Test
-	void answerEndsItsStream() throws IOException {
+	void responseEndsItsStream() throws IOException {
 		this.peer.send(RawPeer.request(1, "now"));
 		ByteBuf answer = this.peer.readFrame();
 		assertThat(FrameHeaderCodec.streamId(answer)).isEqualTo(1);
@@ -65,14 +65,14 @@ class RequestResponseResponderTests {
 	}
 
 	@Test
-	void answerThatIsEmptyIsOneAndNoAnswerIsNone() throws IOException {
+	void emptyResponseDiffersFromNoResponse() throws IOException {
 		this.peer.send(RawPeer.join(RawPeer.request(1, ""), RawPeer.request(3, "none")));
 		assertThat(this.peer.readType()).isEqualTo("1:NEXT_COMPLETE");
 		assertThat(this.peer.readType()).isEqualTo("3:COMPLETE");
 	}
 
 	@Test
-	void failuresOfAnswersAndOfHandlersAreErrorsOfTheirStreams() throws IOException {
+	void failuresOfResponsesAndOfHandlersAreErrorsOfTheirStreams() throws IOException {
 		this.peer.send(RawPeer.join(RawPeer.request(1, "fail"), RawPeer.request(3, "throw"), RawPeer.request(5, "on")));
 		ByteBuf failed = this.peer.readFrame();
 		assertThat(FrameHeaderCodec.frameType(failed)).isEqualTo(FrameType.ERROR);
@@ -82,7 +82,7 @@ class RequestResponseResponderTests {
 	}
 
 	@Test
-	void requestInFragmentsIsAnsweredBesideOthers() throws IOException {
+	void requestInFragmentsIsServedBesideOthers() throws IOException {
 		this.peer.send(
 				RawPeer.framed(RequestResponseFrameCodec.encode(FrameAllocator.INSTANCE, 1, true, null, text("in "))));
 		this.peer.send(RawPeer.request(3, "between"));
@@ -93,7 +93,7 @@ class RequestResponseResponderTests {
 	}
 
 	@Test
-	void largeAnswerComesInFragmentsOfWhichTheLastCompletes() throws IOException {
+	void largeResponseComesInFragmentsOfWhichTheLastCompletes() throws IOException {
 		this.peer.send(RawPeer.request(1, "large"));
 		ByteBuf whole = Unpooled.buffer();
 		ByteBuf frame = nextFragment();
@@ -132,7 +132,7 @@ class RequestResponseResponderTests {
 	}
 
 	@Test
-	void cancelReachesTheHandlerAndItsAnswerIsNotSent() throws IOException {
+	void cancelReachesTheHandlerAndItsResponseIsNotSent() throws IOException {
 		this.peer.send(RawPeer.request(1, "wait"));
 		this.handler.awaitWaiting(1);
 		this.peer.send(RawPeer.framed(CancelFrameCodec.encode(FrameAllocator.INSTANCE, 1)));
@@ -143,7 +143,7 @@ class RequestResponseResponderTests {
 	}
 
 	@Test
-	void answersOfOtherThreadsAreSentAndTheirStreamsMayBeUsedAgain() throws IOException {
+	void responsesOfOtherThreadsAreSentAndTheirStreamsMayBeUsedAgain() throws IOException {
 		for (int round = 0; round < 3; round++) {
 			this.peer.send(RawPeer.request(1, "wait"));
 			this.handler.awaitWaiting(round + 1);
@@ -153,7 +153,7 @@ class RequestResponseResponderTests {
 	}
 
 	@Test
-	void whenAStreamIsOpenedTwiceThenTheFirstIsAnswered() throws IOException {
+	void whenAStreamIsOpenedTwiceThenTheFirstIsServed() throws IOException {
 		this.peer.send(RawPeer.request(1, "wait"));
 		this.handler.awaitWaiting(1);
 		this.peer.send(RawPeer.join(RawPeer.request(1, "again"), RawPeer.request(3, "other")));

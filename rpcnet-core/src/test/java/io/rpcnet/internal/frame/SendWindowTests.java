@@ -70,7 +70,7 @@ class SendWindowTests {
 	}
 
 	@Test
-	void questionIsAKeepaliveThatIsToBeAnswered() {
+	void probeIsAKeepaliveThatRequestsAResponse() {
 		this.window.sent(FRAGMENT);
 		ByteBuf probe = this.window.probe();
 		assertThat(FrameHeaderCodec.frameType(probe)).isEqualTo(FrameType.KEEPALIVE);
@@ -79,7 +79,7 @@ class SendWindowTests {
 	}
 
 	@Test
-	void onlyTheAnswerIsTakenForIt() {
+	void onlyTheMatchingResponseCounts() {
 		this.window.sent(FRAGMENT);
 		ByteBuf probe = this.window.probe();
 		ByteBuf data = KeepAliveFrameCodec.data(probe);
@@ -92,7 +92,7 @@ class SendWindowTests {
 	}
 
 	@Test
-	void shortestAndUnknownFramesAreNoAnswers() {
+	void shortestAndUnknownFramesAreNoResponses() {
 		this.window.sent(FRAGMENT);
 		ByteBuf probe = this.window.probe();
 		ByteBuf unknown = answer(probe).setShort(Integer.BYTES, 0x3E << 10);
@@ -102,7 +102,7 @@ class SendWindowTests {
 	}
 
 	@Test
-	void answersThatWereNotAskedForAreNone() {
+	void unrequestedResponsesAreIgnored() {
 		this.window.sent(FRAGMENT);
 		ByteBuf answer = answer(this.window.probe());
 		assertThat(this.window.receive(answer)).isTrue();
@@ -119,7 +119,7 @@ class SendWindowTests {
 	}
 
 	@Test
-	void growsWhileItIsFullAndAnswersAreQuick() {
+	void growsWhileItIsFullAndResponsesAreQuick() {
 		assertThat(exchange(QUICK)).isEqualTo(512 * KIB);
 		int before = 0;
 		for (int round = 0; round < 20; round++) {
@@ -143,7 +143,7 @@ class SendWindowTests {
 	}
 
 	@Test
-	void shrinksWhileAnswersAreSlowButNotBelowTheSmallest() {
+	void shrinksWhileResponsesAreSlowButNotBelowTheSmallest() {
 		for (int round = 0; round < 10; round++) {
 			exchange(QUICK);
 		}
@@ -167,7 +167,7 @@ class SendWindowTests {
 	}
 
 	@Test
-	void peerThatNeverAnswersIsWaitedForAWhile() {
+	void peerThatNeverRespondsIsWaitedForAWhile() {
 		fill();
 		this.window.probe();
 		pass(Duration.ofMillis(4999));
@@ -179,7 +179,7 @@ class SendWindowTests {
 	}
 
 	@Test
-	void lateAnswerIsNotTakenForThatOfTheNextQuestion() {
+	void lateResponseIsNotTakenForThatOfTheNextQuestion() {
 		fill();
 		ByteBuf late = this.window.probe();
 		pass(Duration.ofSeconds(6));

@@ -78,7 +78,7 @@ class UnwantedItemsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void fragmentsOfCancelledItemsAreReleased() {
 		EmbeddedChannel channel = new EmbeddedChannel();
 		FrameConnection connection = new FrameConnection(channel, TestListener.frames());

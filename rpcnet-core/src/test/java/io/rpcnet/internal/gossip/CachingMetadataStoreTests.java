@@ -45,7 +45,7 @@ class CachingMetadataStoreTests {
 	private final List<ByteBuffer> answers = new ArrayList<>();
 
 	@Test
-	void knownMemberIsBelievedBeforeItAnswers() {
+	void knownMemberIsTrustedBeforeItResponds() {
 		this.metadata.updateMetadata(member, before);
 		fetch(member);
 		assertThat(this.answers).containsExactly(before);
@@ -55,7 +55,7 @@ class CachingMetadataStoreTests {
 	}
 
 	@Test
-	void changeIsReportedWhenTheMemberAnswers() {
+	void changeIsReportedWhenTheMemberResponds() {
 		this.metadata.updateMetadata(member, before);
 		fetch(member);
 		this.store.answer(after);
@@ -66,7 +66,7 @@ class CachingMetadataStoreTests {
 	}
 
 	@Test
-	void lateMemberIsAskedUntilItAnswers() {
+	void lateMemberIsAskedUntilItResponds() {
 		this.metadata.updateMetadata(member, before);
 		fetch(member);
 		for (int i = 0; i < 5; i++) {

@@ -61,7 +61,7 @@ class DeduplicatingGossipTests {
 	}
 
 	@Test
-	void membersOfAnAnswerAreNotSpread() {
+	void membersOfAResponseAreNotSpread() {
 		this.throttle.remember(MembershipRecords.of(GossipFrames.message("sc/membership/syncAck",
 				GossipFrames.make("membership.SyncData", List.of(GossipFrames.record(self, MemberStatus.ALIVE, 0),
 						GossipFrames.record(other, MemberStatus.ALIVE, 0))))));

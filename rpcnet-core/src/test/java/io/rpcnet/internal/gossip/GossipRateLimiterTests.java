@@ -47,7 +47,7 @@ class GossipRateLimiterTests {
 	}
 
 	@Test
-	void longAnswerCountsAsManyMessages() {
+	void longResponseCountsAsManyMessages() {
 		assertThat(this.limiter.consume(100, 10_000)).isFalse();
 	}
 

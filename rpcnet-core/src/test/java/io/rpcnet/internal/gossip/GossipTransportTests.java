@@ -73,7 +73,7 @@ class GossipTransportTests {
 	}
 
 	@Test
-	void whenAMemberHasNoExpectedNameThenBothSidesRefuseAndNameIt(CapturedOutput output) throws Exception {
+	void whenAMemberHasNoExpectedNameThenBothSidesRejectAndNameIt(CapturedOutput output) throws Exception {
 		GossipTransport strict = listen(TestTls.contexts(authority.bundles("node"), "node", false)
 			.getForMember("The test", "rpcnet.cluster.ssl", null, List.of("*.shop.example.com")));
 		GossipTransport other = listen(tls());
@@ -109,7 +109,7 @@ class GossipTransportTests {
 	}
 
 	@Test
-	void answerFindsItsRequest() throws Exception {
+	void responseFindsItsRequest() throws Exception {
 		GossipTransport from = listen(null);
 		GossipTransport to = listen(null);
 		to.listen().subscribe((message) -> to.send(message.sender(), message(to, message.correlationId())).subscribe());

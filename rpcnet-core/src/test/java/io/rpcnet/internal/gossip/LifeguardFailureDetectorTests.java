@@ -92,7 +92,7 @@ class LifeguardFailureDetectorTests {
 	}
 
 	@Test
-	void memberThatAnswersLateIsNotSuspected() {
+	void memberThatRespondsLateIsNotSuspected() {
 		find(MemberStatus.SUSPECT);
 		rounds(1);
 		this.liveness.recordMessage(member.address());
@@ -120,7 +120,7 @@ class LifeguardFailureDetectorTests {
 	}
 
 	@Test
-	void whenAnotherProcessAnswersAtTheAddressThenTheMemberIsGoneAtOnce() {
+	void whenAnotherProcessRespondsAtTheAddressThenTheMemberIsGoneAtOnce() {
 		this.liveness.recordMessage(member.address());
 		find(MemberStatus.DEAD);
 		assertThat(this.passed).containsExactly(MemberStatus.DEAD);

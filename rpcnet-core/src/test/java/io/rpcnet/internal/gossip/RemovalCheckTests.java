@@ -49,7 +49,7 @@ class RemovalCheckTests {
 	}
 
 	@Test
-	void memberThatWasHeardIsAskedAndStaysWhenItAnswers() {
+	void memberThatWasHeardIsAskedAndStaysWhenItResponds() {
 		rounds(4);
 		this.liveness.recordMessage(member.address());
 		this.removalCheck.changed(removed);

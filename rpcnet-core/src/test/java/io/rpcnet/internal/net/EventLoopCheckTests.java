@@ -21,17 +21,17 @@ class EventLoopCheckTests {
 	private final List<Runnable> queue = new ArrayList<>();
 
 	@Test
-	void loopThatAnswersIsNotStuck() {
+	void loopThatRespondsIsNotStuck() {
 		assertThat(this.check.stuck(Map.of("a", Runnable::run))).isEmpty();
 	}
 
 	@Test
-	void onlyTheLoopThatDoesNotAnswerIsStuck() {
+	void onlyTheLoopThatDoesNotRespondIsStuck() {
 		assertThat(this.check.stuck(Map.of("a", Runnable::run, "b", this.queue::add))).containsExactly("b");
 	}
 
 	@Test
-	void stuckLoopIsAskedOnceAndIsFreeWhenItAnswers() {
+	void stuckLoopIsAskedOnceAndIsFreeWhenItResponds() {
 		Map<String, Executor> loops = Map.of("b", this.queue::add);
 		this.check.stuck(loops);
 		assertThat(this.check.stuck(loops)).containsExactly("b");

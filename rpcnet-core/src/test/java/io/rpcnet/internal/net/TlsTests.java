@@ -167,7 +167,7 @@ class TlsTests {
 	}
 
 	@Providers
-	void clientOfTls12IsHeardAndRefusedAsOneOfTls13(SslProvider provider) throws Exception {
+	void clientOfTls12IsHeardAndRejectedAsOneOfTls13(SslProvider provider) throws Exception {
 		TestListener listener = listen(authority.bundle("server"), ClientAuth.REQUIRE, provider);
 		for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
 			assertAnswers(connect(listener, speaking(protocol, authority.bundle("client")), provider));

@@ -56,7 +56,7 @@ class UncachedNameResolverTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheServerIsUnresponsiveThenTheFailureReportsATimeout() {
 		this.server.stopResponding();
 		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(() -> this.server.resolver().find(NAME))

@@ -215,7 +215,7 @@ class ClusterReadinessTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoHealthCheckRunsThenItIsStillLogged(CapturedOutput output) {
 		ViewMembership membership = withWorker();
 		ClusterReadiness readiness = ClusterReadiness.of(membership, this.reachability,
@@ -261,7 +261,7 @@ class ClusterReadinessTests {
 	}
 
 	@Test
-	void refusedNodeIsUnreadyAtOnceAndJudgedAnewWhenItAccepts() {
+	void rejectedNodeIsUnreadyAtOnceAndJudgedAnewWhenItAccepts() {
 		ViewMembership membership = withWorker();
 		ClusterReadiness readiness = readiness(membership, cluster(1));
 		assertThat(readiness.judge().ready()).isTrue();
@@ -276,7 +276,7 @@ class ClusterReadinessTests {
 	}
 
 	@Test
-	void nodeAloneCanRefuse() {
+	void nodeAloneCanReject() {
 		ClusterReadiness readiness = ClusterReadiness.alone(List.of(), cluster(null), node(NodeRole.PEER));
 		readiness.setAccepting(false);
 		assertThat(readiness.judge().ready()).isFalse();

@@ -233,7 +233,7 @@ class MajorityTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNothingElseHappensThenThePartitionIsStillFound() {
 		Majority real = Majority.of(settings(3), this.membership, this.published::add, System::nanoTime);
 		join("b", "c");

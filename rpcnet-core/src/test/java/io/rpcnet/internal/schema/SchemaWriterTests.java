@@ -255,7 +255,7 @@ class SchemaWriterTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void typeWithoutEndIsDescribedAsFarAsItGoes() {
 		JsonNode schema = request(new ParameterizedTypeReference<Endless<String>>() {
 		}.getType());

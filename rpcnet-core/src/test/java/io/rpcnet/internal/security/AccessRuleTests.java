@@ -24,7 +24,7 @@ class AccessRuleTests {
 	private final AccessRule rule = new AccessRule(DefaultRule.AUTHENTICATED, List.of("stock:read"), List.of());
 
 	@Test
-	void refusalNamesTheCaller() {
+	void rejectionNamesTheCaller() {
 		assertThat(refusal("till\n"))
 			.isEqualTo("'Stock.count' requires the permission 'stock:read', which 'till\\n' does not have.");
 	}
@@ -32,7 +32,7 @@ class AccessRuleTests {
 	@ParameterizedTest
 	@NullAndEmptySource
 	@ValueSource(strings = { TOKEN, "User[token=" + TOKEN + "]" })
-	void refusalShowsNoTokenInPlaceOfAName(@Nullable String name) {
+	void rejectionShowsNoTokenInPlaceOfAName(@Nullable String name) {
 		assertThat(refusal(name)).endsWith("which the caller does not have.");
 	}
 

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the estimated size of verified tokens is close to the heap that they take.
  */
-@Tag("whole")
+@Tag("slow")
 class HeapSizeTests {
 
 	// Runs in its own JVM, because other tests use the heap of this one

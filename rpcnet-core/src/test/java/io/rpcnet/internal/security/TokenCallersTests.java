@@ -178,7 +178,7 @@ class TokenCallersTests {
 	}
 
 	@Test
-	void refusedTokenStaysRefusedWhileTheIssuerIsAway() {
+	void rejectedTokenStaysRejectedWhileTheIssuerIsAway() {
 		BearerToken token = token(1);
 		verify(token).block();
 		this.threads.advanceTimeBy(Duration.ofMinutes(1));
@@ -245,7 +245,7 @@ class TokenCallersTests {
 	}
 
 	@Test
-	void whenTooManyTokensWaitThenMoreAreRefusedUntilTheyAreVerified() {
+	void whenTooManyTokensWaitThenMoreAreRejectedUntilTheyAreVerified() {
 		this.answersAfter = Duration.ofSeconds(1);
 		List<RpcStatus> refusals = new ArrayList<>();
 		IntStream.range(0, 20).forEach((number) -> this.verifier.verify(token(number), null).subscribe((known) -> {

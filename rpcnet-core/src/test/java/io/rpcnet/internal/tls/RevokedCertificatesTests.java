@@ -119,7 +119,7 @@ class RevokedCertificatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void timeGrowsNoFasterThanTheFile() throws Exception {
 		String many = IntStream.range(0, 190_000)
 			.mapToObj((number) -> "%s%06x".formatted(LONGEST_NUMBER.substring(6), number))

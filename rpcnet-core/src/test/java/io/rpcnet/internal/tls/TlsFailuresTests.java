@@ -26,7 +26,7 @@ class TlsFailuresTests {
 			"Received fatal alert: certificate_expired, because it has expired",
 			"Received fatal alert: certificate_required, has none of a type",
 			"error:10000410:SSL routines:OPENSSL_internal:SSLV3_ALERT_HANDSHAKE_FAILURE, does not support Ed25519" })
-	void alertTellsThatTheOtherSideRefusesUs(String alert, String expected) {
+	void alertTellsThatTheOtherSideRejectsUs(String alert, String expected) {
 		assertThat(TlsFailures.of(new SSLHandshakeException(alert))).contains("this node", expected);
 	}
 
@@ -48,7 +48,7 @@ class TlsFailuresTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "Received fatal alert: bad_certificate", "Received fatal alert: certificate_unknown",
 			"Received fatal alert: certificate_expired" })
-	void refusalMayComeFromAWrongClock(String alert) {
+	void rejectionMayComeFromAWrongClock(String alert) {
 		assertThat(TlsFailures.of(new SSLHandshakeException(alert))).contains("check the clocks");
 	}
 

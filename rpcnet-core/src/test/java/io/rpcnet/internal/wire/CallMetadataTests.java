@@ -289,7 +289,7 @@ class CallMetadataTests {
 	}
 
 	@Test
-	void anyBytesAreReadOrRefusedAsInvalidArgument() {
+	void anyBytesAreReadOrRejectedAsInvalidArgument() {
 		Random random = new Random(42);
 		TraceParent trace = new TraceParent(1, 2, 3, TraceParent.SAMPLED);
 		byte[] whole = ByteBufUtil.getBytes(route.encode("id-1", 1000, trace, Map.of(),

@@ -85,7 +85,7 @@ class DocumentAnalyzerTests {
 	}
 
 	@Test
-	void chunkWithoutAnswerIsRetried() {
+	void chunkWithoutResponseIsRetried() {
 		Progress last = last(analyzer((chunk) -> fails(1) ? Mono.empty() : count(chunk)), Flux.just(DOCUMENT));
 		assertThat(last.result()).isEqualTo(RESULT);
 		assertThat(last.retries()).isEqualTo(1);
@@ -150,7 +150,7 @@ class DocumentAnalyzerTests {
 	}
 
 	@Test
-	void documentsBeyondTheLimitAreRefusedUntilOneEnds() {
+	void documentsBeyondTheLimitAreRejectedUntilOneEnds() {
 		DocumentAnalyzer analyzer = analyzer(this::count);
 		Flux<Progress> waiting = analyzer.analyze(Flux.never());
 		List<Disposable> running = List.of(waiting.subscribe(), waiting.subscribe(), waiting.subscribe(),

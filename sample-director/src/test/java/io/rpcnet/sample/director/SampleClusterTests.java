@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Starts a director, a worker and the client, which find each other and talk over the
  * network. {@link SampleDirectorApplicationTests} needs no ports.
  */
-@Tag("whole")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class SampleClusterTests {
 

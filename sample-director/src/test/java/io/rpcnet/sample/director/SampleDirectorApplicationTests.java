@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Calls the director as a client does. The application also has the worker's service, so
  * it is a peer here.
  */
-@Tag("whole")
+@Tag("slow")
 @SpringBootTest(properties = { "rpcnet.node.label=d-#{1+1}", "rpcnet.node.role=peer" })
 @AutoConfigureRpcTest
 @ImportRpcClients(types = Analyzer.class)
@@ -58,7 +58,7 @@ class SampleDirectorApplicationTests {
 
 	@Test
 	@WithRpcCaller(permissions = "compute:execute")
-	void callerWithoutThePermissionIsRefused() {
+	void callerWithoutThePermissionIsRejected() {
 		assertThatExceptionOfType(RpcException.class)
 			.isThrownBy(() -> this.analyzer.analyze(Flux.just(DOCUMENT)).blockLast(TIMEOUT))
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.PERMISSION_DENIED));

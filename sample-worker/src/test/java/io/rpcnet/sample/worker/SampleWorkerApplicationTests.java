@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Starts the worker and calls it as another team would.
  */
-@Tag("whole")
+@Tag("slow")
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "rpcnet.node.label=worker-#{3+4}")
 @AutoConfigureRpcTest
 class SampleWorkerApplicationTests {

@@ -16,7 +16,7 @@ import io.rpcnet.test.WithRpcCaller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("whole")
+@Tag("slow")
 @SpringBootTest(properties = "sample.slow-share=1")
 @AutoConfigureRpcTest
 @ImportRpcClients(types = WordCount.class)

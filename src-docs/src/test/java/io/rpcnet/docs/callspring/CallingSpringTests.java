@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for calls by a typed client of a plain Spring server, which knows nothing of us.
  */
-@Tag("whole")
+@Tag("slow")
 class CallingSpringTests {
 
 	@RegisterExtension

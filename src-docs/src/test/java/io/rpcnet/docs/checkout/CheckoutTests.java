@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for what the guide shows of two nodes of a cluster, one of which calls the other.
  */
-@Tag("whole")
+@Tag("slow")
 class CheckoutTests {
 
 	@RegisterExtension

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that an application starts in each environment of the guide.
  */
-@Tag("whole")
+@Tag("slow")
 class EnvironmentsTests {
 
 	@TempDir

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the endpoint answers with what the guide shows: the same names at the same
  * places, whatever the values.
  */
-@Tag("whole")
+@Tag("slow")
 class EndpointTests {
 
 	@RegisterExtension

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the examples of context propagation.
  */
-@Tag("whole")
+@Tag("slow")
 class ContextTests {
 
 	private static final CompletableFuture<Integer> price = new CompletableFuture<>();

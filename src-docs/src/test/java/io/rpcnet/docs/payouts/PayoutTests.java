@@ -26,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for what the guide says of who may call what.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class PayoutTests {
 
 	@RegisterExtension

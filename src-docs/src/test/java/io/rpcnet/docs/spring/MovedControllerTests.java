@@ -23,8 +23,8 @@ import io.rpcnet.docs.moving.ShippingBoth;
  * Tests for the service that the guide moves from {@code @MessageMapping}. Its callers
  * stay as they are.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class MovedControllerTests {
 
 	@RegisterExtension
@@ -40,7 +40,7 @@ class MovedControllerTests {
 	static final Clients callersAfter = new Clients(after);
 
 	@EachFormat
-	void answersAreEqual(String format) {
+	void responsesAreEqual(String format) {
 		for (Clients callers : new Clients[] { callersBefore, callersAfter }) {
 			RSocketRequester shipping = callers.bean(format, RSocketRequester.class);
 			StepVerifier.create(call(shipping, "quote").retrieveMono(Quote.class))

@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for calls by an interface with {@code @RSocketExchange}, of a node of a cluster
  * by a client that is none.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class RSocketExchangeTests {
 
 	@RegisterExtension

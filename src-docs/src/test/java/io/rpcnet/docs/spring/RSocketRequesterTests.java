@@ -106,7 +106,7 @@ class RSocketRequesterTests {
 	}
 
 	@EachFormat
-	void stringThatSpringSendsAsItIsIsRefused(String format) {
+	void stringThatSpringSendsAsItIsIsRejected(String format) {
 		RSocketRequester requester = clients.bean(format, RSocketRequester.class);
 		StepVerifier.create(requester.route("shop.Orders.customerOf").data("o-1").retrieveMono(String.class))
 			.verifyErrorSatisfies((ex) -> assertThat(ex).hasMessageContaining("INVALID_ARGUMENT")

@@ -16,8 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for calls by Spring's {@code RSocketRequester} that carry a token.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class TokenTests {
 
 	@RegisterExtension

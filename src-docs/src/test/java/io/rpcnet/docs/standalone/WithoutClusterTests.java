@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the guide's example of two applications without a cluster.
  */
-@Tag("whole")
+@Tag("slow")
 class WithoutClusterTests {
 
 	@RegisterExtension

@@ -44,7 +44,7 @@ class CertificatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void otherFormsAreConverted() throws IOException, InterruptedException {
 		run("openssl", "x509", "-outform", "der", "-in", "shop.pem", "-out", "shop.cer");
 		run("openssl", "pkey", "-outform", "der", "-in", "shop-key.pem", "-out", "shop-key.der");

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link RenewedCertificates}.
  */
-@Tag("whole")
+@Tag("slow")
 class RenewedCertificatesTests {
 
 	@TempDir

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the guide's example of a business error.
  */
-@Tag("whole")
+@Tag("slow")
 @SpringBootTest(classes = WarehouseTests.Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
 @AutoConfigureRpcTest
 class WarehouseTests {

@@ -71,7 +71,7 @@ class MembersAsServicesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void loadBalancerFollowsMembers() {
 		RestClient client = start(Caller.class, "caller", "caller").getBean(RestClient.class);
 		RestClient other = start(withoutCaffeine(), "caller", "other").getBean(RestClient.class);
@@ -138,7 +138,7 @@ class MembersAsServicesTests {
 			"--management.server.port=0 --management.endpoints.web.base-path=/",
 			"--server.servlet.context-path=/shop --spring.mvc.servlet.path=/api",
 			"--management.endpoints.web.base-path=/manage --management.endpoints.web.path-mapping.health=alive" })
-	@Tag("whole")
+	@Tag("slow")
 	void springBootAdminFindsActuatorWhereverItIs(String settings) {
 		ConfigurableApplicationContext node = start(new SpringApplicationBuilder(Worker.class), "worker-app", "first",
 				settings.split(" "));
@@ -148,7 +148,7 @@ class MembersAsServicesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void applicationIsHealthy() {
 		ConfigurableApplicationContext node = start(Worker.class, "worker-app", "first");
 		String health = RestClient.create("http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port"))

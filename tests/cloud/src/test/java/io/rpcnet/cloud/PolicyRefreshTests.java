@@ -244,7 +244,7 @@ class PolicyRefreshTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void thousandRefreshesLeakNoSlot() throws IOException {
 		Random random = new Random(1);
 		Disposable load = Flux.range(0, Integer.MAX_VALUE)
@@ -343,7 +343,7 @@ class PolicyRefreshTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void tableOfPropertiesIsTrue(CapturedOutput output) throws IOException {
 		List<MatchResult> rows = Pattern.compile("(?m)^\\|`(rpcnet\\.(?!security)[\\w.-]+)` .*")
 			.matcher(Files.readString(DOCS.resolve("asciidoc/configuration-properties.adoc")))

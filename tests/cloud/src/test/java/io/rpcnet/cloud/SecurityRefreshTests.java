@@ -33,8 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the effect of a refresh by Spring Cloud on calls over an open connection.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class SecurityRefreshTests {
 
@@ -110,7 +110,7 @@ class SecurityRefreshTests {
 	}
 
 	@Test
-	void rulesOfTheClassThatAnswersNowCount() throws IOException {
+	void rulesOfTheClassThatRespondsNowCount() throws IOException {
 		assertThat(ask()).isEqualTo("open");
 		refresh("closed=true", "rpcnet.security.identities.till=ask");
 		assertThat(ask()).isEqualTo("UNAUTHENTICATED");

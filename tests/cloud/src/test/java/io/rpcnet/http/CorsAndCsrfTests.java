@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests the guide's configuration of CORS and CSRF protection.
  */
-@Tag("whole")
+@Tag("slow")
 class CorsAndCsrfTests {
 
 	private static final String WHO = "web.Desk/v1/who";

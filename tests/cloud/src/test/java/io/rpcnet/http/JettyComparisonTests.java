@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Compares calls with a controller on Jetty.
  */
-@Tag("whole")
+@Tag("slow")
 class JettyComparisonTests extends TomcatComparisonTests {
 
 	@Override

@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Compares calls with a controller on Reactor Netty.
  */
-@Tag("whole")
+@Tag("slow")
 class NettyComparisonTests extends AbstractControllerComparisonTests {
 
 	@Override

@@ -35,7 +35,7 @@ import reactor.core.publisher.Mono;
 /**
  * Tests for calls through the filters of Spring WebFlux.
  */
-@Tag("whole")
+@Tag("slow")
 class ReactiveFilterChainTests extends AbstractFilterChainTests {
 
 	@Override

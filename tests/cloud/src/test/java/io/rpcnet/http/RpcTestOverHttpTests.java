@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for calls over HTTP in a test with {@link AutoConfigureRpcTest}.
  */
-@Tag("whole")
+@Tag("slow")
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
 		properties = { "server.address=127.0.0.1", "rpcnet.http.contracts=web.Desk" })
 @AutoConfigureRpcTest

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 /**
  * Tests for the warnings about web security that does not apply to RPC calls.
  */
-@Tag("whole")
+@Tag("slow")
 class ExportedControllerTests {
 
 	@Test

@@ -30,8 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that this starter does not change how Spring Boot secures an application's HTTP
  * endpoints.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class HttpSecurityTests {
 

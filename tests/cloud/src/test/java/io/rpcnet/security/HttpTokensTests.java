@@ -45,8 +45,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that RPC accepts the same tokens as the HTTP endpoints of an application, and
  * reads the same caller from them.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class HttpTokensTests {
 
 	private static final RSAKey hooks = BothWays.rsa("hooks");

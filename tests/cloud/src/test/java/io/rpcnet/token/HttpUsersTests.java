@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that calls carry the token of the HTTP request's user, whom Boot's filters have
  * authenticated.
  */
-@Tag("whole")
+@Tag("slow")
 class HttpUsersTests {
 
 	@ParameterizedTest

@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link RpcProblemAutoConfiguration} with Spring WebFlux.
  */
-@Tag("whole")
+@Tag("slow")
 class ReactiveFailuresTests {
 
 	private final ReactiveWebApplicationContextRunner contextRunner = new ReactiveWebApplicationContextRunner()

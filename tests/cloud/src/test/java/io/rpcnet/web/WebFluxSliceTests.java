@@ -10,7 +10,7 @@ import org.springframework.test.web.reactive.server.WebTestClient;
 /**
  * Tests for {@link RpcProblemAutoConfiguration} in a {@link WebFluxTest}.
  */
-@Tag("whole")
+@Tag("slow")
 @WebFluxTest
 @ContextConfiguration(classes = ReactiveFailuresTests.Page.class)
 class WebFluxSliceTests {

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link RpcProblemAutoConfiguration} in a {@link WebMvcTest}.
  */
-@Tag("whole")
+@Tag("slow")
 @WebMvcTest
 @ContextConfiguration(classes = ReactiveFailuresTests.Page.class)
 class WebMvcSliceTests {

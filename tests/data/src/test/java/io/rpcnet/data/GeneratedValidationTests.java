@@ -74,7 +74,7 @@ class GeneratedValidationTests {
 				"spring.data.jpa.repositories.enabled=false");
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void serviceRejectsWhatAControllerRejects(@TempDir Path directory) throws Exception {
 		List<Declaration> all = SHAPES.keySet()
 			.stream()

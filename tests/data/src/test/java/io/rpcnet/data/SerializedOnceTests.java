@@ -43,7 +43,7 @@ class SerializedOnceTests {
 				"rpcnet.server.handlers.open-entity-manager=true");
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void withoutInterceptors() {
 		assertSerializedOnce(this.nodes.start(Shop.class), "secret");
 	}

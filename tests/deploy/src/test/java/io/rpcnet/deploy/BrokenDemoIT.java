@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests {@code ./demo --break}.
  */
-@Tag("whole")
+@Tag("slow")
 class BrokenDemoIT {
 
 	@Test

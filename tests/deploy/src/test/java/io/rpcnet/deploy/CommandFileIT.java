@@ -42,7 +42,7 @@ class CommandFileIT {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	@SuppressWarnings("try")
 	void findsTheDemoAndStartsFasterAfterwards() throws Exception {
 		try (KeptCluster cluster = KeptCluster.start(this.directory, new byte[0], "--workers", "1")) {

@@ -47,7 +47,7 @@ import static org.awaitility.Awaitility.await;
  * operators against its nodes. Starting nodes takes most of the time, so one demo is kept
  * for all tests, with a last file that ends in the last of them.
  */
-@Tag("whole")
+@Tag("slow")
 @Tag("aot")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DemoIT {

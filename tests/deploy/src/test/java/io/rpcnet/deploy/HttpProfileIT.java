@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the {@code http} profile of the sample director never serves the management
  * endpoints on the callers' port.
  */
-@Tag("whole")
+@Tag("slow")
 class HttpProfileIT {
 
 	private static final String SHARED_PORT = "the management server is not listening on a separate port";

@@ -174,7 +174,7 @@ class KustomizeIT {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void httpIsPublishedOnlyByItsComponentAndOnASeparatePort() throws Exception {
 		assertThat(renderWith("outside").toString()).doesNotContain("8443");
 		List<Map<String, Object>> documents = renderWith("outside", "http");

@@ -41,7 +41,7 @@ class OperatorScriptsIT {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "health-check", "cluster-health", "called-nodes", "check-worker-registered", "drain",
 			"resume", "rolling-update" })
 	void serverThatIsNotThereIsNamed(String script) throws Exception {
@@ -91,7 +91,7 @@ class OperatorScriptsIT {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "", "<html>{}</html>", "{\"workersAvailable\":1", "[1}", "\"", "{\"workersAvailable\":\"" })
-	void answerThatIsNoJsonIsNamed(String text) throws Exception {
+	void responseThatIsNoJsonIsNamed(String text) throws Exception {
 		try (StubActuator actuator = StubActuator.answering(200, text)) {
 			Result result = Script.run("cluster-health", actuator.url());
 			assertThat(result.status()).isEqualTo(1);
@@ -208,7 +208,7 @@ class OperatorScriptsIT {
 	}
 
 	@Test
-	void whatCurlSaysOfItsSettingsIsNoPartOfTheAnswer() throws Exception {
+	void whatCurlSaysOfItsSettingsIsNoPartOfTheResponse() throws Exception {
 		Files.writeString(this.home.resolve(".curlrc"), "verbose\nno-such-option\n");
 		try (StubActuator actuator = StubActuator.answering(200, worker("w1"))) {
 			assertThat(Script.run(Map.of("HOME", this.home.toString()), "cluster-health", actuator.url()).err())
@@ -292,7 +292,7 @@ class OperatorScriptsIT {
 	}
 
 	@Test
-	void updateIsRefusedBeforeItStopsTheOnlyNodeOfAContract() throws Exception {
+	void updateIsRejectedBeforeItStopsTheOnlyNodeOfAContract() throws Exception {
 		String json = """
 				{"node":{"id":"1","label":"w1","role":"worker"},"members":[
 				{"id":"1","label":"w1","role":"worker","state":"UP","contracts":[{"name":"shop.Stock","version":2},
@@ -308,7 +308,7 @@ class OperatorScriptsIT {
 	}
 
 	@Test
-	void updateIsRefusedForANodeOfAnotherCluster() throws Exception {
+	void updateIsRejectedForANodeOfAnotherCluster() throws Exception {
 		String json = """
 				{"node":{"id":"1","label":"w1","role":"worker"},"members":[{"id":"2","label":"w2","state":"UP"}]}""";
 		try (StubActuator actuator = StubActuator.answering(200, json)) {
@@ -335,7 +335,7 @@ class OperatorScriptsIT {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource({ "ready, 1, did not rejoin within 2 s: its application is not ready",
 			"older, 0, although its application is not ready" })
 	void updateStopsAtANodeThatIsNotReadyIfItsPredecessorWas(String field, int status, String message,
@@ -396,7 +396,7 @@ class OperatorScriptsIT {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void scriptsAreCleanForShellcheck() throws Exception {
 		assumeThat(isOnPath("shellcheck")).as("shellcheck is on the PATH").isTrue();
 		List<String> command = new ArrayList<>(List.of("shellcheck", "--external-sources", "--shell=sh"));

@@ -29,7 +29,7 @@ class RecommendSizeIT {
 			0.10 | 0.79 | keep: P99 is between 60 % and 80 %
 			0.10 | 0.81 | larger: P99 is above 80 %; with 1.16 CPUs, P99 would be 70 %
 			""")
-	void lastLineIsTheAnswerAndItsReason(double most, double busiest, String answer) throws Exception {
+	void lastLineIsTheResponseAndItsReason(double most, double busiest, String answer) throws Exception {
 		try (StubActuator prometheus = StubActuator.answering(200, day(DAY, most, busiest))) {
 			Result result = Script.run("recommend-size", "--cpus=1", prometheus.url());
 			assertThat(result.err()).isEmpty();
@@ -68,7 +68,7 @@ class RecommendSizeIT {
 	}
 
 	@Test
-	void whatPrometheusRefusesIsQuoted() throws Exception {
+	void whatPrometheusRejectsIsQuoted() throws Exception {
 		try (StubActuator prometheus = StubActuator.answering(422, """
 				{"status":"error","errorType":"execution","error":"query processing would load too many samples"}""")) {
 			Result result = Script.run("recommend-size", "--cpus=1", prometheus.url());

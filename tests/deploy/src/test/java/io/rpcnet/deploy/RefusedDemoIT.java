@@ -19,12 +19,12 @@ class RefusedDemoIT {
 	private Path directory;
 
 	@Test
-	void missingFileIsRefused() throws Exception {
+	void missingFileIsRejected() throws Exception {
 		assertThat(demo("--json", "missing")).isEqualTo(new Result(1, "", "demo: 'missing' does not exist\n"));
 	}
 
 	@Test
-	void encodingThatJavaDoesNotKnowIsRefusedWithExamples() throws Exception {
+	void encodingThatJavaDoesNotKnowIsRejectedWithExamples() throws Exception {
 		Path file = Files.createFile(this.directory.resolve("file"));
 		Result result = demo("--encoding", "ansi", file.toString());
 		assertThat(result.status()).isEqualTo(2);

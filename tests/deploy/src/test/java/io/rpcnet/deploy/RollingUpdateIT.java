@@ -24,7 +24,7 @@ import static org.awaitility.Awaitility.await;
  * Updates two directors and three workers with {@code rolling-update} while they are
  * called up to 200 times a second. Takes minutes: {@code ./mvnw -Pwhole verify}.
  */
-@Tag("whole")
+@Tag("slow")
 class RollingUpdateIT {
 
 	private static final Map<String, UpdatedNode> nodes = new LinkedHashMap<>();
@@ -114,7 +114,7 @@ class RollingUpdateIT {
 	}
 
 	@Test
-	void versionThatRefusesCallsIsDrainedAtTheFirstNode() throws Exception {
+	void versionThatRejectsCallsIsDrainedAtTheFirstNode() throws Exception {
 		// The script needs 200 calls on each old worker, also on a busy machine
 		Result result = updateToBroken(UpdatedNode.REFUSES_PAYLOADS, "--watch=20");
 		assertThat(result.err()).contains("stopped at worker-1: it handled 0 calls, while ", "worker-1 was drained");

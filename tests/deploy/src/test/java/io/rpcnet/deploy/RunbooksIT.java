@@ -116,7 +116,7 @@ class RunbooksIT {
 	}
 
 	@Test
-	void frozenWorkerIsNamedAndDoesNotAnswer() throws Exception {
+	void frozenWorkerIsNamedAndDoesNotRespond() throws Exception {
 		nodes.network().signal("worker-2", "STOP");
 		try {
 			awaitRunbook("down", "worker-2", (result) -> assertThat(result.err()).contains("cluster-health: worker-2 (",
@@ -208,7 +208,7 @@ class RunbooksIT {
 	}
 
 	@Test
-	void directorThatIsDownDoesNotAnswer() throws Exception {
+	void directorThatIsDownDoesNotRespond() throws Exception {
 		nodes.network().signal("director-2", "KILL");
 		try {
 			await().atMost(TIMEOUT)

@@ -17,7 +17,7 @@ import static org.awaitility.Awaitility.await;
  * Runs the demo with two clusters, of which one loses its workers in the middle of a
  * file.
  */
-@Tag("whole")
+@Tag("slow")
 class TopologiesIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(5);

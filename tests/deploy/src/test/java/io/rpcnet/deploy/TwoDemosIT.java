@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs two demos side by side, with two directors each, which end by themselves.
  */
-@Tag("whole")
+@Tag("slow")
 class TwoDemosIT {
 
 	@TempDir

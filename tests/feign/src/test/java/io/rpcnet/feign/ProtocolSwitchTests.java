@@ -81,7 +81,7 @@ class ProtocolSwitchTests {
 			.containsOnly(protocol.equals("rpc"));
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@Test
 	void lazilyResolvedFeignClientIsSwitched() {
 		assertThat(caller(WithFeign.class, PROTOCOL + "rpc", "--spring.cloud.openfeign.lazy-attributes-resolution=true",
@@ -90,7 +90,7 @@ class ProtocolSwitchTests {
 			.protocol(1)).isEqualTo("rpc");
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(strings = { "rpc", "http" })
 	void httpServiceClientsAreSwitched(String protocol, CapturedOutput output) {
@@ -101,7 +101,7 @@ class ProtocolSwitchTests {
 		assertThat(output.getAll().contains("[merged-clients:shop.Echo]")).isEqualTo(protocol.equals("rpc"));
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@Test
 	void warningNamesTheOptionsThatNoLongerApply(CapturedOutput output) {
 		String config = "--spring.cloud.openfeign.client.config.";
@@ -111,14 +111,14 @@ class ProtocolSwitchTests {
 		assertThat(output).containsPattern("'dismiss404'.*'url'.*default headers.*\\[http-client-option:shop.Echo]");
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@Test
 	void clientThatCanFindNoNodeCausesAWarning(CapturedOutput output) {
 		this.callers.start(WithFeign.class, PROTOCOL + "rpc");
 		assertThat(output).contains("[missing-discovery:shop.Echo]");
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@Test
 	void withoutProtocolFeignHidesTheImportedClientWithAWarning(CapturedOutput output) {
 		assertThat(caller(WithFeign.class).getBean(Echo.class).protocol(1)).isEqualTo("http");
@@ -126,7 +126,7 @@ class ProtocolSwitchTests {
 				"[hidden-client:shop.Echo]");
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@Test
 	void environmentVariableRollsBack() {
 		StandardEnvironment environment = new StandardEnvironment();
@@ -149,7 +149,7 @@ class ProtocolSwitchTests {
 			.containsExactly(1);
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@Test
 	void propertyTurnsOffOnlyTheDiscoveryOfMembers() {
 		ConfigurableApplicationContext caller = caller(WithFeign.class,

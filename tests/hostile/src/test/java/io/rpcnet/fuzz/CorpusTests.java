@@ -13,14 +13,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Takes the inputs that fuzzing begins with, and those that once found something.
  */
-@Tag("whole")
+@Tag("slow")
 class CorpusTests {
 
 	@TempDir
 	private Path directory;
 
 	@Test
-	void everyInputIsAnsweredOrRefused() throws Exception {
+	void everyInputIsServedOrRejected() throws Exception {
 		FuzzProcess process = FuzzProcess.start(this.directory,
 				List.of("-XX:TieredStopAtLevel=1", Replay.class.getName()));
 		assertThat(process.await(Duration.ofMinutes(10))).as(process.output()).isZero();

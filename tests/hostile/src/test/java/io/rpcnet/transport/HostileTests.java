@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that attacks harm no other client, and leak no resources.
  */
-@Tag("whole")
+@Tag("slow")
 class HostileTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(HostileTests.class);
@@ -49,7 +49,7 @@ class HostileTests {
 	}
 
 	@Test
-	void refusalsAreLoggedOnceInAWhile() throws Exception {
+	void rejectionsAreLoggedOnceInAWhile() throws Exception {
 		int before = victim.read().lines();
 		Attack.FRAMES_TOO_LONG.run(victim, 50);
 		assertThat(victim.read().lines() - before).isLessThanOrEqualTo(2);

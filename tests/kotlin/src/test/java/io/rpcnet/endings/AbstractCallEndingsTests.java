@@ -112,7 +112,7 @@ abstract class AbstractCallEndingsTests {
 		end(Ending.RESULT);
 	}
 
-	@Tag("whole")
+	@Tag("slow")
 	@ParameterizedTest
 	@EnumSource(names = { "TIMEOUT", "DRAIN" })
 	void callThatEndsLateLeavesNothingBehind(Ending ending) {

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests for the endings of calls through a director.
  */
-@Tag("whole")
+@Tag("slow")
 class DirectorCallEndingsTests extends AbstractCallEndingsTests {
 
 	DirectorCallEndingsTests() {

@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap
 private const val KEY = "tenant"
 
 /** Tests that a flow that suspends leaves no thread-locals on its threads. */
-@Tag("whole")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FlowThreadLocalsTests {
 

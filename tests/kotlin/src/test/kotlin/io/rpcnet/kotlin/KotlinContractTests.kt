@@ -41,7 +41,7 @@ class KotlinContractTests {
 	}
 
 	@Test
-	fun functionWithAValueClassIsRefused() {
+	fun functionWithAValueClassIsRejected() {
 		assertThatExceptionOfType(FailureAnalyzedException::class.java).isThrownBy { Contract.of(Mangled::class.java) }
 			.withMessageContaining("Kotlin's compiler renamed it because of a value class")
 	}

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Bean
 import org.springframework.context.annotation.Configuration
 
 /** Tests for the observation of a call, which is current in its coroutine. */
-@Tag("whole")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ObservedCoroutineTests {
 

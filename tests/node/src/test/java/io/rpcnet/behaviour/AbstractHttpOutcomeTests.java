@@ -235,7 +235,7 @@ abstract class AbstractHttpOutcomeTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void lenientNodeConvertsInput() {
 		assertThat(startGateway("--rpcnet.http.lenient=true").post(TILL + "/v1/order", """
 				{"size":"HUGE","count":1.5,"at":"2026","box":{"open":2,"open":"null","zone":"?",

@@ -127,7 +127,7 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenWorkerCannotMeetTheDeadlineThenAnotherExecutesTheCall() throws IOException {
 		assumeTags();
 		Worker busy = this.cluster.startWorker("--rpcnet.server.handlers.max-threads=1");
@@ -156,7 +156,7 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void workerWithoutThePeerIdentityOfAContractGetsNoneOfItsCalls() throws IOException {
 		Worker other = this.cluster.startWorkerOfOtherTeam();
 		Awaitility.await()
@@ -199,7 +199,7 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenRouterStopsTrustingOldCaThenConnectionIsReplaced() throws IOException {
 		Worker worker = this.cluster.startWorker(TestNodes.OLD_CA);
 		assertReplacementLosesNoCall(worker, () -> {
@@ -209,7 +209,7 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenWorkerStopsTrustingOldCaThenConnectionIsReplaced() throws IOException {
 		this.cluster.router().rotate(TestNodes.OLD_CA, TestNodes.BOTH_CAS);
 		Worker worker = this.cluster.startWorker();
@@ -220,14 +220,14 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenConnectionReachesMaxAgeThenItIsReplaced() throws IOException {
 		assertReplacementLosesNoCall(this.cluster.startWorker(SHORT_CONNECTION_AGE), () -> {
 		});
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenOnlyOneSideNoticesLostConnectionThenSameWorkerReturns() throws IOException {
 		Worker worker = this.cluster.startWorker();
 		String id = worker.listed().get(0).id();
@@ -242,7 +242,7 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenLinkIsSlowThenNoCallFails() throws IOException {
 		Worker worker = startWorkerOnSlowLink();
 		Traffic traffic = callAndHold(worker);
@@ -251,7 +251,7 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenLinkIsSlowThenShutdownFinishesCallsInFlight() throws IOException {
 		assertShutdownLosesNoCall(startWorkerOnSlowLink());
 	}
@@ -260,7 +260,7 @@ abstract class AbstractWorkerBehaviourTests {
 	// successor starts late, so that the load balancer cannot avoid the slow link.
 	@ParameterizedTest
 	@EnumSource
-	@Tag("whole")
+	@Tag("slow")
 	void whenLinkIsSlowThenShutdownWaitsForCallsInTransit(Model model) throws IOException {
 		assumeTags();
 		Worker worker = startWorkerOnSlowLink("--rpcnet.node.tags.site=remote");
@@ -273,13 +273,13 @@ abstract class AbstractWorkerBehaviourTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenLinkIsSlowThenWorkerDrainsAndResumes() throws IOException {
 		assertDrainAndResumeLoseNoCall(startWorkerOnSlowLink());
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenLinkIsSlowThenConnectionIsReplacedAtMaxAge() throws IOException {
 		assertReplacementLosesNoCall(startWorkerOnSlowLink(SHORT_CONNECTION_AGE), () -> {
 		});

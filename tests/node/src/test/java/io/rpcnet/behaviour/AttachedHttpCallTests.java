@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests calls over HTTP through a director to an attached worker, which gets no tokens.
  */
-@Tag("whole")
+@Tag("slow")
 class AttachedHttpCallTests extends AbstractHttpCallBehaviourTests {
 
 	AttachedHttpCallTests() {

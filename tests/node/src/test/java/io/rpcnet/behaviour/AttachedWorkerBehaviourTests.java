@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests the behaviour of a worker that is attached to a director.
  */
-@Tag("whole")
+@Tag("slow")
 class AttachedWorkerBehaviourTests extends AbstractWorkerBehaviourTests {
 
 	AttachedWorkerBehaviourTests() {

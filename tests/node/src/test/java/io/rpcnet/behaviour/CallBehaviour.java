@@ -105,7 +105,7 @@ interface CallBehaviour extends Fixture {
 
 	// Tomcat's timeout of asynchronous requests is 30 s
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	default void streamLastsMoreThanThirtySeconds() {
 		String id = newId();
 		Duration pause = Duration.ofSeconds(33);

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests calls over RSocket through a director.
  */
-@Tag("whole")
+@Tag("slow")
 class DirectorCallTests extends AbstractCallBehaviourTests {
 
 	DirectorCallTests() {

@@ -26,7 +26,7 @@ import static org.awaitility.Awaitility.await;
  * Tests where a director gets the description of a contract, if it has no worker, may not
  * read a catalog, has other regions or restricts peer identities.
  */
-@Tag("whole")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class HttpDirectorSettingsTests {
 

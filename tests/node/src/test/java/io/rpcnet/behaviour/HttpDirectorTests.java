@@ -33,7 +33,7 @@ import static org.awaitility.Awaitility.await;
  * Tests how a director describes, balances and retries HTTP calls while its workers
  * change.
  */
-@Tag("whole")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpDirectorTests {
 

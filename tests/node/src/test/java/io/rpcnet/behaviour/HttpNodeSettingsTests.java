@@ -32,7 +32,7 @@ import static org.awaitility.Awaitility.await;
  * limit and a short default timeout, and do not enforce access rules.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("whole")
+@Tag("slow")
 class HttpNodeSettingsTests {
 
 	private final Ledger ledger = new Ledger();

@@ -31,7 +31,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the drain and the graceful shutdown of the node whose web server is called.
  */
-@Tag("whole")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class HttpShutdownTests {
 

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests the behaviour of a member behind a director.
  */
-@Tag("whole")
+@Tag("slow")
 class MemberBehindDirectorBehaviourTests extends AbstractWorkerBehaviourTests {
 
 	MemberBehindDirectorBehaviourTests() {

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests the behaviour of a member behind a director that is called through Spring MVC.
  */
-@Tag("whole")
+@Tag("slow")
 class MvcDirectorBehaviourTests extends AbstractWorkerBehaviourTests {
 
 	MvcDirectorBehaviourTests() {

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests calls over HTTP through a director with Spring MVC.
  */
-@Tag("whole")
+@Tag("slow")
 class MvcDirectorCallTests extends AbstractHttpCallBehaviourTests {
 
 	MvcDirectorCallTests() {

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests the statuses and the input of calls on Spring MVC.
  */
-@Tag("whole")
+@Tag("slow")
 class MvcOutcomeTests extends AbstractHttpOutcomeTests {
 
 	MvcOutcomeTests() {

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests calls over HTTP to a worker with Spring WebFlux.
  */
-@Tag("whole")
+@Tag("slow")
 class WebFluxCallTests extends AbstractHttpCallBehaviourTests {
 
 	WebFluxCallTests() {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
  * Tests the behaviour of an attached worker behind a director that is called through
  * Spring WebFlux.
  */
-@Tag("whole")
+@Tag("slow")
 class WebFluxDirectorBehaviourTests extends AbstractWorkerBehaviourTests {
 
 	WebFluxDirectorBehaviourTests() {

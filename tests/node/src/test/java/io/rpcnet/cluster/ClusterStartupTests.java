@@ -49,7 +49,7 @@ class ClusterStartupTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "wait", "fail-fast" })
 	void whenTheSeedComesLateThenTheStartHasWaitedForIt(String startup) throws Exception {
 		int port = ReservedPorts.reserve();
@@ -62,7 +62,7 @@ class ClusterStartupTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNobodyComesThenWaitGoesOnAndWarns(CapturedOutput output) throws Exception {
 		int port = ReservedPorts.reserve();
 		this.contextRunner
@@ -81,7 +81,7 @@ class ClusterStartupTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNobodyComesThenFailFastFailsAndNamesSeedsAndKeys() throws Exception {
 		int port = ReservedPorts.reserve();
 		this.contextRunner
@@ -138,7 +138,7 @@ class ClusterStartupTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void bothNodesOfAListStartInEitherOrder() throws Exception {
 		int first = ReservedPorts.reserve();
 		int second = ReservedPorts.reserve();

@@ -79,7 +79,7 @@ class NodeDescriptionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void threeHundredContractsAreTold() {
 		try (TestMember large = TestMember.create("large", (metadata) -> {
 			for (int i = 0; i < 300; i++) {

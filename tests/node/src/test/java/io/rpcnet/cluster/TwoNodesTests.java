@@ -43,7 +43,7 @@ class TwoNodesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void testDoesNotJoinWhatRuns() {
 		NodeRegistry running = start();
 		NodeRegistry test = start(TEST, "rpcnet.cluster.seeds=127.0.0.1:" + port());

@@ -146,8 +146,8 @@ class DirectorTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whatAFreshDirectorRefusesGoesToAnother() {
+	@Tag("slow")
+	void whatAFreshDirectorRejectsGoesToAnother() {
 		startWorker("one");
 		try (NodesExtension alone = NodesExtension.withFixedMembership()) {
 			String directors = Stream
@@ -165,7 +165,7 @@ class DirectorTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoWorkerIsLeftThenCallsFailAfterAWhile() {
 		ConfigurableApplicationContext director = this.nodes.start(DirectorApplication.class,
 				"--rpcnet.node.role=director", "--rpcnet.director.forward=forwarded.Echo",
@@ -176,7 +176,7 @@ class DirectorTests {
 
 	// This client has no timer, so the director's ends the call
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenDeadlinePassesOnTheDirectorThenMessageNamesTheMethod() {
 		CompositeByteBuf metadata = ByteBufAllocator.DEFAULT.compositeBuffer();
 		int remainingTimeItem = 1;
@@ -189,7 +189,7 @@ class DirectorTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAWorkerDiesThenTheClientDecidesWhetherToCallAgain() throws Exception {
 		ConfigurableApplicationContext one = startWorker("one");
 		ConfigurableApplicationContext director = startDirector();
@@ -221,7 +221,7 @@ class DirectorTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAWorkerFreezesThenOnlyIdempotentCallsGoToAnother() throws Exception {
 		ConfigurableApplicationContext one = this.nodes.start(WorkerApplication.class);
 		EchoService frozen = one.getBean(EchoService.class);
@@ -249,7 +249,7 @@ class DirectorTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource(quoteCharacter = '"', value = { "worker, forwarded.*, 'rpcnet.node.role' is 'worker'",
 			"director, rpcnet.*, Built-in", "director, a b, Expected contract names" })
 	void whenSettingsMakeNoSenseThenStartFails(String role, String forward, String message) {

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for large streams and payloads through a director whose heap is a fraction of
  * them. All calls use one connection to the director.
  */
-@Tag("whole")
+@Tag("slow")
 class ForwardedStreamTests {
 
 	private static final String HEAP = "64m";

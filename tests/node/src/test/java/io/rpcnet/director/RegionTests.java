@@ -151,7 +151,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void contractThatMayNotLeaveNeverDoes() {
 		startWorker(this.west, "west-1");
 		ConfigurableApplicationContext other = startDirector(this.west);
@@ -164,7 +164,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoRegionHasAWorkerThenEachIsAskedOnce() {
 		ConfigurableApplicationContext other = startDirector(this.west);
 		ConfigurableApplicationContext director = startDirector(this.east,
@@ -183,7 +183,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenARegionHasNoWorkerThenTheNextOneGetsCallsWithAndWithoutAResponse() throws Exception {
 		try (NodesExtension south = NodesExtension.withFixedMembership()) {
 			ConfigurableApplicationContext worker = startWorker(south, "south-1");
@@ -216,7 +216,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoRegionHasAWorkerThenCallsWaitForTheirOwn() {
 		ConfigurableApplicationContext empty = startDirectorOf("region.*", this.west);
 		List<String> arguments = new ArrayList<>(List.of(overflowTo(CONTRACT, "west", address(empty))));
@@ -234,7 +234,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void versionThatOnlyAnotherRegionHasIsCalledThere() {
 		ConfigurableApplicationContext other = startDirector(this.west);
 		ConfigurableApplicationContext newer = this.west.start(NewWorkerApplication.class);
@@ -254,7 +254,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenARegionFallsSilentThenItCountsAsNotConnected() throws Exception {
 		startWorker(this.west, "west-1");
 		try (Relay link = new Relay()) {
@@ -277,7 +277,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheLastWorkerIsFrozenThenItsContractCountsAsDisplaced(CapturedOutput output) throws Exception {
 		startWorker(this.west, "west-1");
 		ConfigurableApplicationContext other = startDirector(this.west);
@@ -311,7 +311,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whatNoMemberExportsIsCountedWithoutItsName() {
 		startWorker(this.west, "west-1");
 		ConfigurableApplicationContext other = startDirector(this.west);
@@ -323,7 +323,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void directorsOwnCallsLeaveTheRegionToo() {
 		startWorker(this.west, "west-1");
 		ConfigurableApplicationContext other = startDirector(this.west);
@@ -335,7 +335,7 @@ class RegionTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource(quoteCharacter = '"',
 			value = { "other.Place, west, 127.0.0.1:1, Only contracts listed in",
 					"region.*, west, nowhere, Expected host:port", "region.*, a b, 127.0.0.1:1, needs a unique name",
@@ -346,7 +346,7 @@ class RegionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoRegionIsNamedThenStartFails() {
 		assertThatThrownBy(() -> startDirector(this.east, "--rpcnet.director.overflow=" + CONTRACT)).rootCause()
 			.hasMessageContaining("lists no other region");

@@ -84,7 +84,7 @@ class SpreadConnectionsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void connectionMovesToANewDirectorOnlyAfterTheWorkerHasAttachedToIt() throws IOException {
 		try (Relay ofWorker = new Relay()) {
 			ConfigurableApplicationContext first = startDirectorOfAttachedWorkers("--rpcnet.node.label=first");
@@ -107,7 +107,7 @@ class SpreadConnectionsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callThatFindsNoWorkerIsRetriedOnTheDirectorThatHasOne() {
 		ConfigurableApplicationContext first = startDirectorOfAttachedWorkers("--rpcnet.node.label=first");
 		ConfigurableApplicationContext worker = this.tlsNodes.start(Server.class, certificate(),
@@ -133,7 +133,7 @@ class SpreadConnectionsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void oneWayCallOfANewClientWaitsForTheDirectorThatHasTheWorker() {
 		ConfigurableApplicationContext first = startDirectorOfAttachedWorkers("--rpcnet.node.label=first");
 		ConfigurableApplicationContext worker = this.tlsNodes.start(Server.class, certificate(),
@@ -180,7 +180,7 @@ class SpreadConnectionsTests {
 
 	// Servers that are not directors announce nothing, like directors of earlier versions
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenServersAnnounceNothingThenTheyAreToldApartByTheirUptime() {
 		ConfigurableApplicationContext first = this.nodes.start(Server.class, "--rpcnet.cluster.enabled=false");
 		Counter counter = connectTo(first);

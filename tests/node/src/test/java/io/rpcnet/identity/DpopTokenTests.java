@@ -115,7 +115,7 @@ class DpopTokenTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource({ "accept,200,ada", "reject,401,UNAUTHENTICATED", "rpc-only,401,ada" })
 	void propertyDecidesEverywhere(String value, int status, String overRpc) {
 		assertOutcomes(start(Application.class, "rpcnet.security.dpop-without-proof=" + value), status, overRpc);

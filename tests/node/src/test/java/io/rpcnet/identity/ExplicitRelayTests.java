@@ -154,7 +154,7 @@ class ExplicitRelayTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void onWebFluxStartupWarnsOfFutureMethodsWithoutReactiveHandlers(CapturedOutput output) {
 		nodes
 			.start(ReactiveCaller.class, (builder) -> builder.web(WebApplicationType.REACTIVE), "--server.port=0",
@@ -198,7 +198,7 @@ class ExplicitRelayTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "--rpcnet.client.token.relay-from=explicit", "--spring.reactor.context-propagation=auto",
 			"--rpcnet.client.token.relay=false" })
 	void startupDoesNotWarnOfRelayAfterARemedy(String remedy, CapturedOutput output) {

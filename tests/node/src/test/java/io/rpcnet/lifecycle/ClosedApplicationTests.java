@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that closed applications leave nothing behind when several ran in one JVM, as
  * with Spring's cache of test contexts.
  */
-@Tag("whole")
+@Tag("slow")
 class ClosedApplicationTests {
 
 	private final TestCertificates certificates = new TestCertificates();

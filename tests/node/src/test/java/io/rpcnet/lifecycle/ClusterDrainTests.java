@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for draining in a real cluster, over mutual TLS: two workers and a director with
  * a web server.
  */
-@Tag("whole")
+@Tag("slow")
 class ClusterDrainTests {
 
 	@RegisterExtension
@@ -84,7 +84,7 @@ class ClusterDrainTests {
 	}
 
 	@Test
-	void whileNodeDrainsReadinessAnswersThatItIsOutOfService() throws Exception {
+	void whileNodeDrainsReadinessRespondsThatItIsOutOfService() throws Exception {
 		ConfigurableApplicationContext director = director();
 		assertThat(readiness(director)).isEqualTo(200);
 		director.getBean(RpcDrain.class).drain();

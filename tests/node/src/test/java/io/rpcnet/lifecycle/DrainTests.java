@@ -139,7 +139,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenItsLastCallIsOverThenItsConnectionIsClosed() {
 		hang(10);
 		this.drainOfOne.drain();
@@ -171,7 +171,7 @@ class DrainTests {
 	}
 
 	@Test
-	void whenRequestComesTooLateThenItIsAnsweredElsewhere() {
+	void whenRequestComesTooLateThenItIsServedElsewhere() {
 		calls(this.one).rejectNew();
 		assertThat(namesOf(CALLS)).containsExactly("two");
 		for (int i = 0; i < CALLS; i++) {
@@ -183,7 +183,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenStreamIsSentElsewhereThenWhatWasAskedForIsAskedForAgain() {
 		calls(this.one).rejectNew();
 		for (int i = 0; i < CALLS; i++) {
@@ -197,7 +197,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenChannelIsSentElsewhereThenNothingOfItIsLost() {
 		calls(this.one).rejectNew();
 		AtomicInteger subscriptions = new AtomicInteger();
@@ -217,7 +217,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenChannelIsSentElsewhereThenItsEndAndItsBuffersGoAlong() {
 		calls(this.one).rejectNew();
 		for (int i = 0; i < CALLS; i++) {
@@ -239,8 +239,8 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenAllRefuseAChannelThenTheCallersStreamIsCancelled() {
+	@Tag("slow")
+	void whenAllRejectAChannelThenTheCallersStreamIsCancelled() {
 		calls(this.one).rejectNew();
 		calls(this.two).rejectNew();
 		AtomicInteger cancelled = new AtomicInteger();
@@ -251,8 +251,8 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenAllRefuseThenCallIsUnavailable() {
+	@Tag("slow")
+	void whenAllRejectThenCallIsUnavailable() {
 		calls(this.one).rejectNew();
 		calls(this.two).rejectNew();
 		assertThat(failure(this.work.name().toFuture())).satisfies((ex) -> {
@@ -270,7 +270,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenOnewayCallComesTooLateThenItIsExecuted() {
 		calls(this.one).rejectNew();
 		calls(this.two).rejectNew();
@@ -279,7 +279,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenStreamTakesTooLongThenItIsCutWhileRequestsGoOn(CapturedOutput output) {
 		CompletableFuture<String> stream = this.work.hangStreaming().last().toFuture();
 		Awaitility.await().atMost(SOON).until(() -> hanging() == 1);
@@ -297,7 +297,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenRequestTakesTooLongThenItIsCut(CapturedOutput output) {
 		this.nodes.close();
 		startAll("500ms");
@@ -326,7 +326,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenOnlyNodeDrainsThenCallWaitsForItToResume() {
 		this.drainOfOne.drain();
 		this.drainOfTwo.drain();
@@ -337,7 +337,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenMembershipStillListsADrainingNodeThenFailureNamesTheDrain() {
 		this.drainOfOne.drain();
 		this.drainOfTwo.drain();
@@ -350,7 +350,7 @@ class DrainTests {
 	}
 
 	@Test
-	void readinessRefusesWhileNodeDrains() {
+	void readinessRejectsWhileNodeDrains() {
 		ApplicationAvailability availability = this.one.getBean(ApplicationAvailability.class);
 		this.drainOfOne.drain();
 		Awaitility.await()
@@ -363,7 +363,7 @@ class DrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenDrainedByHandThenStopsWithoutWaitingAgain(CapturedOutput output) {
 		assertThat(this.drainOfOne.drain()).isTrue();
 		assertThat(this.drainOfOne.drain()).isFalse();

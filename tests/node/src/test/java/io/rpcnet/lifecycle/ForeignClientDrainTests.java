@@ -45,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for draining with a plain rsocket-java client.
  */
-@Tag("whole")
+@Tag("slow")
 class ForeignClientDrainTests {
 
 	private final Queue<byte[]> pushed = new ConcurrentLinkedQueue<>();
@@ -156,7 +156,7 @@ class ForeignClientDrainTests {
 	}
 
 	@Test
-	void whenDrainedThenEveryInteractionIsRefusedAsNotExecuted() {
+	void whenDrainedThenEveryInteractionIsRejectedAsNotExecuted() {
 		drained();
 		assertRefused(this.client.requestResponse(request("drain.Work.name")));
 		assertRefused(this.client.requestStream(request("drain.Work.names")));
@@ -166,7 +166,7 @@ class ForeignClientDrainTests {
 	}
 
 	@Test
-	void whenDrainedThenBuiltInServicesAnswer() {
+	void whenDrainedThenBuiltInServicesRespond() {
 		drained();
 		String ready = this.client.requestResponse(request("rpcnet.Health.ready"))
 			.map((answer) -> answer.getDataUtf8())

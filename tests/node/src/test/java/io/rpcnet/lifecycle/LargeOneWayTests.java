@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for large fire-and-forget calls to a node that drains or stops. Their callers
  * would not learn that they were lost.
  */
-@Tag("whole")
+@Tag("slow")
 class LargeOneWayTests {
 
 	private static final int LARGE = 8 * 1024 * 1024;

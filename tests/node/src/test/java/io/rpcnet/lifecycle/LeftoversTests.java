@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * memory. It runs in a new JVM, because some leftovers come from the first use of a
  * class.
  */
-@Tag("whole")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX)
 class LeftoversTests {
 

@@ -82,7 +82,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callToAFixedAddressWaitsUntilAStrictNodeIsReady() {
 		ConfigurableApplicationContext strict = refusing(server("strict", STRICT));
 		ConfigurableApplicationContext caller = external("contracts.test-names.addresses", strict);
@@ -94,7 +94,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheModeIsOffThenTheNodeCountsAsReady() {
 		ConfigurableApplicationContext caller = external("contracts.test-names.addresses", refusing(server("cold")),
 				// YAML reads "off" as false

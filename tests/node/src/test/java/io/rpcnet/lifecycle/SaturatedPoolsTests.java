@@ -79,7 +79,7 @@ class SaturatedPoolsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void revokedCertificateIsRejectedUntilItIsRotated() throws IOException {
 		Path directory = this.nodes.newDirectory();
 		Path revoked = this.nodes.newDirectory().resolve("revoked");
@@ -98,7 +98,7 @@ class SaturatedPoolsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void keepaliveEndsOnlyTheConnectionToAFrozenServer() throws IOException {
 		try (Relay link = new Relay()) {
 			link.leadTo(port(start(Names.Server.class)));
@@ -117,7 +117,7 @@ class SaturatedPoolsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void connectionWithoutSetupIsClosed() throws IOException {
 		ConfigurableApplicationContext server = start(Names.Server.class, "--rpcnet.server.ssl.enabled=false",
 				"--rpcnet.cluster.enabled=false", "--rpcnet.server.setup-timeout=200ms");

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that two clients under load lose no call when worker processes are stopped by
  * signals. A third worker remains.
  */
-@Tag("whole")
+@Tag("slow")
 class ShutdownProcessTests {
 
 	private static final Duration START = Duration.ofMinutes(5);

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that a stopped application holds no connection, and works when it is started
  * again.
  */
-@Tag("whole")
+@Tag("slow")
 class StoppedApplicationTests {
 
 	@RegisterExtension

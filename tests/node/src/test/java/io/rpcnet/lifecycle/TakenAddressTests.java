@@ -61,7 +61,7 @@ class TakenAddressTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(booleans = { false, true })
 	void nodeOutsideOfTheClusterExecutesNothing(boolean gossip) {
 		startAtTheAddress("stranger", "--rpcnet.cluster.enabled=" + gossip);
@@ -69,7 +69,7 @@ class TakenAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void membersMayAdvertiseTheSameLoadBalancer() {
 		startAtTheAddress("sibling", NodesExtension.seed(this.member));
 		Awaitility.await()

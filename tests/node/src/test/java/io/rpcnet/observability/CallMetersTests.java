@@ -111,7 +111,7 @@ class CallMetersTests {
 	}
 
 	@Test
-	void countsAnAnsweredCallOnBothSides() {
+	void countsASuccessfulCallOnBothSides() {
 		remote.echo("abc").block(SOON);
 		assertSoon(this.server, """
 				rpc_requests_total{method="echo",service="meters.Meters",side="server",status="OK"} 1.0""");
@@ -130,7 +130,7 @@ class CallMetersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenApplicationConfiguresBucketsThenThoseAreUsed() {
 		startServer(ServerApplication.class, "--management.metrics.distribution.slo.rpc.latency=2ms,3s");
 		remote.echo("abc").block(SOON);
@@ -227,7 +227,7 @@ class CallMetersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whateverCallersNameThenNoSeriesComesOfIt() {
 		RSocket foreign = RSocketConnector.create()
 			.metadataMimeType(CallMetadata.COMPOSITE_MIME_TYPE)
@@ -249,7 +249,7 @@ class CallMetersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenRequestIsShedThenItIsCountedByItsRoute() {
 		startServer(ServerApplication.class, "--rpcnet.server.max-concurrent-requests=1");
 		Disposable call = remote.never(null).subscribe();
@@ -262,7 +262,7 @@ class CallMetersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenThereIsAnInterceptorThenCallsAreCountedAllTheSame() {
 		startServer(InterceptedApplication.class);
 		remote.echo("abc").block(SOON);
@@ -275,7 +275,7 @@ class CallMetersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void commonTagsAreOnEachMeter() {
 		startServer(ServerApplication.class, "--management.metrics.tags.region=eu");
 		remote.echo("abc").block(SOON);
@@ -284,7 +284,7 @@ class CallMetersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void eachCallIsCountedOnceWhenManyRunAtATime() {
 		Flux.range(0, 2000).flatMap((i) -> remote.echo("abc"), 64).blockLast(SOON);
 		assertSoon(this.server, """

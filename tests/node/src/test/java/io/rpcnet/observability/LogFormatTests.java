@@ -55,7 +55,7 @@ class LogFormatTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "ecs", "gelf", "logstash" })
 	void structuredLineHasEachKeyOnce(String format, CapturedOutput output) {
 		start("--rpcnet.access-log.info=true", "--rpcnet.access-log.slow=0ms",
@@ -79,7 +79,7 @@ class LogFormatTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenApplicationNamesTheNodeInItsLogThenThatIsTheName(CapturedOutput output) {
 		start("--rpcnet.node.label=worker-3", "--logging.structured.format.console=ecs",
 				"--logging.structured.ecs.service.node-name=mine");
@@ -93,7 +93,7 @@ class LogFormatTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void structuredLineKeepsWhatIsThrownAsItIs(CapturedOutput output) {
 		start("--logging.structured.format.console=ecs").fail().onErrorComplete().block(SOON);
 		assertThat(JsonMapper.shared().readTree(await(output, "31msecond")).at("/error/message").asString())

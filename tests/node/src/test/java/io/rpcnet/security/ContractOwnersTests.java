@@ -121,7 +121,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void excludedNodeThatIsConnectedForABuiltInContractGetsNoToken() {
 		try (ConfigurableApplicationContext both = nodes.start(WorkerOfBoth.class,
 				nodes.certificate("both.example.com"), "--rpcnet.node.role=worker", "--spring.application.name=payroll",
@@ -156,7 +156,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenOneContractIsUnrestrictedThenAnyMemberGetsTheToken() {
 		try (ConfigurableApplicationContext idle = nodes.start(Recorder.class, nodes.certificate("idle.example.com"),
 				"--rpcnet.node.role=worker", "--rpcnet.server.enabled=true", NodesExtension.seed(shop));
@@ -170,7 +170,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void broadcastReachesOnlyTheAllowedNodes(CapturedOutput output) {
 		try (ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--rpcnet.client.wait-for-worker=1m")) {
 			Awaitility.await()
@@ -199,7 +199,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAnotherNodeTakesOverAnAddressThenItsCertificateIsChecked() throws IOException {
 		try (Relay address = new Relay()) {
 			address.leadTo(shop.getBean(RpcServer.class).address().getPort());
@@ -223,7 +223,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void gaugeCountsTheWorkersOfAContractUntilTheLastHasLeft() {
 		ConfigurableApplicationContext third = nodes.start(OtherWorker.class, nodes.certificate("stock.example.com"),
 				"--rpcnet.node.role=worker", NodesExtension.seed(shop));
@@ -243,7 +243,7 @@ class ContractOwnersTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource(delimiter = '|', textBlock = """
 			--rpcnet.client.directors=127.0.0.1:1 | is called through directors
 			--rpcnet.client.ssl.enabled=false | the client does not use TLS
@@ -254,7 +254,7 @@ class ContractOwnersTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource(delimiter = '|', textBlock = """
 			[owners.Users].peer-identity=shop | Did you mean 'peer-identities'
 			[owners.*].peer-identities=shop | does not name one of the contracts
@@ -268,7 +268,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void propertyThatRestrictsNothingGetsAWarning(CapturedOutput output) {
 		try (ConfigurableApplicationContext director = startCaller("--rpcnet.node.role=director",
 				"--rpcnet.director.forward=owners.*", "--rpcnet.director.contracts.[owners.Usesr].peer-identities=shop",

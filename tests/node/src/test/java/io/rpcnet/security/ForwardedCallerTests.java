@@ -111,7 +111,7 @@ class ForwardedCallerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void certificateOfTheCallerDecides() throws Exception {
 		String director = startDirector(TRUSTED);
 		assertThat(open(director, "owner.example.com")).isEqualTo("owner.example.com");
@@ -120,7 +120,7 @@ class ForwardedCallerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenADirectorIsNotTrustedThenItsCallersAreAnonymousAndTheLogNamesIt(CapturedOutput output) throws Exception {
 		assertRefused(startDirector(), "owner.example.com", RpcStatus.UNAUTHENTICATED,
 				"'rpcnet.security.directors' does not list the director");
@@ -151,14 +151,14 @@ class ForwardedCallerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callerFromAnotherRegionIsKnownIfItsDirectorIsTrusted() throws Exception {
 		String director = startDirector(List.of(TRUSTED), "--rpcnet.security.directors=far.example.com");
 		assertThat(open(startOtherRegion(director), "owner.example.com")).isEqualTo("owner.example.com");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenADirectorOfAnotherRegionIsNotTrustedThenItsCallersAreAnonymous() throws Exception {
 		assertRefused(startOtherRegion(startDirector(TRUSTED)), "owner.example.com", RpcStatus.UNAUTHENTICATED, "");
 	}

@@ -57,7 +57,7 @@ class IssuerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheIssuerHasAnotherKeyThenItIsFetchedOnce() {
 		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
 			assertThat(caller.call("issuer.Clock.time", this.issuer.token("time"), "")).isEqualTo("1");
@@ -72,7 +72,7 @@ class IssuerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheIssuerIsAwayThenHisKeysAreStillKnown() {
 		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
 			assertThat(caller.call("issuer.Clock.time", this.issuer.token("time"), "")).isEqualTo("1");
@@ -83,7 +83,7 @@ class IssuerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheIssuerWasNeverReachedThenTheCallMayBeRepeated() {
 		this.issuer.stop();
 		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
@@ -97,7 +97,7 @@ class IssuerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheKeysOfTheIssuerHaveNoEndThenTheTokenCannotBeVerified() throws Exception {
 		HttpServer endless = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		endless.createContext("/", (exchange) -> {
@@ -122,8 +122,8 @@ class IssuerTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenTheTokenExpiresOnALivingConnectionThenTheNextCallIsRefused() {
+	@Tag("slow")
+	void whenTheTokenExpiresOnALivingConnectionThenTheNextCallIsRejected() {
 		ConfigurableApplicationContext server = start();
 		Date end = Date.from(Instant.now().plusSeconds(2));
 		String token = this.issuer.token((claims) -> claims.expirationTime(end).claim("permissions", "time"));
@@ -136,7 +136,7 @@ class IssuerTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "RS512", "PS256", "ES256" })
 	void whenTheAlgorithmHasAPublicKeyThenItIsUnderstood(String algorithm) {
 		if (!algorithm.startsWith("E")) {
@@ -150,7 +150,7 @@ class IssuerTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "JWT", "at+jwt", "application/at+jwt" })
 	void whenTheTypeIsThatOfAccessTokensThenItIsAccepted(String type) {
 		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
@@ -171,7 +171,7 @@ class IssuerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAnAddressIsSetThenAFileWithAnOldKeyDoesNotCount() throws Exception {
 		String old = keyFile();
 		this.issuer.rotate(TestIssuer.elliptic("second"));
@@ -190,7 +190,7 @@ class IssuerTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheSettingHasASlashTooManyThenTheLogHasBothNames(CapturedOutput output) {
 		try (ConfigurableApplicationContext server = start(this.issuer.settings()[0] + "/");
 				RawCaller caller = RawCaller.connect(server, null)) {

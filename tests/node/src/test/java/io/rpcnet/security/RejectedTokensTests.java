@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for tokens that are not valid, with an issuer that serves its keys over HTTP.
  */
-@Tag("whole")
+@Tag("slow")
 class RejectedTokensTests {
 
 	/** Whoever reads it says INVALID_ARGUMENT. */

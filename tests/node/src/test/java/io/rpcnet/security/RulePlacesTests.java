@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * with every form that a service may have. Each combination is a service compiled from
  * text, in which comments mark the places.
  */
-@Tag("whole")
+@Tag("slow")
 class RulePlacesTests {
 
 	private static final Path ANNOTATION = Path.of("../../rpcnet-api/src/main/java/io/rpcnet/RequiresPermission.java");

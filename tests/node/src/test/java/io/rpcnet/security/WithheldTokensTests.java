@@ -73,7 +73,7 @@ import static org.awaitility.Awaitility.await;
  * and one relays them. The shop and the kiosk are attached, and the kiosk trusts no
  * director. Every node grants all permissions to the certificates of directors.
  */
-@Tag("whole")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class WithheldTokensTests {
 

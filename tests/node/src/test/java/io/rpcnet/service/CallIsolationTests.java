@@ -116,7 +116,7 @@ class CallIsolationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void oneWayCallOverHttpHasNoDeadlineOnceItHasStarted() throws Exception {
 		try (NodesExtension web = NodesExtension.withGossip().webServer()) {
 			ConfigurableApplicationContext node = web.start(Worker.class, "--rpcnet.http.contracts=isolation.Shop",
@@ -134,7 +134,7 @@ class CallIsolationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void oneWayHandlerOutlastsTheDefaultTimeoutButNotOneThatWasSet(CapturedOutput output) {
 		Sinks.One<String> payment = service.nextPayment();
 		shop.payLater(null);
@@ -153,7 +153,7 @@ class CallIsolationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenMaxThreadsCausesADeadlockThenAWarningNamesIt(CapturedOutput output) {
 		try (ConfigurableApplicationContext limited = nodes.start(Worker.class,
 				"--rpcnet.server.handlers.max-threads=2")) {
@@ -164,7 +164,7 @@ class CallIsolationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenEarlyRejectionIsOffThenCallsWaitUntilTheirDeadline() {
 		try (ConfigurableApplicationContext patient = nodes.start(Worker.class,
 				"--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.early-rejection=false")) {

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for nodes with Ed25519 keys, which BoringSSL does not support.
  */
-@Tag("whole")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class Ed25519Tests {
 

@@ -149,7 +149,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void withoutATokenTheCertificateSaysWhoCalls() {
 		assertThat(who(startClient())).isEqualTo("localhost");
 	}
@@ -162,7 +162,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void tokenOfAContractGoesToItAlone() {
 		ConfigurableApplicationContext client = startClient("--rpcnet.client.token.value=" + token("shop"),
 				"--rpcnet.client.contracts.[token.Others].token.value=" + token("till"));
@@ -171,7 +171,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void serversAtFixedAddressesGetTheirOwnTokenAlone(CapturedOutput output) {
 		String address = this.server.getBean(RpcServer.class).advertisedAddress();
 		ConfigurableApplicationContext client = startClient("--rpcnet.client.token.value=" + token("shop"),
@@ -194,7 +194,7 @@ class ClientTokenTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "UTF-8", "UTF-16" })
 	void fileIsReadAgainWhenItChanges(String charset) throws IOException {
 		Path file = this.folder.resolve("token");
@@ -225,7 +225,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void tokensThatEndSoonAreRenewedWhileCallsGoOn() {
 		ShortTokens.issuer = this.issuer;
 		ShortTokens.given.set(0);
@@ -251,8 +251,8 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void tokenThatTheApplicationInTheMiddleRefusesIsRelayedAllTheSame() {
+	@Tag("slow")
+	void tokenThatTheApplicationInTheMiddleRejectsIsRelayedAllTheSame() {
 		ConfigurableApplicationContext middle = start(RefusingMiddleApplication.class,
 				"--rpcnet.client.token.relay=true");
 		this.nodes.join("middle", middle, Map.of(), "token.Middle");
@@ -262,7 +262,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTokensAreRelayedThenCallsToFixedAddressesAreAnonymous() {
 		String address = this.server.getBean(RpcServer.class).advertisedAddress();
 		ConfigurableApplicationContext middle = start(MiddleApplication.class, "--rpcnet.client.token.relay=true",
@@ -284,16 +284,16 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoClientIsRegisteredThenTheStartFails() {
 		assertThatThrownBy(() -> startClient("--rpcnet.client.token.registration=shop")).rootCause()
 			.hasMessageContaining("'rpcnet.client.token.registration'");
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "rpcnet.client.token", "rpcnet.client.contracts.[token.Names].token" })
-	void refusedTokenIsReplaced(String key) {
+	void rejectedTokenIsReplaced(String key) {
 		Vault.give(this.issuer, (number) -> (number == 1) ? "bank" : TestIssuer.AUDIENCE);
 		Names names = start(Vault.class, "--" + key + ".provider=vault").getBean(Names.class);
 		// A token that is rejected in SETUP may be replaced before the first call
@@ -304,8 +304,8 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenEachTokenIsRefusedThenItsSourceIsNotFlooded() {
+	@Tag("slow")
+	void whenEachTokenIsRejectedThenItsSourceIsNotFlooded() {
 		Vault.give(this.issuer, (number) -> "bank");
 		Names names = start(Vault.class, "--rpcnet.client.contracts.[token.Names].token.provider=vault")
 			.getBean(Names.class);
@@ -325,7 +325,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAProviderFailsThenItsWordsStayInTheLog(CapturedOutput output) {
 		Vault.give(this.issuer, (number) -> {
 			throw new IllegalStateException("403 for the token\nhvs.SECRET");
@@ -339,7 +339,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheFileIsMissingThenCallsSaySo(CapturedOutput output) {
 		ConfigurableApplicationContext client = startClient("--rpcnet.client.token.file=" + this.folder.resolve("none"),
 				"--rpcnet.client.wait-for-worker=100ms");
@@ -352,7 +352,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheFileHasNoTokenThenCallsSaySoWithoutIt(CapturedOutput output) throws IOException {
 		Path file = Files.writeString(this.folder.resolve("token"), "top secret", StandardCharsets.UTF_8);
 		ConfigurableApplicationContext client = startClient(
@@ -373,7 +373,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTwoSourcesAreNamedThenTheStartFails() {
 		assertThatThrownBy(
 				() -> startClient("--rpcnet.client.token.value=top-secret", "--rpcnet.client.token.relay=true"))
@@ -383,7 +383,7 @@ class ClientTokenTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheProviderDoesNotExistThenTheStartFails() {
 		assertThatThrownBy(() -> startClient("--rpcnet.client.token.provider=tokens")).rootCause()
 			.hasMessageContainingAll("'rpcnet.client.token.provider'", "'tokens'");

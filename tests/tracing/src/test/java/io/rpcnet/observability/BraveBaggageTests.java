@@ -6,7 +6,7 @@ import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.O
 /**
  * Tests for baggage with Brave.
  */
-@Tag("whole")
+@Tag("slow")
 class BraveBaggageTests extends AbstractBaggageTests {
 
 	BraveBaggageTests() {

@@ -43,7 +43,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for the traces of calls over HTTP.
  */
-@Tag("whole")
+@Tag("slow")
 class HttpTracingTests {
 
 	private static final String TRACE_ID = "0af7651916cd43dd8448eb211c80319c";

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for spans under Boot's settings of tracing, and with interceptors around a
  * handler.
  */
-@Tag("whole")
+@Tag("slow")
 class TracingSettingsTests {
 
 	@Test

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Does what {@code process-aot} does with an application that serves and calls, and runs
  * what comes out.
  */
-@Tag("whole")
+@Tag("slow")
 @Tag("aot")
 class AheadOfTimeTests {
 

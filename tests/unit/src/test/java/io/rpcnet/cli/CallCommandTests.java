@@ -240,7 +240,7 @@ class CallCommandTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whatIsAcceptedArrivesUnchanged() {
 		Random random = new Random(Long.getLong("seed", 64));
 		int rounds = Integer.getInteger("rounds", 300);

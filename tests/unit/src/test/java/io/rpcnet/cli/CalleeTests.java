@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * region has a director, two workers and an attached worker. The eastern region has only
  * a director. Each region fails over to the other.
  */
-@Tag("whole")
+@Tag("slow")
 class CalleeTests {
 
 	@RegisterExtension

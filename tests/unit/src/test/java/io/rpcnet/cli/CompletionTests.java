@@ -57,7 +57,7 @@ class CompletionTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void worksInZsh() throws Exception {
 		// The line editor of zsh needs a terminal
 		assertCompletesIn("zsh", """

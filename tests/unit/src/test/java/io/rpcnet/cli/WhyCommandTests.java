@@ -166,13 +166,13 @@ class WhyCommandTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void successfulCallThatUsesUpTheDeadlineIsNamed() {
 		assertExplained(orders::late, "why.Orders.late times out on orders", "on average for why.Stock.slow");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void methodThatOccupiesAllThreadsIsNamed() {
 		Stock stock = started.get("orders").getBean(OrderService.class).stock;
 		IntStream.range(0, 4).forEach((call) -> stock.occupy());
@@ -186,7 +186,7 @@ class WhyCommandTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void streamThatItsCallerEndsWithADeadlineIsNoFailure() {
 		Stock stock = started.get("orders").getBean(OrderService.class).stock;
 		stock.slow().block();

@@ -28,8 +28,8 @@ import io.rpcnet.RpcService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for payloads that handlers and callers read in the received buffer, and keep. */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class BorrowedPayloadTests {
 
 	private static final int CALLS = 500;
@@ -65,7 +65,7 @@ class BorrowedPayloadTests {
 	}
 
 	@Test
-	void answersThatAreKeptAreWhatTheyWere() {
+	void retainedResponsesKeepTheirContent() {
 		assertThat(Flux.range(0, CALLS)
 			.flatMapSequential((id) -> remote.view(ByteBuffer.wrap(bytes("answer " + id))), CALLS)
 			.collectList()

@@ -60,7 +60,7 @@ class BroadcastTests {
 	}
 
 	@Test
-	void eachNodeAnswersOrFailsByItself() {
+	void eachNodeRespondsOrFailsByItself() {
 		RpcBroadcast broadcast = start("a", "b", "bad");
 		Map<String, NodeAnswer<String>> answers = broadcast.call(Names.class, Names::name)
 			.collectMap((answer) -> answer.node().label())
@@ -84,7 +84,7 @@ class BroadcastTests {
 	}
 
 	@Test
-	void nodeThatDrainsHasAnAnswerThatSaysSo() {
+	void nodeThatDrainsHasAResponseThatSaysSo() {
 		RpcBroadcast broadcast = start("a");
 		this.callers.membership().join(draining("b"));
 		Map<String, NodeAnswer<String>> answers = broadcast.call(Names.class, Names::name)

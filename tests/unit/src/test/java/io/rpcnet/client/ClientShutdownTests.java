@@ -51,7 +51,7 @@ class ClientShutdownTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void beanThatGetsItsClientLaterMayStillCallWhenItEnds() {
 		ConfigurableApplicationContext client = nodes.start(LateClientApplication.class);
 		LateCaller caller = client.getBean(LateCaller.class);
@@ -61,7 +61,7 @@ class ClientShutdownTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenStoppedApplicationClosesThenBeansMayStillCall() {
 		ConfigurableApplicationContext client = nodes.start(LateClientApplication.class);
 		LateCaller caller = client.getBean(LateCaller.class);
@@ -72,7 +72,7 @@ class ClientShutdownTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenApplicationFailsToStartThenBeansMayStillCall() {
 		AtomicReference<LateCaller> caller = new AtomicReference<>();
 		ApplicationListener<ContextRefreshedEvent> failing = new ApplicationListener<>() {

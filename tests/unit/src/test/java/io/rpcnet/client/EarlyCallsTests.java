@@ -32,7 +32,7 @@ class EarlyCallsTests {
 	}
 
 	@Test
-	void whenTheStartGoesOnThenThisApplicationAnswersItself() {
+	void duringStartupThisApplicationServesItsOwnCalls() {
 		assertThat(application.getBean(Caller.class).answer.block(Duration.ofMinutes(1))).isEqualTo("later");
 	}
 

@@ -28,8 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests for calls to workers that have no room for them. */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class FullWorkerTests {
 
 	private static final String CONTRACT = "full.Work";
@@ -120,7 +120,7 @@ class FullWorkerTests {
 	}
 
 	@Test
-	void whatAHandlersOwnPoolRefusesIsNotRepeated() {
+	void whatAHandlersOwnPoolRejectsIsNotRepeated() {
 		join("one");
 		join("two");
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> caller().reject().block(SOON))
@@ -129,7 +129,7 @@ class FullWorkerTests {
 	}
 
 	@Test
-	void whoseOwnCallIsRefusedIsNotCalledAgain() {
+	void whoseOwnCallIsRejectedIsNotCalledAgain() {
 		join("full", "--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1");
 		fill("full");
 		join("one");

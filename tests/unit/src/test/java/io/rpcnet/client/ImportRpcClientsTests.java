@@ -112,7 +112,7 @@ class ImportRpcClientsTests {
 	}
 
 	@Test
-	void whenAClientIsMadeOfANamesakeThenItIsRefused() {
+	void whenAClientIsMadeOfANamesakeThenItIsRejected() {
 		this.contextRunner.withUserConfiguration(Importing.class).run((context) -> {
 			context.getBean(Greeter.class);
 			RpcClientFactory clients = context.getBean(RpcClientFactory.class);

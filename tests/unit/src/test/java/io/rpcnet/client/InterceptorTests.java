@@ -73,7 +73,7 @@ class InterceptorTests {
 	}
 
 	@Test
-	void interceptorMayRefuseBeforeTheHandlerIsCalled() {
+	void interceptorMayRejectBeforeTheHandlerIsCalled() {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> remote.echo("a", tenant("evil")))
 			.withMessage("Not you")
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.PERMISSION_DENIED));
@@ -81,7 +81,7 @@ class InterceptorTests {
 	}
 
 	@Test
-	void interceptorMayAnswerInPlaceOfTheHandler() {
+	void interceptorMayRespondInPlaceOfTheHandler() {
 		assertThat(remote.echo("a", tenant("cached"))).isEqualTo("from the cache");
 		assertThat(Service.calls).hasValue(0);
 	}

@@ -50,8 +50,8 @@ import static org.hamcrest.Matchers.notNullValue;
  * Tests for calls with large payloads over one TLS connection: they must not delay small
  * calls, and are decoded on other threads.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 class LargeCallTests {
 
 	/** Of {@link Remote#brief}, and a little more. */
@@ -89,7 +89,7 @@ class LargeCallTests {
 	}
 
 	@Test
-	void smallCallsAreAnsweredWhileLargeOnesAreUnderWay() {
+	void smallCallsAreServedWhileLargeOnesAreUnderWay() {
 		AtomicBoolean over = new AtomicBoolean();
 		AtomicInteger answered = new AtomicInteger();
 		Disposable small = Mono.defer(() -> remote.twice(answered.get()))
@@ -155,7 +155,7 @@ class LargeCallTests {
 	}
 
 	@Test
-	void largeAnswerIsReadOffTheEventLoop() {
+	void largeResponseIsReadOffTheEventLoop() {
 		Mono<String> thread = remote.download(MIB + 1).map((content) -> Thread.currentThread().getName());
 		assertThat(thread.block(SOON)).startsWith("rpcnet-call-");
 		thread = remote.twice(1).map((twice) -> Thread.currentThread().getName());

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for streams that last longer than the default timeout.
  */
-@Tag("whole")
+@Tag("slow")
 class LongStreamTests {
 
 	private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);

@@ -97,7 +97,7 @@ class MissingMethodTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void oneWayCallsGoToTheOnlyNodeThatHasTheMethod() {
 		joinOlder(5);
 		joinNewer();
@@ -108,7 +108,7 @@ class MissingMethodTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoNodeHasTheMethodThenCallsFailUntilOneHas() {
 		joinOlder(2);
 		assertUnimplemented(this.orders.cancel("1"));
@@ -123,7 +123,7 @@ class MissingMethodTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAMethodWasRenamedThenTheFailureNamesTheNodeAndTheMostSimilarOne() {
 		joinOlder(1);
 		OldOrders former = this.caller.getBean(RpcClientFactory.class).create(OldOrders.class);
@@ -132,7 +132,7 @@ class MissingMethodTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenANodeComesBackWithTheMethodThenItGetsTheCalls() throws Exception {
 		try (Relay link = new Relay()) {
 			link.leadTo(older.getBean(RpcServer.class).address().getPort());
@@ -145,7 +145,7 @@ class MissingMethodTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whatAHandlerFailsAsUnimplementedIsExecutedOnce() {
 		joinNewer();
 		nodes.join("newer-2", newer, Map.of(), CONTRACT);
@@ -154,7 +154,7 @@ class MissingMethodTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void nodeOfAnEarlierVersionIsAskedForItsMethods() throws Exception {
 		try (EarlierNode earlier = new EarlierNode(CONTRACT, "place")) {
 			for (int i = 0; i < 5; i++) {
@@ -171,7 +171,7 @@ class MissingMethodTests {
 
 	// A director forwards contracts that it does not list
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { CONTRACT, "other.Contract" })
 	void whatAnEarlierVersionMayHaveExecutedIsNotRepeated(String listed) throws Exception {
 		try (EarlierNode earlier = new EarlierNode(listed, "cancel")) {
@@ -187,7 +187,7 @@ class MissingMethodTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@NullSource
 	@ValueSource(strings = "{\"contracts\":[{\"name\":\"other.Contract\",\"methods\":[{\"name\":\"note\"}]}]}")
 	void whoDoesNotTellTheMethodsOfAContractGetsOneWayCallsAsWell(@Nullable String catalog) throws Exception {

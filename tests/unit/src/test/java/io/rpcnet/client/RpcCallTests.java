@@ -242,7 +242,7 @@ class RpcCallTests {
 	}
 
 	@Test
-	void blockingOnAnEventLoopIsRefusedWithAdvice() {
+	void blockingOnAnEventLoopIsRejectedWithAdvice() {
 		Mono<String> blocking = Mono.fromCallable(() -> remote.thread()).subscribeOn(Schedulers.parallel());
 		assertThatIllegalStateException().isThrownBy(blocking::block).withMessageContaining("'test.Everything.thread'");
 	}

@@ -52,7 +52,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * use futures, and each client calls each service, in CBOR and in JSON, over real
  * connections.
  */
-@Tag("whole")
+@Tag("slow")
 @ParameterizedClass(name = "through a director: {0}")
 @ValueSource(booleans = { false, true })
 class SignatureMatrixTests {

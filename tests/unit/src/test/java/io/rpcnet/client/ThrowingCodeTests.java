@@ -52,8 +52,8 @@ import static org.awaitility.Awaitility.await;
  * failure at once, the resources of the call are released, and other calls of the
  * connection continue.
  */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class ThrowingCodeTests {
 
@@ -92,7 +92,7 @@ class ThrowingCodeTests {
 	}
 
 	@AfterEach
-	void neighboursAreAnsweredAndNothingIsHeld() {
+	void neighboursAreServedAndNothingIsHeld() {
 		Interceptor.throwing = null;
 		Service.neighbours.tryEmitValue("answered");
 		assertThat(this.neighbours)

@@ -64,19 +64,19 @@ class TimeLimitTests {
 	}
 
 	@Test
-	void interceptorMayAnswerALateCall() {
+	void interceptorMayRespondToALateCall() {
 		assertThat(remote.replaced()).isEqualTo("known before");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAStreamIsLateThenTheFailureDoesNotDenyItsItems() {
 		assertLate(() -> remote.ticks().blockLast()).withMessageMatching(
 				"The (stream of 'limited.Remote.ticks' did not complete within 1 s .*|deadline of the call .*)");
 	}
 
 	@Test
-	void whenACallIsAnsweredThenItsDeadlineBindsNobody() {
+	void whenACallIsServedThenItsDeadlineBindsNobody() {
 		remote.leave(RpcContext.ofDeadlineAfter(Duration.ofMinutes(1)));
 		RpcContext left = Service.left;
 		Awaitility.await().untilAsserted(() -> assertThat(left.remaining()).isNull());
@@ -108,7 +108,7 @@ class TimeLimitTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenACallerBlocksAnEventLoopThenTheLogNamesThePlace(CapturedOutput output) {
 		AtomicBoolean named = new AtomicBoolean();
 		CompletableFuture<String> result = remote.answer().doOnNext((answer) -> spinUntil(named)).toFuture();

@@ -46,7 +46,7 @@ class VersionTests {
 	}
 
 	@Test
-	void eachClientIsAnsweredByItsOwnVersion() {
+	void eachClientIsServedByItsOwnVersion() {
 		assertThat(client.getBean(First.class).price("tea")).isEqualTo(3);
 		assertThat(client.getBean(Second.class).price("tea", "EUR").block()).isEqualTo("3 EUR");
 	}

@@ -86,7 +86,7 @@ class ClusterAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "rpcnet.cluster.seeds=127.0.0.1:1,127.0.0.1:2", "rpcnet.cluster.seeds[0]=127.0.0.1:1" })
-	void whenSeedsAreSetThenMembershipStartsThoughNoneAnswers(String seeds) {
+	void whenSeedsAreSetThenMembershipStartsThoughNoneResponds(String seeds) {
 		this.contextRunner.withPropertyValues(seeds)
 			.run((context) -> assertThat(context.getBean(ClusterMembership.class).self().state())
 				.isEqualTo(NodeState.UP));
@@ -196,7 +196,7 @@ class ClusterAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNamespacesDifferThenNodesDoNotSeeEachOther() {
 		this.enabledRunner.run((context) -> this.contextRunner
 			.withPropertyValues("rpcnet.cluster.seeds=127.0.0.1:" + port(context), "rpcnet.cluster.namespace=other")

@@ -201,7 +201,7 @@ class DevAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenPropertiesDefineTheSameNameThenOursStepsBack() throws Exception {
 		DevCertificates.in(preparedDirectory()).get();
 		Path copy = Files.copy(preparedDirectory().resolve("ca.pem"), this.temporary.resolve("mine.pem"));

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that an application stays as it is without the starter: its beans, meters,
  * settings, log lines and JSON.
  */
-@Tag("whole")
+@Tag("slow")
 class GuestTests {
 
 	/**

@@ -95,7 +95,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void warnsAboutMistakesInConfiguration(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class,
 				(builder) -> builder.properties(WRITABLE_ENDPOINT),
@@ -110,7 +110,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenDefaultRuleClosesAnAnonymousContractThenWarns(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class, "--rpcnet.http.contracts=*",
 				"--rpcnet.http.anonymous=*", "--rpcnet.security.default-rule=deny");
@@ -119,7 +119,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void directorWithSeparateManagementPortWarnsOnlyAboutTokens(CapturedOutput output) {
 		try (NodesExtension cluster = NodesExtension.withGossip().webServer().properties(WRITABLE_ENDPOINT)) {
 			cluster.start(Bare.class, "--rpcnet.node.role=director", "--rpcnet.director.forward=shop.*",
@@ -131,7 +131,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void methodWithoutParameterNamesIsLeftOutWithWarning(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Nameless.class, "--rpcnet.http.contracts=*",
 				"--rpcnet.http.anonymous=*");
@@ -140,7 +140,7 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenThereIsNoWebServerThenWarnsAndStarts(CapturedOutput output) {
 		this.nodes.start(Shop.class, (builder) -> builder.web(WebApplicationType.NONE), "--rpcnet.http.contracts=*");
 		assertThat(output).contains("'rpcnet.http.contracts' has no effect", "Add spring-boot-starter-webmvc");

@@ -86,7 +86,7 @@ class CancellationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenHandlersRunOnTheSchedulerOfTheApplicationThenTransactionCompletes() {
 		assertTransactionSurvives(Setup.start(this.nodes, "--bank.own-scheduler=true"));
 	}
@@ -112,7 +112,7 @@ class CancellationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenDeadlinePassesThenTransactionCompletes() {
 		// On a busy machine, the deadline may pass before the handler starts
 		Awaitility.await().atMost(SOON).until(() -> {
@@ -124,7 +124,7 @@ class CancellationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenConnectionIsLostThenTransactionCompletes() throws Exception {
 		try (Relay link = new Relay()) {
 			link.leadTo(usual.server().getBean(RpcServer.class).address().getPort());
@@ -188,7 +188,7 @@ class CancellationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void failedFutureOfACancelledHandlerIsLogged(CapturedOutput output) {
 		cancel(usual.accounts().failLater());
 		usual.awaitCancelled();
@@ -221,7 +221,7 @@ class CancellationTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "interrupt-on-cancel", "contracts.bankaccounts.interrupt-on-cancel" })
 	void propertyRestoresInterrupts(String property) {
 		Setup setup = Setup.start(this.nodes, "--rpcnet.server.handlers.%s=true".formatted(property));
@@ -232,7 +232,7 @@ class CancellationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void shutdownWaitsForAHandlerThatTheDrainHasCutOff() {
 		Setup setup = Setup.start(this.nodes, "--rpcnet.lifecycle.drain-timeout=1ms",
 				"--rpcnet.lifecycle.stream-drain-timeout=1ms");
@@ -250,7 +250,7 @@ class CancellationTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenHandlerOutlastsTheShutdownThenItIsNamedAndNotInterrupted(CapturedOutput output) {
 		Setup setup = Setup.start(this.nodes, "--rpcnet.lifecycle.drain-timeout=1ms",
 				"--spring.lifecycle.timeout-per-shutdown-phase=1s");
@@ -263,7 +263,7 @@ class CancellationTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			[bank.Acounts].interrupt-on-cancel                | Did you mean 'bank.Accounts'?
 			[bank.Accounts].methods.reprot.interrupt-on-cancel | Did you mean 'report'?

@@ -99,7 +99,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callsBeyondALimitAreCountedAndWarnedAbout(CapturedOutput output) {
 		Sales sales = start("--rpcnet.server.max-concurrent-requests=1");
 		occupyTheHandler(sales);
@@ -112,7 +112,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callsThatExpireInTheQueueOrFindNoPlaceOrAreCutOffAreCounted(CapturedOutput output) {
 		Sales sales = start("--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1",
 				"--rpcnet.lifecycle.drain-timeout=1ms");
@@ -130,7 +130,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void handlerThatADrainInterruptsDoesNotMakeWayForQueuedCalls() {
 		Sales sales = start("--rpcnet.server.handlers.max-threads=1", "--rpcnet.lifecycle.drain-timeout=1ms");
 		occupyTheHandler(sales);
@@ -162,7 +162,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callThatADirectorCannotForwardIsCounted(CapturedOutput output) {
 		ConfigurableApplicationContext director = this.nodes.start(Director.class, "--rpcnet.node.role=director",
 				"--rpcnet.director.forward=" + CONTRACT, "--rpcnet.client.wait-for-worker=10ms");
@@ -175,7 +175,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callsThatAreUnsentWhenTheConnectionIsLostAreCounted(CapturedOutput output) throws Exception {
 		this.server = this.nodes.start(Server.class);
 		this.client = this.nodes.start(Client.class);
@@ -192,7 +192,7 @@ class DroppedOneWayCallsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void interruptedThreadSendsNothing() {
 		Sales sales = start();
 		this.service.release.countDown();

@@ -89,7 +89,7 @@ class HandlerLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void limitOfAMethodAppliesWithinThatOfItsContractAndCancellingFreesBoth() {
 		start(REPORTS + "max-concurrent-requests=2", REPORTS + "methods.stream.max-concurrent-requests=1");
 		Disposable first = this.reports.stream().subscribe();
@@ -105,7 +105,7 @@ class HandlerLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void cancelledHandlerCountsUntilItReturns() {
 		start(REPORTS + "max-concurrent-requests=1", REPORTS + "interrupt-on-cancel=false");
 		Disposable call = this.reports.blocking().subscribe();
@@ -118,7 +118,7 @@ class HandlerLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void handlerThatAnInterceptorInvokesAfterARejectionCountsAsExecuted() {
 		start(REPORTS + "max-concurrent-requests=1", "--retry=true");
 		Disposable first = this.reports.reactive().subscribe();
@@ -131,7 +131,7 @@ class HandlerLimitsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource({ "max-concurrent-requests=0, It must be at least 1",
 			"methods.stream.max-concurrent-requests=-1, It must be at least 1",
 			"max-concurent-requests=1, Did you mean 'max-concurrent-requests'" })

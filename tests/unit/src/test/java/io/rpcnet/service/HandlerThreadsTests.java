@@ -73,7 +73,7 @@ class HandlerThreadsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void mdcKeysOfAHandlerDoNotReachLaterCalls() {
 		Remote remote = start("--rpcnet.server.handlers.max-threads=1");
 		for (int i = 0; i < 2; i++) {
@@ -86,7 +86,7 @@ class HandlerThreadsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void reactiveHandlerThatBlocksItsEventLoopIsNamedOnce(CapturedOutput output) {
 		Remote remote = start();
 		String warning = "'threads.Remote.spinning' has blocked the event loop rpcnet-io-";
@@ -100,7 +100,7 @@ class HandlerThreadsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callThatFindsNoThreadAndNoPlaceInTheQueueIsShed() {
 		Remote remote = start("--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1");
 		List<RpcException> shed = new CopyOnWriteArrayList<>();
@@ -118,7 +118,7 @@ class HandlerThreadsTests {
 	}
 
 	@Test
-	void impossibleSettingsAreRefused() {
+	void impossibleSettingsAreRejected() {
 		assertThatException().isThrownBy(() -> start("--rpcnet.server.handlers.max-threads=0"))
 			.havingRootCause()
 			.withMessageContaining("Property rpcnet.server.handlers.max-threads with value '0' is invalid: "

@@ -67,7 +67,7 @@ class ShedRequestTests {
 	}
 
 	@Test
-	void whenConnectionHasTooManyThenOneMoreIsRefusedAndOthersAreAnswered() {
+	void whenConnectionHasTooManyThenOneMoreIsRejectedAndOthersAreServed() {
 		RSocket greedy = connect();
 		List<Disposable> streams = Flux.range(0, 4)
 			.map((number) -> greedy.requestStream(request("shed.Slow.forever")).subscribe())
@@ -84,8 +84,8 @@ class ShedRequestTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenAllHaveTooManyThenOneMoreIsRefusedButNotBuiltInServices() {
+	@Tag("slow")
+	void whenAllHaveTooManyThenOneMoreIsRejectedButNotBuiltInServices() {
 		Disposable first = connect().requestResponse(request("shed.Slow.never")).subscribe();
 		RSocket vanishing = connect();
 		vanishing.requestResponse(request("shed.Slow.never")).subscribe((answer) -> {

@@ -87,7 +87,7 @@ class BareStarterTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void webServerAndRpcListenerRunSideBySide() {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(WithServiceAndController.class).run(
 				"--server.port=0", "--rpcnet.server.port=0", "--rpcnet.server.ssl.enabled=false",

@@ -139,7 +139,7 @@ class TransportHealthAutoConfigurationTests {
 	}
 
 	@Test
-	void whenTheApplicationStopsThenIsUpUntilTheWebServerHasAnswered() {
+	void whenTheApplicationStopsThenIsUpUntilTheWebServerHasResponded() {
 		AtomicReference<HealthIndicator> indicator = new AtomicReference<>();
 		AtomicReference<Health> last = new AtomicReference<>();
 		this.contextRunner.withBean(LastRequest.class, () -> new LastRequest(() -> last.set(indicator.get().health())))

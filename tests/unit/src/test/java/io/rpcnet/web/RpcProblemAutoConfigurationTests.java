@@ -96,7 +96,7 @@ class RpcProblemAutoConfigurationTests {
 	}
 
 	@Test
-	void refusedApplicationIsNoRefusedUser() throws Exception {
+	void rejectedApplicationIsNoRejectedUser() throws Exception {
 		assertThat(get("/stock/PERMISSION_DENIED", "*/*").statusCode()).isEqualTo(500);
 		assertThat(get("/local/PERMISSION_DENIED", "*/*").statusCode()).isEqualTo(403);
 	}

@@ -34,7 +34,7 @@ class AttemptTests {
 			}, NodeMonitor.NONE, null);
 
 	@Test
-	void whenAnsweredThenItsConnectionForgetsTheCall() {
+	void afterTheResponseItsConnectionForgetsTheCall() {
 		this.connection.start();
 		WeakReference<PendingResponse> call = answeredCall();
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {

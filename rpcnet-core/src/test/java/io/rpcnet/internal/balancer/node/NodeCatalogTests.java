@@ -32,7 +32,7 @@ class NodeCatalogTests {
 	}
 
 	@Test
-	void tooManyMethodsAreRefused() {
+	void tooManyMethodsAreRejected() {
 		String methods = IntStream.rangeClosed(0, 20_000)
 			.mapToObj("{\"name\":\"m%d\"}"::formatted)
 			.collect(Collectors.joining(","));
@@ -55,13 +55,13 @@ class NodeCatalogTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "{\"contracts\":[{\"version\":\"x\"}]}", "{\"contracts\":[{\"name\":\"a\"",
 			"{\"contracts\":[" })
-	void brokenAnswersAreRefused(String json) {
+	void brokenResponsesAreRejected(String json) {
 		assertThatExceptionOfType(JacksonException.class).isThrownBy(() -> read(json));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "[]", "{}", "null", "{\"contracts\":null}", "{\"contracts\":[1]}" })
-	void otherAnswersNameNoMethod(String json) {
+	void otherResponsesNameNoMethod(String json) {
 		assertThat(read(json)).isEmpty();
 	}
 

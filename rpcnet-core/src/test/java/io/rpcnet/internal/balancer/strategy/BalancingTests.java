@@ -81,7 +81,7 @@ class BalancingTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource({ "2, 10, 1", "4, 200, 1", "4, 200, 0.5", "5, 5000, 1", "10, 10, 0.5" })
 	void errorsAtOnceDoNotMakeANodeLookFast(int count, double perSecond, double share) {
 		Simulated empty = addSound(count, 30).get(0);
@@ -92,7 +92,7 @@ class BalancingTests {
 	}
 
 	@Test
-	void oneSlowAnswerSaysLittleAboutANode() {
+	void oneSlowResponseSaysLittleAboutANode() {
 		Simulated paused = addSound(2, 1).get(0);
 		run(10);
 		paused.sometimes(1, 400, null);
@@ -105,7 +105,7 @@ class BalancingTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource({ "2, 10, 400,", "4, 200, 400,", "5, 5000, 400,", "2, 10, 0.1, INTERNAL", "4, 200, 0.1, INTERNAL",
 			"5, 5000, 0.1, INTERNAL" })
 	void whenSomeCallsGoWrongEverywhereThenSharesStayEqual(int count, double perSecond, double millis,
@@ -119,7 +119,7 @@ class BalancingTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource({ "2, 10", "4, 200", "5, 5000" })
 	void aSlowMethodDoesNotMakeANodeLookSlow(int count, double perSecond) {
 		List<Simulated> all = addSound(count, 5);
@@ -133,7 +133,7 @@ class BalancingTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource({ "2, 10", "4, 200", "5, 5000", "10, 10" })
 	void aNodeThatWasSlowHasItsShareAgainTenSecondsAfterItRecovers(int count, double perSecond) {
 		Simulated slow = addSound(count, 5).get(0);

@@ -122,7 +122,7 @@ class RankedNodesTests {
 	}
 
 	@Test
-	void coldNodeGetsWhatTheReadyOneCannotServeUnlessItRefuses() {
+	void coldNodeGetsWhatTheReadyOneCannotServeUnlessItRejects() {
 		connectToTheReadyNode();
 		assertThat(this.selector.pick(Map.of("gpu", "yes"), Set.of(), null)).isSameAs(node("cold"));
 		assertThat(this.selector.pick(Map.of(), Set.of(node("ready").node().id()), null)).isSameAs(node("cold"));

@@ -37,7 +37,7 @@ class ZonedNodesTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(ints = { 10, 100, 1000 })
 	void whenTheZoneBecomesMuchSlowerThenCallsLeaveItUntilItRecovers(int perSecond) {
 		List<Simulated> near = add(2, "a", 5);

@@ -20,7 +20,7 @@ class ExactValuesTests {
 	@ParameterizedTest
 	@CsvSource({ "pieces, ''", "pieces, ' '", "boxed, ''", "price, ''", "open, ''", "day, 2026-12-24T23:30",
 			"day, 2026-12-24T23:30:00Z", "time, 2026-12-24T23:30" })
-	void valueThatDoesNotFitIsRefusedWithItsField(String field, String text) {
+	void valueThatDoesNotFitIsRejectedWithItsField(String field, String text) {
 		for (Format format : Format.values()) {
 			Format.assertInvalid(format.value(Delivery.class), format.parse("{\"%s\": \"%s\"}".formatted(field, text)))
 				.withMessageContaining("'" + field + "'");

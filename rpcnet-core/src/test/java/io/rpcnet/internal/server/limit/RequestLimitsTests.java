@@ -50,7 +50,7 @@ class RequestLimitsTests {
 	private final Pending pending = new Pending();
 
 	@Test
-	void whenConnectionHasTooManyThenOneMoreIsRefusedUntilOneEnds() {
+	void whenConnectionHasTooManyThenOneMoreIsRejectedUntilOneEnds() {
 		RSocket connection = new RequestLimits(4, null, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request("a.B.c")).subscribe();
 		Disposable stream = connection.requestStream(request("a.B.c")).subscribe();
@@ -81,7 +81,7 @@ class RequestLimitsTests {
 	}
 
 	@Test
-	void whenAllHaveTooManyThenOneMoreRequestIsRefused() {
+	void whenAllHaveTooManyThenOneMoreRequestIsRejected() {
 		RequestLimits limits = new RequestLimits(100, 2, new InFlightCalls());
 		limits.connect().limit(this.pending, REFUSAL).requestResponse(request("a.B.c")).subscribe();
 		limits.connect().limit(this.pending, REFUSAL).fireAndForget(request("a.B.c")).subscribe();
@@ -106,7 +106,7 @@ class RequestLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "rpcnet.Health.health", "rpcnet.Catalog.services" })
-	void builtInServicesAreAlwaysAnswered(String route) {
+	void builtInServicesAreAlwaysServed(String route) {
 		RSocket connection = new RequestLimits(100, 1, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request(route)).subscribe();
 		connection.requestResponse(request("a.B.c")).subscribe();
@@ -125,7 +125,7 @@ class RequestLimitsTests {
 	}
 
 	@Test
-	void whoeverHasAnAnswerMayCallAgain() {
+	void callerWithAResponseMayCallAgain() {
 		RSocket connection = new RequestLimits(1, 1, new InFlightCalls()).connect().limit(new RSocket() {
 
 			@Override
@@ -155,7 +155,7 @@ class RequestLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void noSlotIsLostOrGivenBackTwiceHoweverCallsEnd() throws Exception {
 		int size = 16;
 		RequestLimits limits = new RequestLimits(size, size, new InFlightCalls());
@@ -195,7 +195,7 @@ class RequestLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callsThatBeginAtOnceAreAllCounted() throws Exception {
 		InFlightCalls open = new InFlightCalls();
 		RSocket connection = new RequestLimits(10_000, null, open).connect().limit(this.pending, REFUSAL);

@@ -46,7 +46,7 @@ class ChunkerTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12 })
 	void wordsOfTheChunksAreTheWordsOfTheDocument(long seed) {
 		Random random = new Random(seed);
@@ -59,7 +59,7 @@ class ChunkerTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(longs = { 1, 2, 3, 4 })
 	void noiseIsCutWithoutChangingItsWords(long seed) {
 		Random random = new Random(seed);
@@ -70,7 +70,7 @@ class ChunkerTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "a", "\u00e9", "\u5b57", "\ud835\udc00" })
 	void longestWordIsNotCut(String letter) {
 		String word = letter.repeat(Chunker.MAX_WORD / letter.getBytes(StandardCharsets.UTF_8).length);

@@ -76,7 +76,7 @@ class WordTableTests {
 	}
 
 	@Test
-	void wordsThatDoNotFitEvenInPartsAreRefused() throws IOException {
+	void wordsThatDoNotFitEvenInPartsAreRejected() throws IOException {
 		try (WordTable table = new WordTable(10)) {
 			table.add(List.of("one", "two"), List.of(1, 1));
 			assertThatExceptionOfType(RpcException.class).isThrownBy(() -> table.finish(20))

@@ -34,7 +34,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Runs the guide's steps for Feign, with OpenFeign, LoadBalancer and Eureka's client.
  */
-@Tag("whole")
+@Tag("slow")
 class FeignMigrationTests {
 
 	private static final String YAML = "--spring.config.import=file:../../src-docs/src/docs/yaml/";

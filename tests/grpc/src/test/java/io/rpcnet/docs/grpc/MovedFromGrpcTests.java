@@ -70,7 +70,7 @@ class MovedFromGrpcTests {
 	}
 
 	@Test
-	void answersAreEqual() {
+	void responsesAreEqual() {
 		Parcels moved = caller.getBean(Parcels.class);
 		Parcel found = moved.find(KNOWN);
 		List<Stop> stops = moved.stops(KNOWN).collectList().block();

@@ -108,7 +108,7 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenHandshakeDoesNotComeThenCloses() throws Exception {
 		// Long enough for the handshake below, even on a busy machine
 		listen(true, 10, Duration.ofSeconds(3), LONG, LONG);
@@ -143,7 +143,7 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 	void whenOnlyTheServerSaysThatItIsThereThenCloses() throws Exception {
 		listen(false, 10, LONG, LONG, Duration.ofMillis(1500));
@@ -172,8 +172,8 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenAnswersAreNotTakenThenCloses() throws Exception {
+	@Tag("slow")
+	void whenResponsesAreNotTakenThenCloses() throws Exception {
 		listen(false, 10, LONG, LONG, SHORT);
 		try (RawPeer deaf = new RawPeer(connect())) {
 			deaf.send(RawPeer.setup());

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the effect of attacks on the gossip port: on the cluster, on calls, and on
  * resources.
  */
-@Tag("whole")
+@Tag("slow")
 class HostileGossipTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(HostileGossipTests.class);

@@ -32,7 +32,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that a node with a small heap rejects harmful request bodies, continues to serve
  * and releases their memory.
  */
-@Tag("whole")
+@Tag("slow")
 class HostileBodyTests {
 
 	private static final String NAME = "{\"item\":{\"name\":\"";

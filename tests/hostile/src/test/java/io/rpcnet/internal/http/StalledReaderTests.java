@@ -27,7 +27,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that clients which stop reading exhaust neither a worker nor a director with a
  * small heap, and that clients which leave cause no error.
  */
-@Tag("whole")
+@Tag("slow")
 class StalledReaderTests {
 
 	private static final List<String> MEMBER = List.of("--rpcnet.cluster.enabled=true",

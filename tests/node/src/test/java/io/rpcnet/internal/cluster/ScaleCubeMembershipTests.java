@@ -107,7 +107,7 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenClustersGrewApartThenASharedSeedMergesThem() {
 		int port = ReservedPorts.reserve();
 		TestMember a = start("a");
@@ -143,7 +143,7 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
-	void whenTheEngineGivesUpAMemberThatAnswersThenNobodyIsLost() {
+	void whenTheEngineGivesUpAMemberThatRespondsThenNobodyIsLost() {
 		TestMember a = start("a");
 		TestMember b = start("b", a.address());
 		a.awaitLabels("a", "b");
@@ -175,7 +175,7 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenALostMemberReturnsThenItIsFoundWithoutSeeds(CapturedOutput output) {
 		TestMember a = start("a");
 		TestMember b = start("b", a.address());
@@ -247,7 +247,7 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenStoppedThenItCanStartAgain() {
 		TestMember a = start("a");
 		TestMember b = start("b", a.address());
@@ -285,19 +285,19 @@ class ScaleCubeMembershipTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenCertificateIsMissingThenDoesNotJoin() {
 		assertStranger(authority.bundleWithoutCertificate());
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenPlainTextThenDoesNotJoin() {
 		assertStranger(null);
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenPlainTextThenWarnsAtEachStart(CapturedOutput output) {
 		TestMember a = TestMember.start("a", null);
 		this.members.add(a);

@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * director to which it is attached, and the worker must disconnect, attach again, and
  * answer.
  */
-@Tag("whole")
+@Tag("slow")
 class HostileDirectorTests {
 
 	private static final int MOST_SENT = 2000;

@@ -57,7 +57,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that a call carries the token of the call or request being handled, and no other.
  */
-@Tag("whole")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TokenRelayTests {
 

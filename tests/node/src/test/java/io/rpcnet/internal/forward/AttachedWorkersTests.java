@@ -104,7 +104,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whoMayNotServeIsToldWhatToSet(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext director = director("director-1.example.com");
 		run(Shop.class, "shop-2.example.com", "--rpcnet.node.attach-to=" + rpc(director));
@@ -116,7 +116,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoDirectorIsThereThenTheReasonIsLogged(CapturedOutput output) throws Exception {
 		run(Shop.class, "shop-1.example.com", "--rpcnet.node.attach-to=127.0.0.1:1");
 		Awaitility.await()
@@ -126,7 +126,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void shopThatTrustsADirectorNeedsNoIssuerForItsRules() {
 		ConfigurableApplicationContext shop = run(Shop.class, "shop-1.example.com",
 				"--rpcnet.node.attach-to=127.0.0.1:1", "--rpcnet.security.directors=director-1.example.com",
@@ -135,7 +135,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenADirectorJoinsThenTheShopIsToldAndAttachesToIt() throws Exception {
 		ConfigurableApplicationContext first = director("director-1.example.com");
 		try (Relay balancer = new Relay()) {
@@ -152,7 +152,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenCertificateOfTheDirectorIsForAnotherHostThenTheShopDoesNotAttach(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext director = director("shop-2.example.com");
 		run(Shop.class, "shop-1.example.com", "--rpcnet.client.ssl.verify-host-names=true",
@@ -162,7 +162,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void onlyTheShopRespondsToAGrantedNameOfItsCertificate() throws Exception {
 		ConfigurableApplicationContext director = run(Shop.class, "director-1.example.com",
 				"--rpcnet.node.role=director", "--rpcnet.director.forward=shop.*",
@@ -189,7 +189,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void contractThatNoWorkerExportsIsForgottenButItsCallsStillWaitForAWorker() throws Exception {
 		ConfigurableApplicationContext director = director("director-1.example.com",
 				"--rpcnet.client.wait-for-worker=1m");
@@ -207,7 +207,7 @@ class AttachedWorkersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void workerWithTooManyContractsIsToldTheLimit(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext director = director("director-1.example.com",
 				"--rpcnet.director.attach.[*]=shop.*");

@@ -197,7 +197,7 @@ class CallLogTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void byDefaultNothingIsLoggedAtInfo() {
 		start(ServerApplication.class);
 		this.remote.fail().onErrorComplete().block(SOON);
@@ -215,7 +215,7 @@ class CallLogTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAskedForThenSlowCallsAreLoggedAtInfo() {
 		start(ServerApplication.class, INFO, SLOW);
 		this.remote.reactive(null).block(SOON);

@@ -107,7 +107,7 @@ class CalledNodeMetersTests {
 	}
 
 	@Test
-	void whenNodeDoesNotAnswerInTimeThenThatIsItsFailure() {
+	void whenNodeDoesNotRespondInTimeThenThatIsItsFailure() {
 		work.never(RpcContext.ofDeadlineAfter(Duration.ofMillis(500))).onErrorComplete().block(SOON);
 		awaitCount(1);
 		// The deadline counts from an earlier moment than the time of the node
@@ -132,7 +132,7 @@ class CalledNodeMetersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoNodeIsThereThenTheWaitIsCountedForNone() {
 		nodes.membership().nodes().all().forEach(nodes.membership()::leave);
 		work.echo("abc").onErrorComplete().block(SOON);

@@ -70,7 +70,7 @@ class CoordinatedDrainTests {
 	}
 
 	@Test
-	void tellsTheClusterBeforeReadinessRefuses() {
+	void tellsTheClusterBeforeReadinessRejects() {
 		this.drain.drain();
 		Awaitility.await().atMost(SOON).until(() -> this.drain.state() == RpcDrain.State.DRAINED);
 		this.drain.resume();
@@ -100,7 +100,7 @@ class CoordinatedDrainTests {
 	}
 
 	@Test
-	void whenResumedBeforeAllHaveHeardThenCallsAreNeverRefused() {
+	void whenResumedBeforeAllHaveHeardThenCallsAreNeverRejected() {
 		CoordinatedDrain slow = drain(Duration.ofHours(1));
 		slow.start();
 		slow.drain();
@@ -131,7 +131,7 @@ class CoordinatedDrainTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenStoppedWhileOthersDrainAndResumeThenEndsDrained() throws Exception {
 		for (int round = 0; round < 50; round++) {
 			CoordinatedDrain raced = drain(Duration.ZERO);

@@ -91,7 +91,7 @@ class NodeServiceTests {
 	}
 
 	@Test
-	void oneNodeAnswersForAll() {
+	void oneNodeRespondsForAll() {
 		assertThat(reader.views("node")).extracting((answer) -> answer.at("/view/node/label").asString())
 			.containsExactly("director", "worker-1", "worker-2");
 		assertThat(reader.view("node").at("/node/label").asString()).isEqualTo("director");
@@ -145,7 +145,7 @@ class NodeServiceTests {
 	}
 
 	@Test
-	void anotherNodeIsDrainedAndStillAnswers() {
+	void anotherNodeIsDrainedAndStillResponds() {
 		assertThat(operator.change(Map.of("action", "drain", "node", "worker-1")).get("changed").asBoolean()).isTrue();
 		assertThat(worker.getBean(RpcDrain.class).state()).isNotEqualTo(RpcDrain.State.ACTIVE);
 		JsonNode drained = reader.views("node").get(1);
@@ -169,8 +169,8 @@ class NodeServiceTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void nodeThatDoesNotAnswerIsNamed() throws Exception {
+	@Tag("slow")
+	void nodeThatDoesNotRespondIsNamed() throws Exception {
 		ConfigurableApplicationContext deaf = run(Shop.class, "worker-3", "worker.example.com",
 				NodesExtension.seed(director));
 		Awaitility.await().until(() -> reader.views("node").size() == 4);

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the failed workers in the cluster view, with real gossip.
  */
-@Tag("whole")
+@Tag("slow")
 class ReplacedWorkerTests {
 
 	@RegisterExtension

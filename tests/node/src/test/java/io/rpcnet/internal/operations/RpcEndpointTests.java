@@ -107,7 +107,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void connectionsAndOpenCallsAreCounted() throws Exception {
 		ConfigurableApplicationContext worker = start(Shop.class, "shop-1", "--rpcnet.node.role=worker");
 		assertThat(get(worker, "").get("connections")).hasToString("{\"server\":0,\"client\":0}");
@@ -187,7 +187,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void listenerThatIsNoMemberShowsItself() throws Exception {
 		ConfigurableApplicationContext node = start(Shop.class, "shop-1", "--rpcnet.cluster.enabled=false");
 		JsonNode overview = get(node, "");
@@ -241,8 +241,8 @@ class RpcEndpointTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void readOnlyAccessRefusesActions() throws Exception {
+	@Tag("slow")
+	void readOnlyAccessRejectsActions() throws Exception {
 		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1",
 				"--management.endpoint.rpcnet.access=read-only");
 		assertThat(status(node, HttpMethod.POST, "/drain")).isEqualTo(405);
@@ -251,7 +251,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void everythingIsThereOverJmx() throws Exception {
 		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1");
 		assertThat(operations(node)).containsExactlyInAnyOrder("node", "view", "control", "describe");
@@ -269,7 +269,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void secretsAreNowhere() throws Exception {
 		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1");
 		StringBuilder all = new StringBuilder();

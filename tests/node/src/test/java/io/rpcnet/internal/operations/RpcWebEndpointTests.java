@@ -91,7 +91,7 @@ class RpcWebEndpointTests {
 			"server,https://page.example.com,,403", "server,null,,403",
 			"server,https://ops.example.com,same-origin,200", "management,https://ops.example.com,cross-site,200",
 			"management,https://ops.example.com,,200", "management,https://page.example.com,cross-site,403" })
-	void pagesOfOtherOriginsAreRefusedUnlessActuatorAllowsThem(String port, String origin, String site, int status)
+	void pagesOfOtherOriginsAreRejectedUnlessActuatorAllowsThem(String port, String origin, String site, int status)
 			throws Exception {
 		String[] headers = (site != null) ? new String[] { "Origin", origin, "Sec-Fetch-Site", site }
 				: new String[] { "Origin", origin };
@@ -99,7 +99,7 @@ class RpcWebEndpointTests {
 	}
 
 	@Test
-	void whenAPageIsRefusedThenNothingChangesAndTheAnswerSaysWhatToSet() throws Exception {
+	void whenAPageIsRejectedThenNothingChangesAndTheResponseSaysWhatToSet() throws Exception {
 		String[] page = { "Origin", "https://page.example.com", "Content-Type", "application/json" };
 		assertThat(post(SAME, "drain", "", page).body()).contains("'https://page.example.com'",
 				"management.endpoints.web.cors.allowed-origins");

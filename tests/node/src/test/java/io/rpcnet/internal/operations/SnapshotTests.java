@@ -66,7 +66,7 @@ class SnapshotTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoSeedComesBackThenTheOthersFindEachOther() throws Exception {
 		ConfigurableApplicationContext seed = startWithFile("seed", 0);
 		String seeds = NodesExtension.seed(seed);
@@ -104,7 +104,7 @@ class SnapshotTests {
 	}
 
 	@Test
-	void answerOfTheEndpointOfEarlierVersionsIsRestored() throws Exception {
+	void responseOfTheEndpointOfEarlierVersionsIsRestored() throws Exception {
 		ConfigurableApplicationContext other = start("other", 0);
 		Path saved = Files.writeString(this.folder.resolve("saved.json"),
 				"{\"timestamp\":\"%s\",\"nodes\":[{\"id\":\"1\",\"label\":\"other\",\"gossipAddress\":\"127.0.0.1:%d\"}]}"
@@ -114,7 +114,7 @@ class SnapshotTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@ValueSource(strings = { "", "{", "[]", "{\"nodes\":1}", "{\"version\":2,\"nodes\":[]}",
 			"{\"nodes\":[{\"gossipAddress\":\"127.0.0.1:1\"}]}" })
 	void damagedFileIsSetAsideAndTheStartGoesOn(String content, CapturedOutput output) throws Exception {

@@ -161,7 +161,7 @@ class RpcUiEndpointTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheCatalogDeniesAccessThenSignaturesAreMissingWithTheReason() throws Exception {
 		try (NodesExtension alone = NodesExtension.withTls().webServer()) {
 			JsonNode catalog = new JsonMapper()
@@ -180,7 +180,7 @@ class RpcUiEndpointTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void formDoesNotCallANodeThatPeerIdentitiesExclude() throws Exception {
 		try (ConfigurableApplicationContext strict = nodes.start(Caller.class, NodesExtension.seed(asked),
 				"--management.endpoints.web.exposure.include=*",

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link WebControl}.
  */
-@Tag("whole")
+@Tag("slow")
 class WebControlTests {
 
 	@RegisterExtension

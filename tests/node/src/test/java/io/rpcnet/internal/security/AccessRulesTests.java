@@ -72,7 +72,7 @@ class AccessRulesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void withoutARuleEverybodyMayCallWhateverHeSends() {
 		ConfigurableApplicationContext server = run(OpenService.class, false);
 		assertThat(call(server, "Open.free", null)).isEqualTo("1");
@@ -80,14 +80,14 @@ class AccessRulesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void withoutARuleAndWithAnIssuerBadTokensDoNoHarm() {
 		ConfigurableApplicationContext server = start(OpenService.class);
 		assertThat(call(server, "Open.free", "garbage")).isEqualTo("1");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void nearestRuleCounts() {
 		ConfigurableApplicationContext server = start(RuledService.class);
 		assertThat(call(server, "Ruled.ofClass", issuer.token("class"))).isEqualTo("1");
@@ -110,7 +110,7 @@ class AccessRulesTests {
 	}
 
 	@ParameterizedTest
-	@Tag("whole")
+	@Tag("slow")
 	@CsvSource({ "permit,1,1", "authenticated,UNAUTHENTICATED,1", "deny,PERMISSION_DENIED,PERMISSION_DENIED" })
 	void defaultRuleHoldsForTheRest(String rule, String nobody, String known) {
 		ConfigurableApplicationContext server = start(OpenService.class, "--rpcnet.security.default-rule=" + rule);
@@ -122,7 +122,7 @@ class AccessRulesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAnyMethodHasARuleThenTheOthersWantToKnowWhoCalls() {
 		ConfigurableApplicationContext server = start(OpenService.class,
 				"--rpcnet.security.contracts.[rules.Open].methods.kept.permissions=keep");
@@ -148,7 +148,7 @@ class AccessRulesTests {
 	}
 
 	@Test
-	void refusalsAreAudited() {
+	void rejectionsAreAudited() {
 		ConfigurableApplicationContext server = start(RuledService.class);
 		assertThat(call(server, "Ruled.ofClass", issuer.token("other"))).isEqualTo("PERMISSION_DENIED");
 		assertThat(refusals(server, "permission_denied", "true")).isOne();
@@ -168,7 +168,7 @@ class AccessRulesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenARuleIsForNoMethodThenTheStartFails() {
 		assertThatThrownBy(
 				() -> start(OpenService.class, "--rpcnet.security.contracts.[rules.Open].methods.fee.permissions=a"))

@@ -71,7 +71,7 @@ class CertificateCallersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void starStandsForEveryCertificate() throws Exception {
 		ConfigurableApplicationContext server = start(ServerApplication.class, this.certificates.node("server"),
 				"--rpcnet.security.identities.[*]=compute:execute");
@@ -96,7 +96,7 @@ class CertificateCallersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void withoutAnySettingMethodSecurityKnowsTheCertificate() throws Exception {
 		ConfigurableApplicationContext server = start(GuardedApplication.class, this.certificates.node("server"));
 		this.nodes.join("server", server, Map.of(), "certified.Guarded");
@@ -108,7 +108,7 @@ class CertificateCallersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void inDevelopmentMethodSecurityPermitsWhatTheSettingsDo() {
 		assertThat(closeInDevelopment("all", "--rpcnet.client.timeout=1m")).isEqualTo("localhost");
 		assertThat(closeInDevelopment("listed", "--rpcnet.dev.permissions=ROLE_ADMIN")).isEqualTo("localhost");

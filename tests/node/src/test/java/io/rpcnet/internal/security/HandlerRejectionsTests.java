@@ -45,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for calls that a handler or method security refuses, and for the listeners that
  * are told.
  */
-@Tag("whole")
+@Tag("slow")
 class HandlerRejectionsTests {
 
 	private static final List<RejectedCall> refused = new CopyOnWriteArrayList<>();
@@ -81,7 +81,7 @@ class HandlerRejectionsTests {
 	@ParameterizedTest
 	@CsvSource({ "preAuthorized,PERMISSION_DENIED", "denied,PERMISSION_DENIED", "unknown,UNAUTHENTICATED",
 			"thrown,PERMISSION_DENIED", "mapped,PERMISSION_DENIED", "intercepted,UNAUTHENTICATED" })
-	void whenAHandlerRefusesThenItIsToldOnceAndWithoutItsWords(String method, RpcStatus status) {
+	void whenAHandlerRejectsThenItIsToldOnceAndWithoutItsWords(String method, RpcStatus status) {
 		String route = "refusing.Shop." + method;
 		assertThat(caller.call(route, null, "")).isEqualTo(status.name());
 		assertThat(refused).singleElement().satisfies((call) -> {
@@ -100,7 +100,7 @@ class HandlerRejectionsTests {
 	}
 
 	@Test
-	void whenAStreamIsRefusedMidwayOrNobodyWaitsThenItIsTold() {
+	void whenAStreamIsRejectedMidwayOrNobodyWaitsThenItIsTold() {
 		assertThat(caller.stream("refusing.Shop.stream", null, "")).containsExactly("1", "PERMISSION_DENIED");
 		assertThat(refused).extracting(RejectedCall::route).containsExactly("refusing.Shop.stream");
 		caller.tell("refusing.Shop.oneway", null, "");
@@ -109,14 +109,14 @@ class HandlerRejectionsTests {
 	}
 
 	@Test
-	void whenARuleRefusesThenItIsToldOnce() {
+	void whenARuleRejectsThenItIsToldOnce() {
 		assertThat(caller.call("refusing.Shop.ruled", null, "")).isEqualTo("PERMISSION_DENIED");
 		assertThat(refused).singleElement()
 			.satisfies((call) -> assertThat(call.reason()).contains("the permission 'admin'"));
 	}
 
 	@Test
-	void whenAnotherNodeRefusesTheHandlerThenItsCallerIsNotRefused() {
+	void whenAnotherNodeRejectsTheHandlerThenItsCallerIsNotRejected() {
 		assertThat(caller.call("refusing.Shop.nested", null, "")).isEqualTo("PERMISSION_DENIED");
 		assertThat(caller.call("refusing.Shop.nestedLater", null, "")).isEqualTo("PERMISSION_DENIED");
 		assertThat(caller.call("refusing.Shop.broken", null, "")).isEqualTo("INTERNAL");

@@ -69,7 +69,7 @@ class MethodSecurityTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheApplicationHasADecoderThenExpressionsKnowItsTokensWithoutAnySetting() {
 		try (ConfigurableApplicationContext server = nodes.start(Decoding.class);
 				RawCaller caller = RawCaller.connect(server, null)) {
@@ -80,7 +80,7 @@ class MethodSecurityTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenDecodersAreForWebPagesThenTheApplicationStartsAndNobodyIsKnown() {
 		try (ConfigurableApplicationContext server = nodes.start(DecodingTwice.class);
 				RawCaller caller = RawCaller.connect(server, null)) {

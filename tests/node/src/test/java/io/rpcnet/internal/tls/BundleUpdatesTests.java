@@ -88,13 +88,13 @@ class BundleUpdatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheFilesAreTheSameThenNothingChanges() {
 		assertThat(reload()).extracting(Update::result).containsExactly(Result.UNCHANGED);
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheKeyIsNotThatOfTheCertificateThenTheOldOneServesOn() throws Exception {
 		BigInteger before = serial("server");
 		Files.writeString(this.files.resolve("key.pem"), this.authority.node("other").getPrivateKeyPEM());
@@ -109,8 +109,8 @@ class BundleUpdatesTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenTheApplicationUpdatesABundleThenItsOtherUsersGetWhatRpcRefuses() throws Exception {
+	@Tag("slow")
+	void whenTheApplicationUpdatesABundleThenItsOtherUsersGetWhatRpcRejects() throws Exception {
 		BigInteger before = serial("server");
 		SslBundle unusable = SslBundle.of(SslStoreBundle.NONE);
 		SslBundles bundles = this.application.getBean(SslBundles.class);
@@ -129,8 +129,8 @@ class BundleUpdatesTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenTheAuthorityIsReplacedThenItsOldCertificatesAreRefused() throws Exception {
+	@Tag("slow")
+	void whenTheAuthorityIsReplacedThenItsOldCertificatesAreRejected() throws Exception {
 		TestCertificates successor = new TestCertificates();
 		try (SSLSocket open = connect("cluster")) {
 			successor.write(this.files, "node");
@@ -143,7 +143,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenItsAuthorityIsReplacedThenAClientAtRestLosesItsConnectionSoon() throws Exception {
 		try (SSLSocket socket = connect("server"); RawPeer client = new RawPeer(socket)) {
 			// An idle connection ends sooner than one with calls
@@ -156,7 +156,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenOnlyTrustIsAddedThenTheCertificateServesSinceTheStart() throws Exception {
 		ChainCertificate before = certificate();
 		Files.writeString(this.files.resolve("ca.pem"), "\n" + new TestCertificates().authorityPem(),
@@ -170,7 +170,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenBootWatchesTheFilesThenTheWebServerOfTheApplicationTakesThemToo() throws Exception {
 		this.application.close();
 		start(WebApplicationType.SERVLET, "spring.ssl.bundle.pem.node.reload-on-update=true",
@@ -183,7 +183,7 @@ class BundleUpdatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenACertificateIsRevokedThenItsConnectionEndsAndNoOtherIsOpened() throws Exception {
 		this.application.close();
 		Path revoked = Files.writeString(this.files.resolve("revoked"), "# stolen\r\n");
@@ -202,8 +202,8 @@ class BundleUpdatesTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenARevokedCertificateIsRefusedThenBeansAreMadeToHearOfIt() throws Exception {
+	@Tag("slow")
+	void whenARevokedCertificateIsRejectedThenBeansAreMadeToHearOfIt() throws Exception {
 		this.application.close();
 		X509Bundle stolen = this.authority.node("stolen");
 		start("rpcnet.certificates.revoked=" + stolen.getCertificate().getSerialNumber().toString(16));

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the guide's upload, with the client and the service in one small JVM.
  */
-@Tag("whole")
+@Tag("slow")
 class LargeUploadTests {
 
 	@Test

@@ -22,8 +22,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** Tests for how a client identifies the server at a fixed address. */
-@Tag("whole")
-@Tag("whole")
+@Tag("slow")
+@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class CalledServerTests {
 

@@ -101,7 +101,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void removedAddressIsRetiredAfterItsLastCall() throws Exception {
 		Service one = server(ONE).getBean(Service.class);
 		server(TWO);
@@ -118,7 +118,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenALookupFailsThenTheAddressesStayAndTheFailureIsLogged(CapturedOutput output) {
 		server(ONE);
 		this.dns.set(NAME, ONE);
@@ -130,7 +130,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheNameIsUnknownAtStartupThenCallsReportItUntilItAppears() {
 		server(ONE);
 		client("dns:" + NAME, IMPATIENT);
@@ -142,7 +142,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenDnsIsStaleAfterTheLastServerHasEndedThenCallsWaitAndLookupsAreLimited() throws Exception {
 		ConfigurableApplicationContext one = server(ONE);
 		server(TWO);
@@ -161,7 +161,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAStaleResponseHasOnlyEndedServersThenConnectedOnesStay() {
 		ConfigurableApplicationContext ended = server(ONE);
 		server(TWO);
@@ -175,7 +175,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void noCallFailsDuringARollingUpdateWithLaggingDns() {
 		ConfigurableApplicationContext one = server(ONE);
 		this.dns.set(NAME, ONE);
@@ -205,7 +205,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void serverThatIsListedSeveralTimesHasOneConnection() {
 		servers(ONE, TWO, THREE);
 		this.dns.set(NAME, ONE, TWO);
@@ -216,7 +216,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void nameMayHaveIpv6Addresses() throws Exception {
 		// Netty queries AAAA records only if the machine has an IPv6 network
 		Assumptions.assumeTrue(NetworkInterface.networkInterfaces()
@@ -230,7 +230,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheApplicationIsRestartedThenTheNameIsResolvedAgain() {
 		servers(ONE, TWO);
 		this.dns.set(NAME, ONE);
@@ -243,7 +243,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void onlyServersWithTheNameInTheirCertificateAreCalled(CapturedOutput output) {
 		this.nodes.properties("rpcnet.server.ssl.enabled=true");
 		server(ONE, this.nodes.certificate(NAME));
@@ -257,7 +257,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void callWaitsUntilTheFirstConnectionIsOpenOrHasFailed() throws Exception {
 		try (ServerSocket unresponsive = new ServerSocket(0, 5, InetAddress.getByName(ONE))) {
 			this.nodes.properties("rpcnet.server.ssl.enabled=true");
@@ -272,7 +272,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNameServersAreDownThenTheFirstCallWaitsForTheNextOne() {
 		try (TestNameServer down = new TestNameServer()) {
 			down.stopResponding();
@@ -285,7 +285,7 @@ class DnsServersTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void serverIsAvoidedWhileItIsNotReady() {
 		ConfigurableApplicationContext one = server(ONE);
 		server(TWO);

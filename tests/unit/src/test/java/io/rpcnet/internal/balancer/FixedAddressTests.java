@@ -72,7 +72,7 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAServerComesBackThenItIsCalledAgain() {
 		ConfigurableApplicationContext server = server("one", "127.0.0.1");
 		Named client = impatientClient("127.0.0.1:" + port(server));
@@ -92,7 +92,7 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void addressMayBeIpv6() throws Exception {
 		Assumptions.assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null);
 		Named client = client("[::1]:" + port(server("six", "::1")));
@@ -108,7 +108,7 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheCallAsksForTagsThenMessageSaysThatAddressesHaveNone() {
 		RpcContext tagged = RpcContext.builder().tag("zone", "a").build();
 		StepVerifier
@@ -119,7 +119,7 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void anyRSocketServerMayServeAContract() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
@@ -129,8 +129,8 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenAnotherServerAnswersWithoutDataThenItMeansNothing() {
+	@Tag("slow")
+	void whenAnotherServerRespondsWithoutDataThenItMeansNothing() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
 		Named client = client(server.address());
@@ -139,7 +139,7 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void connectionToAFixedAddressAnnouncesTheContractsFormat() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
@@ -150,7 +150,7 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void requestToANodeAnnouncesTheContractsFormat() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
@@ -161,7 +161,7 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void connectionToANodeAnnouncesTheClientsFormat() {
 		ForeignServer server = new ForeignServer();
 		this.opened.add(server);
@@ -172,8 +172,8 @@ class FixedAddressTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void serviceAnswersInTheContractsFormat() {
+	@Tag("slow")
+	void serviceRespondsInTheContractsFormat() {
 		String address = "127.0.0.1:" + port(server("one", "127.0.0.1"));
 		assertThat(start(member(address), JSON).name().block(SOON)).isEqualTo("one");
 		assertThat(start(new FixedMembership(), JSON, addresses(address)).name().block(SOON)).isEqualTo("one");

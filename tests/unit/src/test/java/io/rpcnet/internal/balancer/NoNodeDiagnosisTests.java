@@ -51,53 +51,53 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoSeedIsThereThenSaysWhatCameBack() throws Exception {
 		assertThat(failure(authority, "--rpcnet.cluster.seeds=127.0.0.1:" + freePort())).contains("has not joined",
 				"connection refused");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheSeedIsUnknownThenSaysSo() {
 		assertThat(failure(authority, "--rpcnet.cluster.seeds=no-such-host.invalid:7946"))
 			.contains("no-such-host.invalid:7946");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheTimeIsOverBeforeThereIsANodeThenSaysWhatWasMissing() throws Exception {
 		assertThat(failure(authority, "--rpcnet.client.timeout=20ms", "--rpcnet.cluster.seeds=127.0.0.1:" + freePort()))
 			.contains("within 20 ms ('rpcnet.client.timeout')", "has not joined");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheSeedSpeaksRpcThenNamesThePortOfGossip() {
 		assertThat(failure(authority, "--rpcnet.cluster.seeds=127.0.0.1:" + port("server")))
 			.contains("does not use the gossip protocol", "7946");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheNamespaceIsAnotherThenNamesBoth() {
 		assertThat(failure(authority, seed(), "--rpcnet.cluster.namespace=production")).contains("'rpcnet'",
 				"'rpcnet.cluster.namespace'");
 	}
 
 	@Test
-	void whenTheAuthorityIsAnotherThenSaysWhoRefusesWhom() {
+	void whenTheAuthorityIsAnotherThenSaysWhoRejectsWhom() {
 		assertThat(failure(new TestCertificates(), seed())).contains("does not trust");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheAuthorityHasTheSameNameThenSaysTheSame() {
 		assertThat(failure(authority.impostor(), seed())).contains("does not trust");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheCertificateIsNotValidYetThenBothSidesSayToCompareTheClocks(CapturedOutput output) {
 		// The shared one may have warned of another node a moment ago
 		try (ConfigurableApplicationContext seed = run(Server.class, authority, "server")) {
@@ -115,7 +115,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTheSeedHasNoExpectedNameThenSaysWhichItHas() {
 		assertThat(failure(authority, seed(), "--rpcnet.cluster.ssl.peer-identities=spiffe://example.com/shop/*"))
 			.contains("[DNS:localhost, IP:127.0.0.1]", "'rpcnet.cluster.ssl.peer-identities'",
@@ -123,7 +123,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenOneSideSpeaksPlainTextThenAsksForTls() {
 		assertThat(failure(authority, seed(), "--rpcnet.cluster.ssl.enabled=false")).contains("TLS");
 	}
@@ -135,7 +135,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenNoNameIsSimilarThenSuggestsNone() {
 		try (ConfigurableApplicationContext client = run(Client.class, authority, seed(),
 				"--rpcnet.client.wait-for-worker=100ms")) {
@@ -146,7 +146,7 @@ class NoNodeDiagnosisTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenABeanCallsWhileItIsMadeThenTheNodeJoinsForIt() {
 		try (ConfigurableApplicationContext client = run(EagerClient.class, authority, seed())) {
 			assertThat(client.getBean(Eager.class).answer).isEqualTo("placed");

@@ -121,7 +121,7 @@ class RetryTests {
 	}
 
 	@Test
-	void whenConnectionIsLostThenIdempotentCallIsAnsweredByAnotherNode() {
+	void whenConnectionIsLostThenIdempotentCallIsServedByAnotherNode() {
 		Contract remote = remote(PATIENT);
 		Map<Worker, CompletableFuture<String>> calls = hangAtEach(remote::read);
 		CompletableFuture<String> other = hangAt(workers.get(0), remote::write);
@@ -134,7 +134,7 @@ class RetryTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenTwoConnectionsAreLostThenCallIsNotSentAgain() {
 		Contract remote = remote(PATIENT);
 		CompletableFuture<String> call = hangAt(workers.get(0), remote::read);
@@ -146,8 +146,8 @@ class RetryTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenNodeIsSilentThenIdempotentCallIsAnsweredByAnotherAndOthersWait() {
+	@Tag("slow")
+	void whenNodeIsSilentThenIdempotentCallIsServedByAnotherAndOthersWait() {
 		Contract remote = remote(PATIENT);
 		CompletableFuture<String> idempotent = hangAt(workers.get(0), remote::read);
 		CompletableFuture<String> stream = hangAt(workers.get(0), (text) -> remote.list(text).next());
@@ -170,8 +170,8 @@ class RetryTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenSilentNodeAnswersFirstThenItsAnswerCounts() {
+	@Tag("slow")
+	void whenSilentNodeRespondsFirstThenItsResponseCounts() {
 		Contract remote = remote(PATIENT);
 		CompletableFuture<String> call = hangAt(workers.get(0), remote::read);
 		CompletableFuture<String> stream = hangAt(workers.get(0), (text) -> remote.list(text).next());
@@ -184,7 +184,7 @@ class RetryTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenAllNodesAreSilentThenCallsStay(CapturedOutput output) {
 		Contract remote = remote(PATIENT);
 		joinAll(remote);

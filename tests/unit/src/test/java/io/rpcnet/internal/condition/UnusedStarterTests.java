@@ -61,7 +61,7 @@ class UnusedStarterTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenPropertiesArriveLateThenNodeHasTheSameBeans() {
 		ApplicationContextRunner node = this.contextRunner.withUserConfiguration(Application.class, Service.class);
 		// This auto-configuration only applies to properties that are set early

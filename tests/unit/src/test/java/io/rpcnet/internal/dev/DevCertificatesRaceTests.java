@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for simultaneous use of {@link DevCertificates}.
  */
-@Tag("whole")
+@Tag("slow")
 @Timeout(120)
 class DevCertificatesRaceTests {
 

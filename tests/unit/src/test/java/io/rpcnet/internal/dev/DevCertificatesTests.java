@@ -148,7 +148,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenLessThanAWeekIsLeftThenMakesAnew() throws IOException {
 		CertificateSet made = copyPrepared();
 		assertThat(getAt(EXPIRY.minus(Duration.ofDays(8)))).isEqualTo(made);
@@ -156,7 +156,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenExpiredThenMakesAnew() throws IOException {
 		CertificateSet made = copyPrepared();
 		assertThat(getAt(EXPIRY.plus(Duration.ofDays(1)))).isNotEqualTo(made);
@@ -192,7 +192,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whatIsMadeAnewReplacesWhatWasThere() throws IOException {
 		CertificateSet earlier = copyPrepared();
 		Files.writeString(this.directory.resolve("ca.pem"), "-----BEGIN NONSENSE-----");
@@ -202,7 +202,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenProcessDiedAtWorkThenItsWorkplaceIsCleared() throws IOException {
 		copyPrepared();
 		Files.createDirectory(this.directory.resolve(".new123"));
@@ -213,7 +213,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
-	void whenFolderIsOpenToOthersThenRefuses() throws IOException {
+	void whenFolderIsOpenToOthersThenRejects() throws IOException {
 		copyPrepared();
 		Files.setPosixFilePermissions(this.directory, PosixFilePermissions.fromString("rwxr-x---"));
 		FailureAnalyzedException failure = failure();
@@ -222,7 +222,7 @@ class DevCertificatesTests {
 	}
 
 	@Test
-	void whenFolderBelongsToAnotherUserThenRefuses() throws IOException {
+	void whenFolderBelongsToAnotherUserThenRejects() throws IOException {
 		assumeThat(System.getProperty("user.name")).as("may give folders away").isEqualTo("root");
 		copyPrepared();
 		Files.setOwner(this.directory,

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class GossipRuntimeHintsTests {
 
 	@Test
-	void everythingThatGossipIsMadeOfCanBeMade() {
+	void allGossipMessageTypesCanBeInstantiated() {
 		GenerationContext generation = process("rpcnet.cluster.enabled=true");
 		assertThat(WireKind.constructors()).hasSize(9)
 			.allSatisfy((Constructor<?> constructor) -> assertThat(generation.getRuntimeHints())

@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the OpenAPI document of a contract with random types against a validator that
  * also checks formats. The seed is fixed, so a failure can be reproduced.
  */
-@Tag("whole")
+@Tag("slow")
 class RandomTypesTests {
 
 	private static final int METHODS = 150;

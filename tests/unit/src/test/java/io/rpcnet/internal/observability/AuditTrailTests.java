@@ -73,7 +73,7 @@ class AuditTrailTests {
 	}
 
 	@Test
-	void whenAPeerIsRefusedThenTheEventNamesItsCertificate() {
+	void whenAPeerIsRejectedThenTheEventNamesItsCertificate() {
 		this.contextRunner.run((context) -> context.getBean(RejectedPeerListener.class)
 			.rejected(certificate, address, "it is revoked"));
 		assertThat(this.events.all).singleElement().satisfies((event) -> {
@@ -86,7 +86,7 @@ class AuditTrailTests {
 	}
 
 	@Test
-	void whenManyAreRefusedThenEachIsCountedInTheEnd() {
+	void whenManyAreRejectedThenEachIsCountedInTheEnd() {
 		this.contextRunner.run((context) -> {
 			RejectedCallListener trail = context.getBean(RejectedCallListener.class);
 			IntStream.range(0, 500).forEach((i) -> trail.rejected(call("expired")));

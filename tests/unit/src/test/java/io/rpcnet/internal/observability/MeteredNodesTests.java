@@ -88,7 +88,7 @@ class MeteredNodesTests {
 	}
 
 	@Test
-	void whatCallersDoWrongIsNoFailureOfTheNodeAndRefusedOnesAreCounted() {
+	void whatCallersDoWrongIsNoFailureOfTheNodeAndRejectedOnesAreCounted() {
 		NodeMonitor node = this.nodes.monitor("worker-1");
 		List.of(RpcStatus.values()).forEach(node::failed);
 		// Deadline, limit, lost before or while answering, unforeseen, unknown method

@@ -55,7 +55,7 @@ class CrossOriginGuardTests {
 	@ParameterizedTest
 	@CsvSource({ "http://page.example.com:9090,false", "http://127.0.0.1:9090,true", "http://[::1]:9090,true",
 			"http://localhost:9090,true", "https://ops.example.com,true" })
-	void pageWhoseNameWasMadeToLeadHereIsRefused(String page, boolean allowed) {
+	void dnsRebindingIsRejected(String page, boolean allowed) {
 		CorsConfiguration cors = new CorsConfiguration();
 		cors.setAllowedOrigins(List.of("https://ops.example.com"));
 		for (String site : new String[] { "same-origin", null }) {

@@ -146,14 +146,14 @@ class NodeConnectionTests {
 	}
 
 	@Test
-	void killedWorkerIsOutOfChoiceWhileAnotherAnswers() {
+	void killedWorkerIsOutOfChoiceWhileAnotherResponds() {
 		joinBoth();
 		kill(workers.get(0));
 		assertThat(namesOf(50)).containsExactly("two");
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void whenListenerComesBackThenIsCalledAgain() {
 		join(workers.get(0));
 		assertThat(this.remote.name().block(SOON)).isEqualTo("one");
@@ -271,8 +271,8 @@ class NodeConnectionTests {
 	}
 
 	@Test
-	@Tag("whole")
-	void whenKeepaliveIsNotAnsweredThenConnectionIsLost() throws Exception {
+	@Tag("slow")
+	void whenKeepaliveGetsNoResponseThenConnectionIsLost() throws Exception {
 		try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			this.membership.join(node("frozen", "127.0.0.1:" + listener.getLocalPort()));
 			try (RawPeer peer = new RawPeer(listener.accept())) {

@@ -97,7 +97,7 @@ class ServletCallTests {
 	}
 
 	@Test
-	@Tag("whole")
+	@Tag("slow")
 	void streamWhoseFirstItemRacesWithTheEndOfTheDispatchIsNotCut() {
 		Flux<HttpResponse<String>> responses = Flux.range(0, 20_000).flatMap((i) -> Mono.fromFuture(send("items")), 16);
 		assertThat(responses.map(HttpResponse::body)

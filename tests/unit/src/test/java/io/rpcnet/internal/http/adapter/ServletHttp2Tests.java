@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Tests for HTTP/2 on Tomcat. */
-@Tag("whole")
+@Tag("slow")
 class ServletHttp2Tests {
 
 	@RegisterExtension

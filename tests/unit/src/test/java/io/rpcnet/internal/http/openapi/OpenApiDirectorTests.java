@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the OpenAPI document of a director.
  */
-@Tag("whole")
+@Tag("slow")
 class OpenApiDirectorTests {
 
 	@RegisterExtension
