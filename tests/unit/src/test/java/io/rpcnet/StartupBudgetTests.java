@@ -67,7 +67,7 @@ class StartupBudgetTests {
 	}
 
 	@EnableAutoConfiguration
-	static class Unused {
+	public static class Unused {
 
 		public static void main(String[] arguments) throws ClassNotFoundException {
 			new SpringApplicationBuilder(Class.forName(arguments[0])).web(WebApplicationType.NONE).run(arguments);

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -30,14 +29,13 @@ import io.rpcnet.RpcException;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.balancer.node.NodeConnection;
-import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.net.EventLoops;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for {@link LoadBalancingSelector}, with calls that wait for a node. */
-public class LoadBalancingSelectorTests {
+class LoadBalancingSelectorTests {
 
 	private static final NodeContract AWAITED = new NodeContract("test.Awaited", 1);
 
@@ -251,30 +249,6 @@ public class LoadBalancingSelectorTests {
 		NodeConnections connections = new NodeConnections(membership, (address, mimeType) -> Mono.never(), () -> loops,
 				new OpenConnections());
 		return new LoadBalancingSelector(AWAITED, connections, Duration.ofMillis(1), List.of());
-	}
-
-	public static final class JoiningMembership extends FixedMembership implements Joining {
-
-		private final CompletableFuture<Void> decided;
-
-		public JoiningMembership(CompletableFuture<Void> decided) {
-			this.decided = decided;
-		}
-
-		@Override
-		public void joinEarly() {
-		}
-
-		@Override
-		public CompletionStage<Void> decided() {
-			return this.decided;
-		}
-
-		@Override
-		public String obstacle() {
-			return null;
-		}
-
 	}
 
 	private static class OpenSocket implements RSocket {

@@ -41,17 +41,17 @@ public final class NodeService implements NodeOperations {
 
 	private static final String CHANGE = "rpcnet.Node.change";
 
-	private final Supplier<NodeManagement> node;
+	private final Supplier<NodeManagement> management;
 
 	/** Create the service. It looks up the bean late, which depends on the routes. */
-	public NodeService(Supplier<NodeManagement> node) {
-		this.node = node;
+	public NodeService(Supplier<NodeManagement> management) {
+		this.management = management;
 	}
 
 	@Override
 	public Mono<Object> view(String view, RpcContext context) {
 		Caller caller = OperatorRule.READ.require(context, VIEW);
-		return work(() -> this.node.get().report().find(view, caller));
+		return work(() -> this.management.get().report().find(view, caller));
 	}
 
 	private static <T> Mono<T> work(Callable<T> work) {
@@ -60,12 +60,12 @@ public final class NodeService implements NodeOperations {
 
 	@Override
 	public Mono<List<NodeResponse>> views(String view, RpcContext context) {
-		return this.node.get().allNodes().views(view, OperatorRule.READ.require(context, VIEWS));
+		return this.management.get().allNodes().views(view, OperatorRule.READ.require(context, VIEWS));
 	}
 
 	@Override
 	public Mono<List<NodeResponse>> attached(String view, RpcContext context) {
-		return this.node.get().allNodes().attached(view, OperatorRule.READ.require(context, ATTACHED));
+		return this.management.get().allNodes().attached(view, OperatorRule.READ.require(context, ATTACHED));
 	}
 
 	/**
@@ -79,13 +79,13 @@ public final class NodeService implements NodeOperations {
 	public byte @Nullable [] askForContract(String contract, RpcContext context) {
 		Caller caller = (CallIdentity.of(context) instanceof Caller known) ? known : Caller.NOBODY;
 		byte[] name = NodeManagement.JSON.get().writeValueAsBytes(contract);
-		ClusterReport cluster = this.node.get().report().cluster();
+		ClusterReport cluster = this.management.get().report().cluster();
 		return Flux.fromIterable(cluster.others())
 			.filter((node) -> node.isCallable()
 					&& node.contracts().stream().anyMatch((exported) -> exported.name().equals(contract)))
 			// The next one is asked if a node does not respond
 			.concatMapDelayError((node) -> new CatalogRequests(
-					(route, data) -> this.node.get().others().ask(node, route, data, caller))
+					(route, data) -> this.management.get().others().ask(node, route, data, caller))
 				.contract(name, CATALOG_TIMEOUT))
 			.next()
 			.switchIfEmpty(
@@ -102,7 +102,7 @@ public final class NodeService implements NodeOperations {
 			return work(() -> run(change, context));
 		}
 		Change passedOn = new Change(change.action(), null, change.weight(), change.tags());
-		return this.node.get()
+		return this.management.get()
 			.others()
 			.ask(other, CHANGE, NodeManagement.JSON.get().writeValueAsBytes(passedOn), caller)
 			.onErrorMap((failure) -> failure instanceof RpcException known && known.status() == RpcStatus.UNIMPLEMENTED,
@@ -115,11 +115,11 @@ public final class NodeService implements NodeOperations {
 
 	/** Return the other node with a name, or null if this one is meant. */
 	private @Nullable Node other(@Nullable String name) {
-		Member self = this.node.get().report().self();
+		Member self = this.management.get().report().self();
 		if (name == null || name.equals(self.id())) {
 			return null;
 		}
-		List<Node> named = this.node.get()
+		List<Node> named = this.management.get()
 			.report()
 			.cluster()
 			.others()
@@ -139,7 +139,7 @@ public final class NodeService implements NodeOperations {
 	private Object run(Change change, RpcContext context) {
 		Object result;
 		try {
-			result = this.node.get()
+			result = this.management.get()
 				.control()
 				.change(change.action(), change.weight(), change.tags(),
 						new Requester(context.principal(), context.peer(), null));

@@ -20,8 +20,8 @@ import reactor.core.publisher.Sinks;
 
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.balancer.JoiningMembership;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
-import io.rpcnet.internal.balancer.LoadBalancingSelectorTests;
 import io.rpcnet.internal.balancer.MethodAwareSelector;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.OpenConnections;
@@ -73,7 +73,7 @@ class RankedNodesTests {
 	@BeforeEach
 	void connectToTheColdNode() {
 		this.cold.readiness().setApplication(NodeReadiness.NOT_READY);
-		FixedMembership membership = new LoadBalancingSelectorTests.JoiningMembership(this.joined);
+		FixedMembership membership = new JoiningMembership(this.joined);
 		membership.join(FixedMembership.node("ready", this.ready.address(), Map.of(), CONTRACT.name()));
 		membership.join(FixedMembership.node("cold", this.cold.address(), Map.of("gpu", "yes"), CONTRACT.name()));
 		RpcConnectionFactory factory = TestConnections.factory(() -> this.loops, () -> null, "text/plain", SOON, SOON,

@@ -5,11 +5,9 @@ import java.util.Map;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.mock.env.MockEnvironment;
 
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
@@ -49,8 +47,7 @@ class BuildTimeDecisionsTests {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		BUILDS.get(build).forEach((type) -> beans.registerBeanDefinition(type.getName(), new RootBeanDefinition(type)));
 		MockEnvironment environment = new MockEnvironment().withProperty(property, value);
-		TestPropertyValues.of(AotDetector.AOT_ENABLED + "=true")
-			.applyToSystemProperties(() -> new BuildTimeDecisions(environment).postProcessBeanFactory(beans));
+		new BuildTimeDecisions(environment).check(beans);
 	}
 
 }
