@@ -69,7 +69,9 @@ public final class TransportAutoConfiguration {
 		return new UnsetSettingsPostProcessor(environment);
 	}
 
+	// Never lazy, because its declared type does not show that it must be started
 	@Bean
+	@Lazy(false)
 	@ConditionalOnRpcServer
 	@ConditionalOnMissingBean(RpcServer.class)
 	RpcServer rpcServer(EventLoops loops, ServerProperties properties, TlsContexts tlsContexts,

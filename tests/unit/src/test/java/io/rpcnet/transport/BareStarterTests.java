@@ -80,6 +80,15 @@ class BareStarterTests {
 	}
 
 	@Test
+	void serverListensWithLazyInitializationAndWithoutItsHealthIndicator() {
+		try (ConfigurableApplicationContext context = run(WithService.class, "--spring.main.lazy-initialization=true",
+				"--management.health.rpcnet.enabled=false", "--rpcnet.server.port=0",
+				"--rpcnet.server.ssl.enabled=false", "--rpcnet.cluster.enabled=false")) {
+			assertThat(context.getEnvironment().getProperty("local.rpcnet.server.port", Integer.class)).isPositive();
+		}
+	}
+
+	@Test
 	void serviceDoesNotListenWhenToldNotTo() {
 		try (ConfigurableApplicationContext context = run(WithService.class, "--rpcnet.server.enabled=false")) {
 			assertThat(context.getBeanProvider(RpcServer.class).getIfAvailable()).isNull();
