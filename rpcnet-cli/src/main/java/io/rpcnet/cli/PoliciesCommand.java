@@ -65,8 +65,7 @@ record PoliciesCommand(Session session) {
 				table.add(value.at("method").text(), value.at("policy").text(), value.at("value").text(),
 						String.join(", ", row.getValue()), value.at("source").text());
 				if (this.session.json()) {
-					this.session.terminal()
-						.print(value.with("nodes", Json.of(row.getValue().stream().map(Json::of).toList())), true);
+					this.session.terminal().print(value.with("nodes", Json.ofStrings(row.getValue())), true);
 				}
 			});
 		if (nodes.isEmpty()) {

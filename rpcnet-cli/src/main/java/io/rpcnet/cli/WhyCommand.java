@@ -54,7 +54,8 @@ record WhyCommand(Session session) {
 		Table table = new Table("CALLER", "METHOD", "CALLS/S", "FAILED");
 		for (Rate rate : rates) {
 			table.add(rate.caller(), rate.route(), NodeCalls.rate(rate.calls()),
-					Diagnosis.percent(rate.failures() / rate.calls()));
+					(rate.failures() == 0 && diagnosis.failsOneWay(rate.route())) ? "unknown"
+							: Diagnosis.percent(rate.failures() / rate.calls()));
 			if (this.session.json()) {
 				terminal.print(Json.EMPTY.with("caller", rate.caller())
 					.with("method", rate.route())

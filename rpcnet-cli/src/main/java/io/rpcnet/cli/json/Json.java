@@ -1,5 +1,6 @@
 package io.rpcnet.cli.json;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,10 @@ public sealed interface Json {
 
 	static Json of(boolean value) {
 		return new Literal(Boolean.toString(value));
+	}
+
+	static Json ofStrings(Collection<String> values) {
+		return of(values.stream().map(Json::of).toList());
 	}
 
 	static Json of(List<Json> items) {

@@ -203,8 +203,10 @@ class WhyCommandTests {
 	}
 
 	@Test
-	void failedOneWayCallsAreAProblemThatAffectsTheirSender() {
-		assertExplained(orders::notice, "\u2715 why.Orders.notice fails on orders", "Affects shop (one-way)");
+	void failedOneWayCallsAreAProblemThatNamesTheirSender() {
+		assertExplained(orders::notice, "\u2715 why.Orders.notice fails on orders",
+				"one-way calls see no failure: shop");
+		eventually(() -> assertThat(run("reader", "orders", "callers", "why.Orders.notice").out()).contains("unknown"));
 	}
 
 	@Test

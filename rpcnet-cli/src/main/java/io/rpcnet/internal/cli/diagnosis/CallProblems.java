@@ -164,6 +164,13 @@ final class CallProblems {
 		if (!victims.isEmpty()) {
 			problem.details.add((ended ? "Affected " : "Affects ") + victims);
 		}
+		// Senders get no response, so it is unknown whose calls have failed
+		List<Rate> senders = this.rates
+			.of(caused.stream().filter(Failure::isOneWay).map((failure) -> failure.route).toList());
+		if (!senders.isEmpty()) {
+			problem.details
+				.add("The senders of these one-way calls see no failure: " + Lists.names(senders, Rate::caller));
+		}
 		long age = origins.stream().mapToLong(Failure::age).min().orElse(0);
 		if (age >= 5 && (ended || !origins.get(0).is("FIELD"))) {
 			problem.details.add((ended ? "Ended %s s ago" : "Last seen %s s ago").formatted(age));
@@ -213,10 +220,6 @@ final class CallProblems {
 				this.graph.called(failure)
 					.forEach((called) -> problem.edges.add(List.of(failure.node.label, called.label)));
 			}
-			for (Report sender : sendersOfOneWay(failure)) {
-				victims.merge(sender.application() + " (one-way)", distance + 1, Math::max);
-				problem.edges.add(List.of(sender.label, failure.node.label));
-			}
 			failure.node.recent("callers", failure.route)
 				.filter((calls) -> failure.isIncoming() && calls.at("failures").number() > 0)
 				.flatMap((calls) -> CallerRates.unreported(calls, this.reports).stream())
@@ -232,13 +235,6 @@ final class CallProblems {
 			.stream()
 			.map((same) -> Lists.names(same, Map.Entry::getKey))
 			.collect(Collectors.joining(", then "));
-	}
-
-	private List<Report> sendersOfOneWay(Failure failure) {
-		return this.reports.stream()
-			.filter((report) -> failure.isOneWay() && report.recent("methods", failure.route)
-				.anyMatch((calls) -> !calls.at("side").text().equals("server")))
-			.toList();
 	}
 
 }

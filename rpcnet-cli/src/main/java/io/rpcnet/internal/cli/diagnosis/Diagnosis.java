@@ -51,6 +51,15 @@ public final class Diagnosis {
 	}
 
 	/**
+	 * Return whether one-way calls of a method fail, which their senders cannot count.
+	 */
+	public boolean failsOneWay(String route) {
+		return this.reports.stream()
+			.flatMap((report) -> report.failures.stream())
+			.anyMatch((failure) -> failure.isOneWay() && failure.route.equals(route));
+	}
+
+	/**
 	 * Return the verdict on calls, with the lines of the problems that make them fail.
 	 */
 	public Check check() {
@@ -118,7 +127,7 @@ public final class Diagnosis {
 		return Json.EMPTY.with("failing", Json.of(this.problems.stream().anyMatch(Problem::failsCalls)))
 			.with("problems", json(false))
 			.with("notes", json(true))
-			.with("unknown", Lists.json(unknown()));
+			.with("unknown", Json.ofStrings(unknown()));
 	}
 
 	private Json json(boolean notes) {

@@ -39,8 +39,4 @@ final class Lists {
 		return entries.stream().mapToLong((entry) -> entry.at(field).number()).sum();
 	}
 
-	static Json json(Collection<String> strings) {
-		return Json.of(strings.stream().map(Json::of).toList());
-	}
-
 }

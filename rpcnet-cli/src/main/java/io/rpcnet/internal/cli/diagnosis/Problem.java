@@ -72,22 +72,22 @@ final class Problem {
 		return Json.EMPTY.with("level", this.level.name().toLowerCase(Locale.ROOT))
 			.with("reason", this.reason)
 			.with("text", this.text)
-			.with("details", Lists.json(this.details))
-			.with("nodes", Lists.json(this.nodes))
-			.with("methods", Lists.json(this.origins.stream().map((origin) -> origin.route).distinct().toList()))
+			.with("details", Json.ofStrings(this.details))
+			.with("nodes", Json.ofStrings(this.nodes))
+			.with("methods", Json.ofStrings(this.origins.stream().map((origin) -> origin.route).distinct().toList()))
 			.with("statuses",
-					Lists.json(this.origins.stream()
+					Json.ofStrings(this.origins.stream()
 						.filter((origin) -> !origin.is("FIELD"))
 						.map((origin) -> origin.status)
 						.distinct()
 						.toList()))
 			.with("affected",
-					Lists.json(this.edges.stream()
+					Json.ofStrings(this.edges.stream()
 						.map((edge) -> edge.get(0))
 						.filter((label) -> !this.nodes.contains(label))
 						.distinct()
 						.toList()))
-			.with("edges", Json.of(this.edges.stream().filter((edge) -> edge.size() > 1).map(Lists::json).toList()))
+			.with("edges", Json.of(this.edges.stream().filter((edge) -> edge.size() > 1).map(Json::ofStrings).toList()))
 			.with("runbook", this.runbook.id);
 	}
 

@@ -35,16 +35,12 @@ public record Check(String id, String text, List<String> problems, String runboo
 	public Json json() {
 		Json json = Json.EMPTY.with("question", this.id).with("yes", Json.of(result() == Result.YES));
 		if (result() == Result.NO) {
-			json = json.with("problems", strings(this.problems)).with("runbook", this.runbook);
+			json = json.with("problems", Json.ofStrings(this.problems)).with("runbook", this.runbook);
 		}
 		if (result() == Result.UNKNOWN) {
 			json = json.with("unknown", Json.of(true));
 		}
-		return this.unchecked.isEmpty() ? json : json.with("unchecked", strings(this.unchecked));
-	}
-
-	private static Json strings(List<String> values) {
-		return Json.of(values.stream().map(Json::of).toList());
+		return this.unchecked.isEmpty() ? json : json.with("unchecked", Json.ofStrings(this.unchecked));
 	}
 
 	/**

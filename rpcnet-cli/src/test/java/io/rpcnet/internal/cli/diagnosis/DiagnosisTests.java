@@ -88,7 +88,7 @@ class DiagnosisTests {
 
 	@Test
 	void nodeThatMissesTheQueryIsOnlyUnknownUntilGossipSuspectsIt() {
-		Json suspicious = absent("a", "").with("view", Json.EMPTY.with("suspected", Lists.json(List.of("b"))));
+		Json suspicious = absent("a", "").with("view", Json.EMPTY.with("suspected", Json.ofStrings(List.of("b"))));
 		assertThat(of(node("a"), absent("b", LATE)).lines()).first()
 			.asString()
 			.startsWith("No problems found on 1 of 2");
