@@ -28,6 +28,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.ServerProperties;
@@ -52,7 +53,8 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 			.read(this::isEncrypted, () -> loops().areInMemory());
 		return new ClientRuntime(settings, new CallPolicies(this.application, settings, this::settings, this::methods),
 				servers, reader.balancing(node), new Lazy<>(() -> tokens(settings, locals)),
-				new Lazy<>(() -> sockets(reader, settings)), new OpenConnections(), new FutureThreads());
+				new Lazy<>(() -> sockets(reader, settings)), new OpenConnections(), new FutureThreads(),
+				BoundProperties.areSet(ContractSettingsReader.CLIENT, environment));
 	}
 
 	private ClientSettings settings(RpcClientProperties current) {

@@ -3,6 +3,7 @@ package io.rpcnet.cluster;
 import java.util.List;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -12,6 +13,7 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndp
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.internal.operations.ClusterHealthIndicator;
 import io.rpcnet.internal.operations.HealthGroupPostProcessor;
@@ -39,10 +41,15 @@ public final class ClusterHealthAutoConfiguration {
 		return new ClusterHealthIndicator(readiness, () -> (registry != null) ? registry.all() : List.of());
 	}
 
-	@Bean
-	@ConditionalOnBean(HealthEndpointProperties.class)
-	HealthEndpointGroupsPostProcessor rpcnetClusterHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
-		return new HealthGroupPostProcessor("readiness", "rpcnetCluster", health);
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(Endpoint.class)
+	static class GroupConfiguration {
+
+		@Bean
+		HealthEndpointGroupsPostProcessor rpcnetClusterHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
+			return new HealthGroupPostProcessor("readiness", "rpcnetCluster", health);
+		}
+
 	}
 
 }

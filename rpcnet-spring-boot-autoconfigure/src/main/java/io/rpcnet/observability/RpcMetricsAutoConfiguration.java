@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
 
 import io.rpcnet.internal.call.Side;
@@ -35,6 +36,7 @@ import io.rpcnet.transport.RpcServer;
 public final class RpcMetricsAutoConfiguration {
 
 	@Bean
+	@Fallback
 	CallMetrics rpcMeteredCalls(MeterRegistry registry, ObjectProvider<RpcServer> server,
 			ConfigurableListableBeanFactory beans) {
 		IntSupplier accepted = () -> server.stream().mapToInt(RpcServer::connections).sum();

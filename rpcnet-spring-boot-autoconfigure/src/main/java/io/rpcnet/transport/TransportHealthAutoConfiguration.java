@@ -5,6 +5,7 @@ import java.util.Map;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -14,6 +15,7 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndp
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.net.EventLoops;
@@ -47,10 +49,15 @@ public final class TransportHealthAutoConfiguration {
 				CertificateReport.of(beans), InstantSource.system());
 	}
 
-	@Bean
-	@ConditionalOnBean(HealthEndpointProperties.class)
-	HealthEndpointGroupsPostProcessor rpcnetHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
-		return new HealthGroupPostProcessor("liveness", "rpcnet", health);
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(Endpoint.class)
+	static class GroupConfiguration {
+
+		@Bean
+		HealthEndpointGroupsPostProcessor rpcnetHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
+			return new HealthGroupPostProcessor("liveness", "rpcnet", health);
+		}
+
 	}
 
 }

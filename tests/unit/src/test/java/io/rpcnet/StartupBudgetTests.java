@@ -36,7 +36,7 @@ class StartupBudgetTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			# Application | beans | classes and lambdas
 			Unused        |    31 |  203
-			OneService    |    82 | 1136
+			OneService    |    84 | 1136
 			""")
 	void startupStaysWithinItsBudget(String application, int beans, int classes, @TempDir Path directory)
 			throws Exception {

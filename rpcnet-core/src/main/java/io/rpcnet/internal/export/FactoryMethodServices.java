@@ -63,14 +63,28 @@ public final class FactoryMethodServices {
 	 * ones, and none of them is a service or injects a client.
 	 */
 	public static boolean isOfLibrary(ConfigurableListableBeanFactory beans, String name) {
+		return BoundProperties.prefix(name) != null || isOfLibrary(declaringClass(beans, name));
+	}
+
+	/**
+	 * Return whether Spring Boot or this library defines a bean. A service may be in any
+	 * other package.
+	 */
+	static boolean isAutoConfigured(ConfigurableListableBeanFactory beans, String name) {
+		String declaring = declaringClass(beans, name);
+		return (declaring.startsWith("org.springframework.boot.") && declaring.contains(".autoconfigure."))
+				|| (declaring.startsWith("io.rpcnet.") && isOfLibrary(beans, name));
+	}
+
+	private static String declaringClass(ConfigurableListableBeanFactory beans, String name) {
 		MethodMetadata method = factoryMethod(beans, name);
 		if (method != null) {
-			return isOfLibrary(method.getDeclaringClassName());
+			return method.getDeclaringClassName();
 		}
 		// Spring names imported configurations and properties beans after their class.
 		// Other beans of its classes may be factories of services
 		String type = beans.getBeanDefinition(name).getBeanClassName();
-		return type != null && name.endsWith(type) && (BoundProperties.prefix(name) != null || isOfLibrary(type));
+		return (type != null && name.endsWith(type)) ? type : "";
 	}
 
 	private static boolean isOfLibrary(String declaring) {

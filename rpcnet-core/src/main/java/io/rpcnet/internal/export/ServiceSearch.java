@@ -66,7 +66,7 @@ public final class ServiceSearch {
 
 	private static boolean isService(String name, ConfigurableListableBeanFactory beans) {
 		boolean skipped = beans.containsBeanDefinition(name)
-				&& (beans.getBeanDefinition(name).isAbstract() || FactoryMethodServices.isOfLibrary(beans, name));
+				&& (beans.getBeanDefinition(name).isAbstract() || FactoryMethodServices.isAutoConfigured(beans, name));
 		return !skipped && beans.findAnnotationOnBean(name, RpcService.class) != null;
 	}
 

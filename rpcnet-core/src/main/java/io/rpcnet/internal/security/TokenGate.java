@@ -142,7 +142,7 @@ public final class TokenGate implements CallGate {
 
 	// Only the first voucher shows that a director withholds tokens
 	private void warnIfConverterIsBypassed() {
-		if (this.tokens != null && !this.tokens.readsDefaultClaims() && !this.voucherReported.getAndSet(true)) {
+		if (verifiesTokens() && !readsDefaultClaims() && !this.voucherReported.getAndSet(true)) {
 			LoggerFactory.getLogger(TokenGate.class)
 				.warn("A director has set 'rpcnet.director.withhold-tokens', so the JWT converter, validators and "
 						+ "claim mapping of this worker do not apply to its calls. Configure them on the director");

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.policy;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -108,8 +109,9 @@ public final class CallPolicies {
 				.forEach((file) -> logger.warn("{} has changed, but Spring Cloud has kept its previous properties. "
 						+ "Instead of emptying or removing a file or a YAML document, leave any other property in it",
 						Printable.text(file)));
-			List<String> changed = now.changed(before.applied()).stream().filter(PropertySnapshot::isPolicy).toList();
-			if (!now.changed(before.applied()).isEmpty()) {
+			Collection<String> all = now.changed(before.applied());
+			List<String> changed = all.stream().filter(PropertySnapshot::isPolicy).toList();
+			if (!all.isEmpty()) {
 				apply();
 				this.state = new State(before.startup(), now, now,
 						changed.isEmpty() ? before.appliedAt() : Instant.now());

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.policy;
 
+import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 
@@ -23,10 +24,11 @@ import io.rpcnet.internal.credentials.ClientTokens;
  * @param sockets opens connections; lazy, because it requires TLS
  * @param open counts open connections
  * @param futures completes the futures of callers
+ * @param configured whether a property under {@code rpcnet.client} is set
  */
 public record ClientRuntime(ClientSettings settings, CallPolicies policies, PeerIdentityPolicy servers,
 		Balancing balancing, Lazy<ClientTokens> tokens, Lazy<RpcConnectionFactory> sockets, OpenConnections open,
-		FutureThreads futures) implements SmartInitializingSingleton, AutoCloseable {
+		FutureThreads futures, boolean configured) implements SmartInitializingSingleton, AutoCloseable {
 
 	/** The name of the bean. */
 	public static final String NAME = "rpcClientRuntime";
@@ -39,7 +41,14 @@ public record ClientRuntime(ClientSettings settings, CallPolicies policies, Peer
 	// Invalid properties fail the startup. A token that is missing later fails the calls
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.tokens.get();
+		try {
+			if (this.configured) {
+				this.tokens.get();
+			}
+		}
+		catch (RuntimeException ex) {
+			throw new BeanCreationException(NAME, String.valueOf(ex.getMessage()), ex);
+		}
 	}
 
 	@Override

@@ -35,7 +35,7 @@ class RetryableContractsTests {
 	@Test
 	void whenServiceDoesNotApplyRetryableThenNoWarning(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
-			assertThat(context).hasSingleBean(RetryableContracts.class);
+			assertThat(context).hasBean("rpcServiceChecks");
 			assertThat(output).doesNotContain("@Retryable");
 		});
 	}
