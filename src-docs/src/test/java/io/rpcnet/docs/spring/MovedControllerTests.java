@@ -2,8 +2,11 @@ package io.rpcnet.docs.spring;
 
 import java.util.List;
 
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.messaging.rsocket.RSocketRequester;
@@ -24,7 +27,7 @@ import io.rpcnet.docs.moving.ShippingBoth;
  * stay as they are.
  */
 @Tag("slow")
-@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MovedControllerTests {
 
 	@RegisterExtension
@@ -52,7 +55,9 @@ class MovedControllerTests {
 		}
 	}
 
+	// Closing its application disposes the event loops of all of Spring's servers
 	@Test
+	@Order(Integer.MAX_VALUE)
 	void bothServersRunInOneApplication() {
 		try (ConfigurableApplicationContext both = before.start(ShippingBoth.class, "shop.yml",
 				"--spring.rsocket.server.port=0", "--spring.rsocket.server.address=127.0.0.1", "--rpcnet.server.port=0",

@@ -76,6 +76,8 @@ class ReleasedApiIT {
 		options.addExcludeFromArgument(Optional.of("io.rpcnet.internal;@" + Internal.class.getName()), false);
 		// Optional dependencies, such as Spring Cloud, are not on the classpath
 		options.addIgnoreMissingClassRegularExpression("(?!io\\.rpcnet\\.).*");
+		// The classpath has only the current internal classes, which may have moved
+		options.addIgnoreMissingClassRegularExpression("io\\.rpcnet\\.internal\\..*");
 		options.setOutputOnlyModifications(true);
 		return options;
 	}
