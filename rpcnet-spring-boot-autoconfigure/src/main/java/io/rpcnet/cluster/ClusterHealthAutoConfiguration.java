@@ -8,6 +8,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPostProcessor;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
@@ -41,13 +42,14 @@ public final class ClusterHealthAutoConfiguration {
 		return new ClusterHealthIndicator(readiness, () -> (registry != null) ? registry.all() : List.of());
 	}
 
-	@Configuration(proxyBeanMethods = false)
+	@Configuration(value = "rpcnetClusterHealthGroup", proxyBeanMethods = false)
 	@ConditionalOnClass(Endpoint.class)
-	static class GroupConfiguration {
+	record HealthGroup(ObjectProvider<HealthEndpointProperties> health) implements HealthEndpointGroupsPostProcessor {
 
-		@Bean
-		HealthEndpointGroupsPostProcessor rpcnetClusterHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
-			return new HealthGroupPostProcessor("readiness", "rpcnetCluster", health);
+		@Override
+		public HealthEndpointGroups postProcessHealthEndpointGroups(HealthEndpointGroups groups) {
+			return new HealthGroupPostProcessor("readiness", "rpcnetCluster", this.health)
+				.postProcessHealthEndpointGroups(groups);
 		}
 
 	}

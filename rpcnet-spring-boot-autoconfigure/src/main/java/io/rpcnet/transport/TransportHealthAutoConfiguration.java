@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPostProcessor;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
@@ -49,13 +50,14 @@ public final class TransportHealthAutoConfiguration {
 				CertificateReport.of(beans), InstantSource.system());
 	}
 
-	@Configuration(proxyBeanMethods = false)
+	@Configuration(value = "rpcnetHealthGroup", proxyBeanMethods = false)
 	@ConditionalOnClass(Endpoint.class)
-	static class GroupConfiguration {
+	record HealthGroup(ObjectProvider<HealthEndpointProperties> health) implements HealthEndpointGroupsPostProcessor {
 
-		@Bean
-		HealthEndpointGroupsPostProcessor rpcnetHealthGroup(ObjectProvider<HealthEndpointProperties> health) {
-			return new HealthGroupPostProcessor("liveness", "rpcnet", health);
+		@Override
+		public HealthEndpointGroups postProcessHealthEndpointGroups(HealthEndpointGroups groups) {
+			return new HealthGroupPostProcessor("liveness", "rpcnet", this.health)
+				.postProcessHealthEndpointGroups(groups);
 		}
 
 	}

@@ -16,8 +16,6 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPost
 import org.springframework.boot.health.actuate.endpoint.HttpCodeStatusMapper;
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointProperties;
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 
 /**
  * Adds a health component to a probe's group, unless the application configures the
@@ -32,7 +30,6 @@ import org.springframework.core.annotation.Order;
  * @param component the name of the component
  * @param properties the application's configuration of groups
  */
-@Order(Ordered.LOWEST_PRECEDENCE)
 public record HealthGroupPostProcessor(String group, String component,
 		ObjectProvider<HealthEndpointProperties> properties) implements HealthEndpointGroupsPostProcessor {
 
