@@ -34,7 +34,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dchanges.seeds=50} tries more changes.
  */
 @Tag("slow")
-@Tag("slow")
 class RandomChangeTests {
 
 	private static final int CHANGES = 150;

@@ -32,16 +32,16 @@ import static org.assertj.core.api.Assertions.assertThat;
  * type is injected everywhere, unless the type is ours.
  */
 @Tag("slow")
-@Tag("slow")
 class InjectionTests {
 
 	private static final String OURS = "io.rpcnet.";
 
 	// Spring calls all beans of these types, and Boot, Micrometer and others collect them
 	private static final Set<String> COLLECTED = Set.of("AutoCloseable", "Lifecycle", "SmartLifecycle", "Phased",
-			"Ordered", "ApplicationListener", "SmartInitializingSingleton", "BeanFactoryPostProcessor",
-			"ConfigurationPropertiesBindHandlerAdvisor", "SslBundleRegistrar", "HealthContributor", "HealthIndicator",
-			"HealthEndpointGroupsPostProcessor", "MeterBinder", "HandlerExceptionResolver", "WebExceptionHandler");
+			"Ordered", "ApplicationListener", "InitializingBean", "SmartInitializingSingleton",
+			"BeanFactoryPostProcessor", "ConfigurationPropertiesBindHandlerAdvisor", "SslBundleRegistrar",
+			"HealthContributor", "HealthIndicator", "HealthEndpointGroupsPostProcessor", "MeterBinder",
+			"HandlerExceptionResolver", "WebExceptionHandler");
 
 	// Each is the reason why the application's own bean is injected all the same
 	private static final Map<String, String> OTHERWISE = Map.of("rpcMeterClock",

@@ -27,7 +27,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for what the guide says of who may call what.
  */
 @Tag("slow")
-@Tag("slow")
 class PayoutTests {
 
 	@RegisterExtension

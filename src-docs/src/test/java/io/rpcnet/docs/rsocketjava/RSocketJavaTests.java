@@ -46,7 +46,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for calls by bare rsocket-java, without a client certificate.
  */
 @Tag("slow")
-@Tag("slow")
 class RSocketJavaTests {
 
 	private static final Map<String, ObjectMapper> mappers = Map.of("application/cbor", new CBORMapper(),

@@ -25,7 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * by a client that is none.
  */
 @Tag("slow")
-@Tag("slow")
 class RSocketExchangeTests {
 
 	@RegisterExtension

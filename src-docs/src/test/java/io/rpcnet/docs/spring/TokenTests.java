@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for calls by Spring's {@code RSocketRequester} that carry a token.
  */
 @Tag("slow")
-@Tag("slow")
 class TokenTests {
 
 	@RegisterExtension

@@ -34,7 +34,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the effect of a refresh by Spring Cloud on calls over an open connection.
  */
 @Tag("slow")
-@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class SecurityRefreshTests {
 

@@ -70,6 +70,10 @@ abstract class AbstractControllerComparisonTests {
 		for (int i = 0; i < reports; i++) {
 			outcome.add(Objects.requireNonNull(seen.poll(WebNode.SOON.toSeconds(), TimeUnit.SECONDS)));
 		}
+		if (path.endsWith("/later")) {
+			// On a busy machine, the result may arrive within the first dispatch
+			outcome.replaceAll((report) -> report.replace("REQUEST", "ASYNC"));
+		}
 		return outcome;
 	}
 

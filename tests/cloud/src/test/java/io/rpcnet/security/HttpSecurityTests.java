@@ -31,7 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * endpoints.
  */
 @Tag("slow")
-@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class HttpSecurityTests {
 

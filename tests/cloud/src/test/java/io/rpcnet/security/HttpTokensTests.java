@@ -46,7 +46,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * reads the same caller from them.
  */
 @Tag("slow")
-@Tag("slow")
 class HttpTokensTests {
 
 	private static final RSAKey hooks = BothWays.rsa("hooks");

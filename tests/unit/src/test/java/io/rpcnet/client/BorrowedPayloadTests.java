@@ -29,7 +29,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for payloads that handlers and callers read in the received buffer, and keep. */
 @Tag("slow")
-@Tag("slow")
 class BorrowedPayloadTests {
 
 	private static final int CALLS = 500;

@@ -29,7 +29,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests for calls to workers that have no room for them. */
 @Tag("slow")
-@Tag("slow")
 class FullWorkerTests {
 
 	private static final String CONTRACT = "full.Work";

@@ -51,7 +51,6 @@ import static org.hamcrest.Matchers.notNullValue;
  * calls, and are decoded on other threads.
  */
 @Tag("slow")
-@Tag("slow")
 class LargeCallTests {
 
 	/** Of {@link Remote#brief}, and a little more. */

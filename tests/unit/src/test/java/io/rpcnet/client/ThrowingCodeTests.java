@@ -53,7 +53,6 @@ import static org.awaitility.Awaitility.await;
  * connection continue.
  */
 @Tag("slow")
-@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class ThrowingCodeTests {
 

@@ -23,7 +23,6 @@ import static org.awaitility.Awaitility.await;
 
 /** Tests for how a client identifies the server at a fixed address. */
 @Tag("slow")
-@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class CalledServerTests {
 
