@@ -158,11 +158,12 @@ final class ResultTables {
 	}
 
 	static List<Table> startUp(Run run) {
-		Table times = new Table("Application", "Time until ready, ms", "Beans", "Loaded classes");
+		Table times = new Table("Application", "Time until ready, ms", "Added time, ms", "Added CPU, ms",
+				"Added heap, KB");
 		for (JsonNode result : run.results()) {
 			String ready = Table.range(result.path("millis"), "%,.0f (%,.0f–%,.0f)");
-			JsonNode round = result.path("rounds").path(0);
-			times.add(contender(result), ready, whole(round, "beans"), whole(round, "classes"));
+			String heap = Tool.format("%,.0f", result.path("addedHeap").asDouble() / 1024);
+			times.add(contender(result), ready, whole(result, "addedMillis"), whole(result, "addedCpuMillis"), heap);
 		}
 		Table comparisons = new Table("Application", "Baseline", "Time relative to the baseline", "Difference, ms");
 		for (JsonNode comparison : run.root().path("comparisons")) {
