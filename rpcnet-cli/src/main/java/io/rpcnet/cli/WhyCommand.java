@@ -53,14 +53,14 @@ record WhyCommand(Session session) {
 		List<Rate> rates = diagnosis.callers().of(names);
 		Table table = new Table("CALLER", "METHOD", "CALLS/S", "FAILED");
 		for (Rate rate : rates) {
+			boolean unknown = rate.failures() == 0 && diagnosis.failsOneWay(rate.route());
 			table.add(rate.caller(), rate.route(), NodeCalls.rate(rate.calls()),
-					(rate.failures() == 0 && diagnosis.failsOneWay(rate.route())) ? "unknown"
-							: Diagnosis.percent(rate.failures() / rate.calls()));
+					unknown ? "unknown" : Diagnosis.percent(rate.failures() / rate.calls()));
 			if (this.session.json()) {
 				terminal.print(Json.EMPTY.with("caller", rate.caller())
 					.with("method", rate.route())
 					.with("callsPerSecond", number(rate.calls()))
-					.with("failuresPerSecond", number(rate.failures())), true);
+					.with("failuresPerSecond", unknown ? Json.NULL : number(rate.failures())), true);
 			}
 		}
 		if (rates.isEmpty()) {

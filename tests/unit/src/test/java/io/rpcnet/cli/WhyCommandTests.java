@@ -207,6 +207,8 @@ class WhyCommandTests {
 		assertExplained(orders::notice, "\u2715 why.Orders.notice fails on orders",
 				"one-way calls see no failure: shop");
 		eventually(() -> assertThat(run("reader", "orders", "callers", "why.Orders.notice").out()).contains("unknown"));
+		assertThat(run("reader", "orders", "callers", "why.Orders.notice", "--json").out())
+			.contains("\"failuresPerSecond\":null");
 	}
 
 	@Test
