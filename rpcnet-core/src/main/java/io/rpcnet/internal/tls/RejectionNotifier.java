@@ -45,8 +45,6 @@ final class RejectionNotifier {
 
 	private long since = System.nanoTime();
 
-	private volatile boolean noListeners;
-
 	/**
 	 * Create a record.
 	 * @param listeners returns the listeners; first called at the first rejection, on a
@@ -57,20 +55,12 @@ final class RejectionNotifier {
 	}
 
 	/**
-	 * Return whether there are no listeners. Unknown, and false, until the first
-	 * rejection.
-	 */
-	boolean hasNoListeners() {
-		return this.noListeners;
-	}
-
-	/**
 	 * Record a rejection. Never blocks.
 	 * @param address the peer's address, or null if the connection closed before it was
 	 * known
 	 */
 	void add(X509Certificate certificate, @Nullable SocketAddress address, String reason) {
-		if (address == null || this.noListeners) {
+		if (address == null) {
 			return;
 		}
 		String host = (address instanceof InetSocketAddress named) ? named.getHostString() : address.toString();
@@ -101,9 +91,7 @@ final class RejectionNotifier {
 
 	private void report(X509Certificate certificate, SocketAddress address, String reason) {
 		try {
-			List<RejectedPeerListener> found = this.listeners.get();
-			this.noListeners = found.isEmpty();
-			found.forEach((listener) -> listener.rejected(certificate, address, reason));
+			this.listeners.get().forEach((listener) -> listener.rejected(certificate, address, reason));
 		}
 		catch (RuntimeException ex) {
 			logger.warn("A rejected certificate could not be recorded", ex);

@@ -65,7 +65,7 @@ final class TlsConnections {
 			if (handshake.isSuccess()) {
 				open(handler, result != null, before);
 			}
-			else if (result != null && result.rejection() != null && !this.notifier.hasNoListeners()) {
+			else if (result != null && result.rejection() != null) {
 				report(channel, result.chain(), result.rejection());
 			}
 		});
