@@ -38,6 +38,9 @@ public final class ThreadLocals {
 
 	private static final ContextSnapshotFactory clearing = ContextSnapshotFactory.builder().clearMissing(true).build();
 
+	/** The registry's entries when it last had none of the application. */
+	private static volatile Object[] frameworkAccessors = {};
+
 	private ThreadLocals() {
 	}
 
@@ -84,16 +87,41 @@ public final class ThreadLocals {
 	 * @param values the values that the call has arrived with
 	 */
 	public static boolean differFromIdleThread(ContextView values) {
-		for (int i = 0; i < accessors.size(); i++) {
-			Object key = accessors.get(i).key();
-			boolean unused = (key == RpcCallLocal.class) ? CallLocalAccessor.isUnused()
-					: !isReplaced(key) || isReactiveUser(key) || OBSERVATION.equals(key);
-			if (!unused || values.hasKey(key)) {
+		// Automatic propagation sets the values of the thread that has scheduled a task
+		return hasThreadLocal(values) || !CallLocalAccessor.isUnused() || Hooks.isAutomaticContextPropagationEnabled()
+				|| hasApplicationAccessor();
+	}
+
+	private static boolean hasThreadLocal(ContextView values) {
+		for (int i = 0; !values.isEmpty() && i < accessors.size(); i++) {
+			if (values.hasKey(accessors.get(i).key())) {
 				return true;
 			}
 		}
-		// This propagates the values of the thread that has scheduled a task
-		return Hooks.isAutomaticContextPropagationEnabled();
+		return false;
+	}
+
+	// The registry can change at any time, but comparing its entries is cheap
+	private static boolean hasApplicationAccessor() {
+		Object[] checked = frameworkAccessors;
+		int same = 0;
+		while (same < checked.length && same < accessors.size() && accessors.get(same) == checked[same]) {
+			same++;
+		}
+		if (same == accessors.size()) {
+			return false;
+		}
+		for (int i = same; i < accessors.size(); i++) {
+			if (!isOfFramework(accessors.get(i).key())) {
+				return true;
+			}
+		}
+		frameworkAccessors = accessors.stream().filter((accessor) -> isOfFramework(accessor.key())).toArray();
+		return false;
+	}
+
+	private static boolean isOfFramework(Object key) {
+		return key == RpcCallLocal.class || !isReplaced(key) || isReactiveUser(key) || OBSERVATION.equals(key);
 	}
 
 	/**
