@@ -26,10 +26,10 @@ public final class Harm {
 	 * the server does not free all resources.
 	 * @param victim the server
 	 * @param attack the attack
-	 * @return the longest duration of that client's calls
+	 * @return the latency of that client's calls
 	 * @throws Exception if the attack fails
 	 */
-	public static Duration of(Victim victim, Executable attack) throws Exception {
+	public static Latency of(Victim victim, Executable attack) throws Exception {
 		Reading before = victim.read();
 		Bystander bystander = new Bystander(victim);
 		long start = System.nanoTime();
@@ -46,7 +46,7 @@ public final class Harm {
 			.pollInterval(Duration.ofSeconds(1))
 			.pollDelay(Duration.ZERO)
 			.untilAsserted(() -> assertNothingIsLeft(before, victim.read()));
-		return bystander.slowest();
+		return new Latency(bystander.calls(), bystander.slowest());
 	}
 
 	private static void assertNothingIsLeft(Reading before, Reading after) {

@@ -19,9 +19,10 @@ import io.rpcnet.internal.frame.RawPeer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the attacks of {@link HostileTests} under full load, and ten thousand idle
- * connections. Run it with {@code ./mvnw verify -Phostile}. It needs 11,000 file
- * descriptors per process. {@code -Dhostile.times=20} makes it shorter.
+ * Runs the attacks of {@link HostileTests} under full load with the buffers of
+ * production, and ten thousand idle connections. Run it with
+ * {@code ./mvnw verify -Phostile}. It needs 11,000 file descriptors per process.
+ * {@code -Dhostile.times=20} makes it shorter.
  */
 @Tag("hostile")
 class HostileLoadTests {
@@ -37,7 +38,7 @@ class HostileLoadTests {
 
 	@BeforeAll
 	static void start() throws Exception {
-		victim = Victim.start(directory);
+		victim = Victim.startWithProductionBuffers(directory);
 		// The first run is slow, and loads classes that stay in memory
 		for (Attack attack : Attack.values()) {
 			HostileTests.assertHarmless(victim, attack, 2);
@@ -52,12 +53,12 @@ class HostileLoadTests {
 	@ParameterizedTest
 	@EnumSource
 	void noCallFailsAndNothingLeaks(Attack attack) throws Exception {
-		HostileTests.assertHarmless(victim, attack, TIMES);
+		HostileTests.assertHarmless(victim, attack, TIMES).report("RPC " + attack, victim);
 	}
 
 	@Test
 	void noCallFailsWithTenThousandIdleConnections() throws Exception {
-		Harm.of(victim, this::connect);
+		Harm.of(victim, this::connect).report("RPC TEN_THOUSAND_CONNECTIONS", victim);
 	}
 
 	private void connect() throws IOException {

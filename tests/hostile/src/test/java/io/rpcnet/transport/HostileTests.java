@@ -55,9 +55,9 @@ class HostileTests {
 		assertThat(victim.read().lines() - before).isLessThanOrEqualTo(2);
 	}
 
-	static void assertHarmless(Victim victim, Attack attack, int times) throws Exception {
+	static Latency assertHarmless(Victim victim, Attack attack, int times) throws Exception {
 		logger.info("{}, {} times", attack, times);
-		Harm.of(victim, () -> attack.run(victim, times));
+		return Harm.of(victim, () -> attack.run(victim, times));
 	}
 
 }

@@ -17,6 +17,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.util.ResourceLeakDetector.Level;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.util.ByteBufPayload;
@@ -55,6 +56,8 @@ public final class Victim implements AutoCloseable {
 	static final Duration TIMEOUT = Duration.ofSeconds(3);
 
 	private static final Duration START = Duration.ofMinutes(5);
+
+	private static final List<String> STANDALONE = List.of("--rpcnet.cluster.enabled=false");
 
 	private static final ValueCodec readings = PayloadCodecs.with(List.of()).get(0).value(Reading.class);
 
@@ -96,7 +99,18 @@ public final class Victim implements AutoCloseable {
 	}
 
 	public static Victim start(Path directory, String... settings) throws IOException {
-		return start(directory, List.of("--rpcnet.cluster.enabled=false"), settings);
+		return start(directory, Level.PARANOID, STANDALONE, settings);
+	}
+
+	/**
+	 * Start a server with the buffers of {@code LoopAllocator}, which full leak detection
+	 * would turn off.
+	 * @param directory the directory for its log
+	 * @return the server
+	 * @throws IOException if it cannot be started
+	 */
+	public static Victim startWithProductionBuffers(Path directory) throws IOException {
+		return start(directory, Level.SIMPLE, STANDALONE);
 	}
 
 	/**
@@ -106,11 +120,12 @@ public final class Victim implements AutoCloseable {
 	 * @throws IOException if it cannot be started
 	 */
 	public static Victim startMember(Path directory) throws IOException {
-		return start(directory, List.of("--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0",
+		return start(directory, Level.PARANOID, List.of("--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0",
 				"--rpcnet.node.label=" + LABEL));
 	}
 
-	private static Victim start(Path directory, List<String> gossip, String... settings) throws IOException {
+	private static Victim start(Path directory, Level leakDetection, List<String> gossip, String... settings)
+			throws IOException {
 		TestCertificates authority = new TestCertificates();
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
@@ -121,7 +136,7 @@ public final class Victim implements AutoCloseable {
 			.filter((option) -> option
 				.matches("-XX:(TieredStopAtLevel.*|\\+UnlockDiagnosticVMOptions|-BytecodeVerificationRemote)"))
 			.forEach(command::add);
-		command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-Dio.netty.leakDetection.level=paranoid",
+		command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-Dio.netty.leakDetection.level=" + leakDetection,
 				"-Dio.netty.leakDetection.targetRecords=0", "-Dio.netty.allocator.type=pooled", "-cp",
 				System.getProperty("java.class.path"), VictimApplication.class.getName(),
 				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.server.ssl.bundle=node",

@@ -41,7 +41,7 @@ class HostileGossipLoadTests {
 	@EnumSource
 	void noCallFailsAndNoMemberIsLost(GossipAttack attack) throws Exception {
 		int lost = victim.lost();
-		HostileGossipTests.harm(victim, attack, TIMES);
+		HostileGossipTests.harm(victim, attack, TIMES).latency().report("gossip " + attack, victim.process());
 		victim.awaitSuspicion();
 		victim.assertCompanyIsWhole(lost);
 	}

@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.rpcnet.transport.Harm;
+import io.rpcnet.transport.Latency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +52,7 @@ class HostileGossipTests {
 	void nobodyIsLostAndNothingLeft(GossipAttack attack) throws Exception {
 		Outcome outcome = harm(victim, attack, TIMES);
 		// On a busier machine, members are lost even without an attack
-		if (outcome.slowest().compareTo(PING_TIMEOUT) < 0) {
+		if (outcome.latency().slowest().compareTo(PING_TIMEOUT) < 0) {
 			assertThat(outcome.lost()).as("lost").isZero();
 		}
 		victim.awaitCompany();
@@ -60,23 +61,23 @@ class HostileGossipTests {
 	static Outcome harm(GossipVictim victim, GossipAttack attack, int times) throws Exception {
 		logger.info("{}, {} times", attack, times);
 		AtomicInteger lost = new AtomicInteger();
-		Duration slowest = Harm.of(victim.process(), () -> {
+		Latency latency = Harm.of(victim.process(), () -> {
 			int before = victim.lost();
 			attack.run(victim, times);
 			// Count now, because the leak check that follows forces garbage collections,
 			// which can cost a busy victim its place
 			lost.set(victim.losses() - before);
 		});
-		return new Outcome(slowest, lost.get());
+		return new Outcome(latency, lost.get());
 	}
 
 	/**
 	 * The effect of an attack.
 	 *
-	 * @param slowest the duration of the slowest call meanwhile
+	 * @param latency the latency of calls meanwhile
 	 * @param lost how many times a node has lost a member meanwhile
 	 */
-	record Outcome(Duration slowest, int lost) {
+	record Outcome(Latency latency, int lost) {
 
 	}
 
