@@ -43,6 +43,69 @@
  * yet. For 30 seconds, calls therefore wait until their timeout, unless
  * {@code wait-for-worker} is below its default.</li>
  * </ul>
+ * <h2 id="load-balancing">Load balancing</h2>
+ * <p>
+ * A node that is not ready gets a call only if no readier node is connected and
+ * responsive. A ready node that fails the call or is at capacity is still preferred. For
+ * a second after such a node was connected, calls wait for nodes whose first connection
+ * is still being opened.
+ * <p>
+ * The {@code p2c} strategy draws two nodes at random, which keeps callers from all
+ * choosing the same node. The probability of a node depends on its weight and its recent
+ * responses:
+ * <ul>
+ * <li>A node that takes more than twice the average of all nodes is drawn less often, and
+ * at ten times the average almost never. Calls are compared with calls to the same
+ * method. The latency of a stream is the time to its first item.</li>
+ * <li>Latency is averaged over about the last 10 responses, or up to 100 if they arrive
+ * within 500 ms. Differences of less than a millisecond are ignored.</li>
+ * <li>Cancelled calls, and errors such as {@code NOT_FOUND} that are no failure of the
+ * node, count only if they took longer than a normal response, so that fast errors do not
+ * attract calls.</li>
+ * <li>If all nodes are new, slow start does not change their shares.</li>
+ * </ul>
+ * <p>
+ * Calls shift back to the preferred zone as they left it, over ten seconds. While they
+ * are away, 1 in 50 calls stays. If the zone is slow because it is overloaded, only some
+ * calls shift. At ten calls per second, detecting a difference can take minutes. High
+ * latency alone does not move the affinity keys of a node.
+ * <p>
+ * A client of directors treats each IP address of their names as a node. If connections
+ * share a director while another director has none, the client opens connections until
+ * one reaches another director that has at least as many attached workers. That
+ * connection replaces an old one, which closes after its last call. The client stops
+ * after 20 attempts in about three minutes, and starts again when the directors change.
+ * <p>
+ * While a restarted director lacks its attached workers, a client retries its calls on
+ * another director, after the first director's {@code wait-for-worker}. It sends one-way
+ * calls only to the directors with the most attached workers, and a new connection waits
+ * up to two seconds for such a director.
+ * <h2 id="retries">Retries</h2>
+ * <p>
+ * All attempts share the deadline of the call. The time to the first item of a stream
+ * starts at the subscription, even if no item has been requested. Retries follow these
+ * rules:
+ * <ul>
+ * <li>Three kinds of rejection are retried beyond the maximum number of attempts: the
+ * node does not have the method, the node is out of memory for large payloads, or another
+ * region has no worker.</li>
+ * <li>A retry goes to another node if there is one, and otherwise to the same node. It
+ * never goes back to a node that rejected the call because it is draining or lacks the
+ * method. A node that lacks a method is avoided for that method until its connection
+ * closes.</li>
+ * <li>A node is at capacity if it has reached a limit, its handler queue is full, or it
+ * cannot meet the deadline. If a handler's own thread pool rejects a task, the call
+ * counts as executed.</li>
+ * <li>Until a node accepts a stream parameter, the client sends only the first item and
+ * keeps it for the next attempt, so it subscribes to the caller's stream only once.</li>
+ * <li>A node cannot reject a one-way call, so before the first one the client asks the
+ * nodes for their methods through {@code rpcnet.Catalog}. Nodes that do not provide this
+ * list are still called.</li>
+ * <li>If no node takes the call within {@code wait-for-worker}, the call fails. If a
+ * director finds no worker within its own {@code wait-for-worker}, the call fails with
+ * UNAVAILABLE, unless the director fails over to another region, or the client is
+ * connected to a director with more attached workers.</li>
+ * </ul>
  */
 @NullMarked
 package io.rpcnet.client;

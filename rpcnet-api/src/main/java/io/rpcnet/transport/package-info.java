@@ -1,5 +1,56 @@
 /**
  * The RPC listener. Start with {@link io.rpcnet.transport.RpcServer}.
+ * <h2 id="connections">Connections</h2>
+ * <p>
+ * A client replaces a connection after about 940 million calls, before RSocket runs out
+ * of stream ids. It also does so when the server asks for it at the connection's maximum
+ * age, so that certificates are verified again and load balancers can choose a new
+ * target. New calls use the new connection, and the old connection closes after its last
+ * call, so no call fails or waits.
+ * <p>
+ * A client sends a KEEPALIVE frame if a call is waiting and nothing arrives for half a
+ * second. After another second without data, the node is unresponsive until it sends data
+ * again, and the client logs both changes at INFO. A slow handler or a slow upload does
+ * not make a node unresponsive.
+ * <h2 id="large-payloads">Large payloads</h2>
+ * <p>
+ * Payloads over 128 KB are sent in fragments of that size. Smaller payloads overtake
+ * them, so a small call waits only for data that is already in transit. The sender adapts
+ * the amount of data in transit to the speed of the receiver, which it measures with
+ * KEEPALIVE frames between the fragments. A receiver that does not respond to these
+ * frames gets a slower transfer. Likewise, the producer of a stream pauses while 32 KB or
+ * more are in transit and the receiver has not caught up.
+ * <h2 id="limits">Limits</h2>
+ * <p>
+ * Each connection has these limits:
+ * <ul>
+ * <li>A peer that ignores the rejection of a payload is disconnected after another 64 MB
+ * of it, or the maximum payload size if that is more. For a one-way call, the limit is 2
+ * GB.</li>
+ * <li>A frame that is incomplete, too long or of an unknown type closes the connection,
+ * as does invalid TLS data. A warning is logged at most every ten seconds. Up to 1,000
+ * unexpected frames per minute, such as a second SETUP, are ignored, as RSocket
+ * requires.</li>
+ * <li>If a client does not read its responses, its streams pause. When the unsent data
+ * exceeds the maximum payload size plus the maximum frame size, the server stops reading
+ * from the connection.</li>
+ * </ul>
+ * <p>
+ * All payloads over 128 KB that a node receives or forwards share one budget. A request
+ * counts until the node responds, and a response until it is sent. The application keeps
+ * 40 MB of the heap, or half of a heap under 80 MB. The thresholds are fractions of the
+ * remainder, and are low because a payload exists twice while it is passed on:
+ * <ul>
+ * <li>Above 3/16, senders of large payloads are paused for up to 4 seconds at a time.
+ * Smaller calls on the same connections continue.</li>
+ * <li>Above 1/4, only one partly received payload may continue. Any other is rejected
+ * when its next fragment arrives.</li>
+ * <li>Above 5/16, all partly received payloads are rejected.</li>
+ * </ul>
+ * <p>
+ * When memory is low, payloads that have made no progress for one minute are also
+ * rejected. A rejected request has not been executed, so typed clients retry it on
+ * another node or, if there is none, on the same node until the deadline.
  */
 @NullMarked
 package io.rpcnet.transport;
