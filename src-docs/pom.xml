@@ -151,6 +151,10 @@
 	<profiles>
 		<profile>
 			<id>docs</id>
+			<properties>
+				<!-- Where readers of the site find the files of the repository. -->
+				<guide.repository>../../..</guide.repository>
+			</properties>
 			<build>
 				<plugins>
 					<plugin>
@@ -203,7 +207,25 @@
 											<arg file="src/docs/html"/>
 											<arg file="${project.build.directory}/generated-docs"/>
 											<arg value="${project.version}"/>
+											<arg file=".."/>
+											<arg value="${guide.repository}"/>
 										</java>
+										<!-- One Javadoc for three modules. Where they share a package, rpcnet-api describes it. -->
+										<loadfile property="optional.classpath" srcFile="../rpcnet-spring-boot-autoconfigure/target/class-path"/>
+										<javadoc destdir="${project.build.directory}/generated-docs/api" windowtitle="RpcNet ${project.version}"
+												encoding="UTF-8" useexternalfile="true" failonerror="true" additionalparam="-quiet -notimestamp -Xdoclint:none">
+											<classpath refid="maven.test.classpath"/>
+											<classpath path="${optional.classpath}"/>
+											<fileset dir="../rpcnet-api/src/main/java">
+												<not>
+													<containsregexp expression="^@Internal"/>
+												</not>
+											</fileset>
+											<fileset dir="../rpcnet-spring-boot-autoconfigure/src/main/java" excludes="**/internal/**">
+												<present present="srconly" targetdir="../rpcnet-api/src/main/java"/>
+											</fileset>
+											<fileset dir="../rpcnet-spring-boot-test/src/main/java" excludes="**/internal/**"/>
+										</javadoc>
 									</target>
 								</configuration>
 							</execution>

@@ -29,7 +29,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: ./mvnw -Pdocs package -pl src-docs -am -DskipTests
+      - run: ./mvnw -Pdocs package -pl src-docs -am -DskipTests "-Dguide.repository=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/tree/$GITHUB_SHA"
       - uses: actions/configure-pages@v5
       - uses: actions/upload-pages-artifact@v5
         with:

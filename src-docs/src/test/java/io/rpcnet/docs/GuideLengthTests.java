@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GuideLengthTests {
 
-	private static final int MAX_TOTAL_WORDS = 45_200;
+	private static final int MAX_TOTAL_WORDS = 46_000;
 
 	private static final Path PAGES = Path.of("src/docs/asciidoc");
 

@@ -44,6 +44,8 @@ class GuideTests {
 
 	private static final Pattern LINK = Pattern.compile("xref:([\\w-]+\\.adoc)?(?:#([\\w-]+))?\\[");
 
+	private static final Pattern SOURCE_LINK = Pattern.compile("link:(\\S+\\.java)(?:#([\\w-]+))?\\[");
+
 	private static final Pattern MARKDOWN_LINK = Pattern.compile("/([\\w-]+\\.adoc)(?:#([\\w-]+))?\\)");
 
 	private static final Pattern MENU_ENTRY = Pattern.compile("(?m)^xref:([\\w-]+\\.adoc)\\[.*]::");
@@ -123,6 +125,17 @@ class GuideTests {
 	void eachLinkFromMarkdownLeadsSomewhere(String file) throws IOException {
 		for (MatchResult link : matches(MARKDOWN_LINK, Files.readString(Path.of("..", file))).toList()) {
 			assertExists(link.group(1), link.group(2));
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("pages")
+	void eachMentionOfJavadocLinksToThePublicApi(String page) throws IOException {
+		assertThat(read(page).lines().filter((line) -> line.contains("Javadoc"))).allMatch(SOURCE_LINK.asPredicate());
+		for (MatchResult link : matches(SOURCE_LINK, read(page)).toList()) {
+			assertThat(link.group(1)).doesNotContain("/internal/");
+			assertThat(PAGES.resolve(link.group(1))).content()
+				.contains((link.group(2) != null) ? "id=\"%s\"".formatted(link.group(2)) : "/**");
 		}
 	}
 

@@ -21,12 +21,14 @@ public final class WebPages {
 	/**
 	 * Complete the pages in a directory.
 	 * @param arguments the directory with the frame, the style sheet, the script and the
-	 * redirects; the directory with the pages; the version that they describe
+	 * redirects; the directory with the pages; the version that they describe; the root
+	 * directory of the repository; its address
 	 */
 	public static void main(String[] arguments) throws Exception {
 		Path sources = Path.of(arguments[0]);
 		Path site = Path.of(arguments[1]);
 		String frame = Files.readString(sources.resolve("frame.html")).replace("{version}", arguments[2]);
+		RepositoryLinks links = new RepositoryLinks(Path.of(arguments[3]), arguments[4]);
 		Redirects redirects = Redirects.read(sources.resolve("redirects.txt"));
 		List<Page> pages = new ArrayList<>(List.of(Page.read(site.resolve("index.html"))));
 		Menu menu = Menu.of(pages.get(0));
@@ -39,7 +41,7 @@ public final class WebPages {
 				.formatted(new Link(removed.getValue(), "Go to the current page").html(""))));
 		}
 		for (Page page : pages) {
-			Files.writeString(site.resolve(page.file()), fill(frame, page, menu, redirects));
+			Files.writeString(site.resolve(page.file()), links.addTo(fill(frame, page, menu, redirects)));
 		}
 		for (String file : List.of("guide.css", "guide.js")) {
 			Files.copy(sources.resolve(file), site.resolve(file), StandardCopyOption.REPLACE_EXISTING);

@@ -33,8 +33,14 @@ class WebPagesTests {
 				<table class="tableblock"><thead><tr><th class="a"><code>"$1"</code></th><th>Fix</th></tr></thead>
 				<tr><td>a &lt;b&gt;</td><td>c&#8217;s</td></tr><tr><td>d</td><td>e</td></tr></table>
 				""");
-		Files.writeString(this.folder.resolve("b.html"), "<h1>Beta</h1>");
-		WebPages.main(new String[] { "src/docs/html", this.folder.toString(), "1.2.3" });
+		Files.writeString(this.folder.resolve("b.html"),
+				"""
+						<h1>Beta</h1>
+						<a href="../../../../rpcnet-api/src/main/java/io/rpcnet/http/package-info.java#openapi">Javadoc</a>
+						<p><code>deploy/bin</code>, <code>application/json</code>, <a href="a.html"><code>README.md</code></a></p>
+						""");
+		WebPages
+			.main(new String[] { "src/docs/html", this.folder.toString(), "1.2.3", "..", "https://example.org/tree" });
 	}
 
 	private String read(String file) throws IOException {
@@ -73,6 +79,17 @@ class WebPagesTests {
 	@Test
 	void indexHasTheTextOfEachSection() throws IOException {
 		assertThat(read("guide-index.js")).contains("\"heading\":\"List<T>\"", " a <b>", "c's").doesNotContain("<td");
+	}
+
+	@Test
+	void linksToSourcesLeadToTheirJavadoc() throws IOException {
+		assertThat(read("b.html")).contains("\"api/io/rpcnet/http/package-summary.html#openapi\"");
+	}
+
+	@Test
+	void pathsOfTheRepositoryBecomeLinks() throws IOException {
+		assertThat(read("b.html")).contains("<a href=\"https://example.org/tree/deploy/bin\"><code>")
+			.containsOnlyOnce("example.org/tree");
 	}
 
 }

@@ -1,8 +1,11 @@
 package io.rpcnet.deploy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -184,6 +187,19 @@ class GuidePagesIT {
 				.isLessThanOrEqualTo(400);
 			assertThat(browser.run(WIDE_TABLES).asInt()).as("tables of %s that scroll", page).isZero();
 		}
+	}
+
+	@Test
+	void eachLinkToTheJavadocLeadsToAPage() throws Exception {
+		List<String> targets = new ArrayList<>();
+		for (String page : pages()) {
+			Pattern.compile("href=\"(api/[^\"#]+)")
+				.matcher(Files.readString(PAGES.resolve(page)))
+				.results()
+				.forEach((link) -> targets.add(link.group(1)));
+		}
+		assertThat(targets).contains("api/io/rpcnet/RpcException.html")
+			.allSatisfy((target) -> assertThat(PAGES.resolve(target)).exists());
 	}
 
 	@Test
