@@ -18,7 +18,7 @@ spring:
             certificate: file:/etc/shop/certs/ca.pem
 rpcnet:
   server:
-    port: 8080
+    port: 7945
     ssl:
       bundle: callers
   client:

@@ -13,7 +13,7 @@ spring:
 # tag::want[]
 rpcnet:
   server:
-    port: 8080
+    port: 7945
     ssl:
       bundle: shop
       client-auth: want # a client certificate is optional

@@ -13,7 +13,7 @@ spring:
 # tag::server[]
 rpcnet:
   server:
-    port: 8080
+    port: 7945
     ssl:
       bundle: shop
       client-auth: need # clients need a certificate

@@ -13,6 +13,6 @@ spring:
 # tag::address[]
 shop:
   host: shop.example.org
-  port: 8080
+  port: 7945
   format: application/cbor # or application/json
 # end::address[]

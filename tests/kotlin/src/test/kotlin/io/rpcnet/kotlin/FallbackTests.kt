@@ -27,6 +27,7 @@ class FallbackTests {
 		assertThat(stock.history().toList()).containsExactly(4)
 	}
 
+	// tag::contract[]
 	interface Stock {
 
 		suspend fun count(article: String): Int
@@ -36,6 +37,7 @@ class FallbackTests {
 		suspend fun history(): Flow<Int>
 
 	}
+	// end::contract[]
 
 	@EnableAutoConfiguration
 	class Caller : RpcFallback<Stock> {
