@@ -135,7 +135,7 @@ groups:
           runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
 
       # Workers are members according to gossip, but the node has no RPC connection to them. A peer may export no contract, so
-      # nodes other than directors are compared with the node of their namespace that reaches the most workers. Comparing over a
+      # each node is also compared with the non-director of its namespace that reaches the most workers. Comparing over a
       # minute hides that nodes are scraped at different times.
       - alert: WorkerUnreachable
         expr: |
@@ -145,7 +145,7 @@ groups:
             max by (job, instance) (
               max by (namespace) (min_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m]))
               - on (namespace) group_right ()
-              max by (namespace, job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m]))
+              max by (namespace, job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*"}[1m]))
             ) > 0
             and sum by (job, instance) (cluster_members{role=~"worker|peer", state="up"}) > on (job, instance) cluster_healthy_workers
           )

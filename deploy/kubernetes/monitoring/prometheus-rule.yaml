@@ -141,7 +141,7 @@ spec:
               max by (job, instance) (
                 max by (namespace) (min_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m]))
                 - on (namespace) group_right ()
-                max by (namespace, job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*", job!="rpcnet_directors"}[1m]))
+                max by (namespace, job, instance) (max_over_time(cluster_healthy_workers{job=~"rpcnet_.*"}[1m]))
               ) > 0
               and sum by (job, instance) (cluster_members{role=~"worker|peer", state="up"}) > on (job, instance) cluster_healthy_workers
             )

@@ -238,6 +238,24 @@ tests:
               summary: "o1 cannot reach 1 of the workers in its member list"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#calls-are-blocked-but-gossip-works
 
+  - name: a director cannot reach a peer that exports a contract
+    interval: 30s
+    input_series:
+      - series: 'cluster_members{job="rpcnet_directors", instance="d1", role="peer", state="up"}'
+        values: '3x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_directors", instance="d1"}'
+        values: '2x20'
+      - series: 'cluster_healthy_workers{job="rpcnet_service_stock", instance="s1"}'
+        values: '3x20'
+    alert_rule_test:
+      - alertname: WorkerUnreachable
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { job: rpcnet_directors, instance: d1, severity: warning }
+            exp_annotations:
+              summary: "d1 cannot reach 1 of the workers in its member list"
+              runbook_url: https://docs.example.com/rpcnet/runbooks.html#calls-are-blocked-but-gossip-works
+
   - name: no worker is unreachable while a service scales up, beside a peer without contracts and a director with attached workers
     interval: 30s
     input_series:
