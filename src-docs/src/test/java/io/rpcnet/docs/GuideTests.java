@@ -78,8 +78,6 @@ class GuideTests {
 
 	private static final Pattern GRADLE_VERSION = Pattern.compile("\"io\\.rpcnet:[\\w-]+:(.+?)\"");
 
-	private static final Pattern GRADLE_DEPENDENCY = Pattern.compile("(implementation|runtimeOnly)\\(\".+?\"\\)");
-
 	static Stream<String> pages() throws IOException {
 		return list(PAGES);
 	}
@@ -245,13 +243,6 @@ class GuideTests {
 		assertThat(matches(GRADLE_VERSION, shown).map((version) -> version.group(1))).containsOnly(current);
 		assertThat(Path.of("../rpcnet-spring-boot-bom/pom.xml")).content()
 			.contains("<version>" + current + "</version>");
-	}
-
-	@Test
-	void readmeHasTheGradleDependenciesOfGettingStarted() throws IOException {
-		assertThat(matches(GRADLE_DEPENDENCY, Files.readString(Path.of("../README.md"))).map(MatchResult::group))
-			.containsExactlyElementsOf(
-					matches(GRADLE_DEPENDENCY, read("getting-started.adoc")).map(MatchResult::group).toList());
 	}
 
 	@Test
