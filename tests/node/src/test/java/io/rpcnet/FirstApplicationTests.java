@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 
 import javax.tools.ToolProvider;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class FirstApplicationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void curlCommandOfTheReadmeRuns(@TempDir Path classes) throws Exception {
 		assumeThatCode(() -> shell("true")).doesNotThrowAnyException();
 		assumeThat(shell("curl --help all")).as("curl 7.82 or later is installed").contains("--json");
@@ -84,6 +86,7 @@ class FirstApplicationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	@SuppressWarnings("try")
 	void callerNeedsNeitherServerBundleNorGossipPortAndFindsAZone() throws IOException {
 		ConfigurableApplicationContext worker = this.nodes.start(Worker.class, this.nodes.certificate("worker"),

@@ -73,6 +73,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void whenAllMembersAreSeedsThenGossipOfAChangeIsLinear(long seed) {
 		assertLinearGossip(seed, SimulatedCluster.ALL_SEEDS, "all members as seeds");
 	}
@@ -128,6 +129,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void changeRightAfterJoiningReachesAllMembers(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.ALL_SEEDS);
 		for (int millis : new int[] { 0, 10, 50, 100, 200, 400 }) {
@@ -239,6 +241,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void memberThatLeavesRightAfterJoiningHasNotFailed(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		for (int millis = 0; millis < 1200; millis += 100) {
@@ -252,6 +255,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void rollingUpdateRemovesNoLiveMember(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.ALL_SEEDS);
 		for (SimulatedMember member : cluster.members().subList(0, Math.min(MEMBERS, 60))) {
@@ -265,6 +269,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void membersRestartAtTheirAddresses(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		for (SimulatedMember member : cluster.members().subList(0, 10)) {
@@ -292,6 +297,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void slowMemberDoesNotDelayTheRemovalOfAKilledOne(long seed) {
 		// The smaller the cluster, the more probes go to the slow member
 		for (int size : new int[] { 3, 5, 10 }) {
@@ -313,6 +319,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void messageLossAndPausesRemoveNoMember(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		long before = cluster.network().messages();
@@ -335,6 +342,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void overloadedClusterRemovesNoMemberAndRecovers(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		// The joiner needs over two seconds for the messages that it gets from all
@@ -375,6 +383,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void shortOutageRemovesNoMember(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		List<String> some = minority(cluster).stream().map(SimulatedMember::address).toList();
@@ -386,6 +395,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void oneBrokenLinkRemovesNoMember(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		List<SimulatedMember> pair = cluster.randomMembers(2);
@@ -396,6 +406,7 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void isolatedMemberRemovesAllOthersAtOnce(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
 		SimulatedMember member = cluster.randomMembers(1).get(0);
@@ -413,11 +424,13 @@ class MembershipSimulationTests {
 	}
 
 	@Simulation
+	@Tag("slow")
 	void minorityThatCannotSendIsDetectedAndHeals(long seed) {
 		assertPartitionHeals(seed, Direction.OUTBOUND);
 	}
 
 	@Simulation
+	@Tag("slow")
 	void minorityThatCannotReceiveIsDetectedAndHeals(long seed) {
 		assertPartitionHeals(seed, Direction.INBOUND);
 	}

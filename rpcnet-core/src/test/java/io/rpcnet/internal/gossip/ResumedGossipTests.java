@@ -22,6 +22,7 @@ import io.scalecube.cluster.Member;
 import io.scalecube.cluster.transport.api.Message;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for members that resume a TLS session after their certificate was revoked.
  */
+@Tag("slow")
 class ResumedGossipTests {
 
 	private static final TestCertificates authority = new TestCertificates();

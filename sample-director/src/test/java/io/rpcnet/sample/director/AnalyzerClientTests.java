@@ -1,5 +1,6 @@
 package io.rpcnet.sample.director;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ActiveProfiles("client")
 @AutoConfigureRpcTest
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class AnalyzerClientTests {
 
 	@Test

@@ -177,6 +177,7 @@ class PolicyRefreshTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void taggedClientFollowsAndRemovalRestoresTheAnnotation() throws IOException {
 		Stock tagged = caller.getBean(Caller.class).tagged;
 		refresh(caller, CONTRACT + "timeout: ${patience}", "patience: 1h");
@@ -204,6 +205,7 @@ class PolicyRefreshTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(strings = { "rpcnet.client.attempt-timeout: soon", "rpcnet.client.retry.max-attempts: 0",
 			"rpcnet.server." + LIMIT + 0, HANDLERS + "methods.hold." + LIMIT + -1 })
 	void oneInvalidValueChangesNothing(String invalid, CapturedOutput output) throws IOException {
@@ -219,6 +221,7 @@ class PolicyRefreshTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(strings = { "rpcnet.server.", HANDLERS, HANDLERS + "methods.hold." })
 	void lowerLimitCancelsNothing(String path) throws IOException {
 		refresh(worker, path + LIMIT + 50);
@@ -272,6 +275,7 @@ class PolicyRefreshTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void openStreamKeepsItsDeadline() throws IOException {
 		CompletableFuture<Long> stream = stock.watch().count().toFuture();
 		await().atMost(SOON).until(() -> service.gate.currentSubscriberCount() == 1);
@@ -290,6 +294,7 @@ class PolicyRefreshTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void overriddenAndMisspeltPropertiesAreNamed(CapturedOutput output) throws IOException {
 		refresh(worker, "rpcnet.node.tags.disk: slow", "rpcnet.client.timout: 5s");
 		assertThat(output).contains("'rpcnet.node.tags.disk' has changed, but its value from",
@@ -297,6 +302,7 @@ class PolicyRefreshTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void emptiedFileAndRemovedDocumentAreNamed(CapturedOutput output) throws IOException {
 		refresh(worker, "rpcnet.client.timeout: 5s");
 		mount(directory.resolve("worker"), "# rpcnet.client.timeout: 5s");
@@ -324,6 +330,7 @@ class PolicyRefreshTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void rejectedAccessRulesAreAProblem() throws IOException {
 		refresh(worker, "rpcnet.security.default-rule: open");
 		assertCommandPrints("why", "worker rejected new properties.*\\s.*rpcnet.security.default-rule");

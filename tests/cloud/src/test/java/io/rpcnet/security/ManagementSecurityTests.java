@@ -1,5 +1,6 @@
 package io.rpcnet.security;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the guide's filter chain for the management port.
  */
+@Tag("slow")
 class ManagementSecurityTests {
 
 	@Test

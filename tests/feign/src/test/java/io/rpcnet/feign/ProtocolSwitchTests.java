@@ -142,6 +142,7 @@ class ProtocolSwitchTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void registryTakesPrecedenceOverMembers() {
 		ConfigurableApplicationContext caller = caller(WithFeign.class,
 				"--spring.cloud.discovery.client.simple.instances.echo[0].uri=http://127.0.0.1:1");

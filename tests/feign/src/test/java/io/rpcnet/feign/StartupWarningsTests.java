@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.pagehelper.PageInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,6 +61,7 @@ class StartupWarningsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void ignoredAndResolvedWarningsAreNeitherLoggedNorFatal(CapturedOutput output) {
 		this.nodes.start(Shop.class, FAIL, "--rpcnet.serialization.time-zone=Europe/Berlin",
 				"--rpcnet.server.handlers.enforce-request-parameters=true",
@@ -68,6 +70,7 @@ class StartupWarningsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void checkAfterStartupIgnoresOnlyTheNamedType(CapturedOutput output) {
 		this.nodes.start(Shop.class, "--rpcnet.warnings.ignore=lost-property:" + Page.class.getName());
 		await().atMost(Timeouts.SOON)

@@ -130,6 +130,7 @@ class DirectorTests {
 	}
 
 	@Test
+	@Tag("slow")
 	@ExtendWith(OutputCaptureExtension.class)
 	void whenCallsThroughADirectorHaveAnAffinityKeyThenWarnsOnce(CapturedOutput output) {
 		startWorker("one");

@@ -17,6 +17,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -227,6 +228,7 @@ class CallLocalTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(strings = { "thread", "explicit" })
 	void valueOfAWebFilterReachesForwardedCallsAndThoseOfControllers(String mode) {
 		try (ConfigurableApplicationContext front = nodes.start(Application.class,

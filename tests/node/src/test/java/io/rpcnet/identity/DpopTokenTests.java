@@ -100,6 +100,7 @@ class DpopTokenTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tokenWhoseProofSpringSecurityHasVerifiedIsAcceptedAndRelayed() throws Exception {
 		ConfigurableApplicationContext director = start(ResourceServer.class);
 		for (String contract : CONTRACTS) {

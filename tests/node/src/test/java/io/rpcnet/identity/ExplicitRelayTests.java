@@ -134,6 +134,7 @@ class ExplicitRelayTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void onWebFluxUserOfTheRequestIsRelayedWithoutAWarning(CapturedOutput output) {
 		try (ConfigurableApplicationContext front = startOnWebFlux("--rpcnet.client.token.relay-from=explicit")) {
 			for (Kind kind : List.of(Kind.PLAIN, Kind.CUSTOM, Kind.ERASED)) {
@@ -145,6 +146,7 @@ class ExplicitRelayTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void onWebFluxUserThatPropagationHasPutOnTheThreadDoesNotCount() {
 		try (ConfigurableApplicationContext front = startOnWebFlux("--rpcnet.client.token.relay-from=explicit",
 				"--spring.reactor.context-propagation=auto")) {
@@ -174,6 +176,7 @@ class ExplicitRelayTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void inDefaultModeContextOfAnotherCallGetsAWarning(CapturedOutput output) {
 		ConfigurableApplicationContext shop = Shop.start(nodes, Shop.Plain.class,
 				"--rpcnet.client.contracts[identity.ExplicitBank].token.relay-from=thread");
@@ -189,6 +192,7 @@ class ExplicitRelayTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void startupWarnsOfRelayFromThreadsAndNamesBothRemedies(CapturedOutput output) {
 		int before = output.length();
 		Shop.start(nodes, Shop.Plain.class).close();

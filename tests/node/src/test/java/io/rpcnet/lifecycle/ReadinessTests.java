@@ -116,6 +116,7 @@ class ReadinessTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void clientAvoidsADirectorWhileNoneOfItsWorkersIsReady() {
 		ConfigurableApplicationContext served = director();
 		ConfigurableApplicationContext waiting = director();

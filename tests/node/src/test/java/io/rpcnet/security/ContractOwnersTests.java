@@ -135,6 +135,7 @@ class ContractOwnersTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(strings = { "value=secret", "relay=true" })
 	void memberWithoutAContractGetsNoTokenWithBuiltInCalls(String source) {
 		try (ConfigurableApplicationContext idle = nodes.start(Recorder.class, nodes.certificate("idle.example.com"),
@@ -186,6 +187,7 @@ class ContractOwnersTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void fixedAddressWithAnotherCertificateIsNotCalled() {
 		try (ConfigurableApplicationContext caller = startCaller(ONLY_SHOP, "--rpcnet.client.wait-for-worker=100ms",
 				"--rpcnet.client.contracts[owners.Users].addresses=" + address(payroll))) {

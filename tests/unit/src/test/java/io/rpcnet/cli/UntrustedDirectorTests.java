@@ -3,6 +3,7 @@ package io.rpcnet.cli;
 import java.nio.file.Path;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a real node sends the text of {@link NodeMessages#UNTRUSTED_DIRECTOR}, and
  * that the CLI recognizes it.
  */
+@Tag("slow")
 class UntrustedDirectorTests {
 
 	@RegisterExtension

@@ -118,6 +118,7 @@ class CallLogTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(classes = { ServerApplication.class, InterceptedApplication.class })
 	void lineForEachItemOfAChannelHasTheKeysOfItsCall(Class<?> application) {
 		start(application);
@@ -163,6 +164,7 @@ class CallLogTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void lineAfterACallThatTheHandlerMadeHasItsOwnKeys() {
 		start(ServerApplication.class);
 		this.remote.nested(RpcContext.builder().requestId("id-2").build()).block(SOON);

@@ -216,6 +216,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void weightAndTagsAreChanged() throws Exception {
 		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1", "--rpcnet.node.tags.old=yes");
 		assertThat(send(node, "/weight", "{\"weight\":5}").getBody()).contains("\"weight\":5");
@@ -230,6 +231,7 @@ class RpcEndpointTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void memberListIsWrittenWhereAFileIsSet(@TempDir Path folder) throws Exception {
 		Path file = folder.resolve("members.json");
 		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1",
