@@ -156,7 +156,7 @@ final class BenchCommand {
 			this.session.terminal().warn("Interrupted after %d of %d calls.", this.sent, this.calls);
 			Thread.currentThread().interrupt();
 		}
-		return result.at("succeeded").number() == this.calls;
+		return result.number("succeeded") == this.calls;
 	}
 
 	private void print(Json result) {
@@ -165,11 +165,11 @@ final class BenchCommand {
 			terminal.print(result, true);
 		}
 		else {
-			terminal.print("%s of %d calls succeeded".formatted(result.at("succeeded").text(), this.sent));
+			terminal.print("%s of %d calls succeeded".formatted(result.text("succeeded"), this.sent));
 			result.at("failed")
 				.fields()
 				.forEach((status, count) -> terminal.print("%s failed: %s".formatted(count, status)));
-			if (result.at("succeeded").number() > 0) {
+			if (result.number("succeeded") > 0) {
 				StringBuilder times = new StringBuilder();
 				result.at("millis").fields().forEach((name, time) -> times.append("  %s %s ms".formatted(name, time)));
 				terminal.print(times.toString().strip());

@@ -41,7 +41,7 @@ record ChangeCommand(Session session) {
 			}
 			this.session.terminal()
 				.print(this.session.json() ? result.toString()
-						: words.get(0) + ": " + (weight ? "weight " + words.get(1) : result.at("drain").text()));
+						: words.get(0) + ": " + (weight ? "weight " + words.get(1) : result.text("drain")));
 		}
 	}
 
@@ -56,16 +56,14 @@ record ChangeCommand(Session session) {
 			}
 			throw ex.status().equals("NOT_FOUND")
 					? new UsageException(
-							"there is no node '%s'; run 'rpcnet' to list the nodes".formatted(change.at("node").text()))
+							"there is no node '%s'; run 'rpcnet' to list the nodes".formatted(change.text("node")))
 					: ex;
 		}
 	}
 
 	private Optional<Json> changeDirectly(NodeClient connected, Json change) {
 		Json member = connected.view("cluster")
-			.at("members")
-			.items()
-			.stream()
+			.stream("members")
 			.filter((other) -> other.at("label").equals(change.at("node")) || other.at("id").equals(change.at("node")))
 			.findFirst()
 			.orElse(Json.NULL);
@@ -78,10 +76,10 @@ record ChangeCommand(Session session) {
 	private Json await(NodeClient node, Json change, Json first) {
 		long deadline = System.nanoTime() + this.session.line().duration("--timeout", WAIT).toNanos();
 		Json result = first;
-		while (result.at("drain").text().equals("DRAINING")) {
+		while (result.text("drain").equals("DRAINING")) {
 			if (System.nanoTime() > deadline) {
 				throw new CallFailedException("DEADLINE_EXCEEDED",
-						"%s still has in-flight calls.".formatted(change.at("node").text()),
+						"%s still has in-flight calls.".formatted(change.text("node")),
 						"The node continues to drain. Increase --timeout to wait longer.");
 			}
 			this.session.terminal().pause(Duration.ofMillis(500));

@@ -106,7 +106,7 @@ final class CheckCommand {
 			this.session.terminal()
 				.warn("Only %s at %s was checked: it is not a member of a cluster, so it cannot query other nodes. "
 						+ "If the service has more instances, run 'rpcnet check' for each.",
-						clusters.get(0).at("node").at("label").text(), node.connection().address());
+						clusters.get(0).at("node").text("label"), node.connection().address());
 		}
 		List<String> denying = ClusterChecks.denying(nodes);
 		if (!denying.isEmpty()) {
@@ -137,14 +137,14 @@ final class CheckCommand {
 
 	// A member lists at least itself
 	private static boolean isOutsideCluster(Json cluster) {
-		return !cluster.at("view").isNull() && cluster.at("view").at("members").items().isEmpty();
+		return cluster.has("view") && cluster.at("view").items("members").isEmpty();
 	}
 
 	// A member without an RPC listener only makes calls, and can never be queried
 	private List<Json> selected(List<Json> entries) {
 		boolean skip = this.session.line().has("--skip-clients");
 		return entries.stream()
-			.filter((entry) -> !(skip && entry.at("node").at("role").text().equals("client")))
+			.filter((entry) -> !(skip && entry.at("node").text("role").equals("client")))
 			.filter((entry) -> !MissingViews.hasNoListener(entry))
 			.toList();
 	}
@@ -152,7 +152,7 @@ final class CheckCommand {
 	private static List<Check> checks(List<List<Json>> views, List<Json> calls, Instant requested, Instant responded) {
 		List<Json> nodes = views.get(0);
 		List<Json> clusters = views.get(1);
-		List<String> members = MissingViews.of(clusters, (node) -> !NodeIds.isAttached(node.at("id").text()));
+		List<String> members = MissingViews.of(clusters, (node) -> !NodeIds.isAttached(node.text("id")));
 		// Gossip carries the versions, and a node that denies access has responded
 		return List.of(ClusterChecks.responses(nodes), ClusterChecks.failed(clusters).withUnchecked(members),
 				ClusterChecks.members(clusters).withUnchecked(members),
@@ -160,9 +160,9 @@ final class CheckCommand {
 				ClusterChecks.versions(nodes),
 				ClusterChecks.certificates(views.get(3), responded).withUnchecked(MissingViews.of(views.get(3))),
 				ClusterChecks.drains(nodes, responded)
-					.withUnchecked(MissingViews.of(nodes, (node) -> !node.at("role").text().equals("client"))),
+					.withUnchecked(MissingViews.of(nodes, (node) -> !node.text("role").equals("client"))),
 				ClusterChecks.regions(views.get(2))
-					.withUnchecked(MissingViews.of(views.get(2), (node) -> node.at("role").text().equals("director"))),
+					.withUnchecked(MissingViews.of(views.get(2), (node) -> node.text("role").equals("director"))),
 				ClusterChecks.clocks(calls, requested, responded).withUnchecked(MissingViews.of(calls)));
 	}
 

@@ -56,13 +56,13 @@ final class ClusterNames {
 				.collect(Collectors.groupingBy(ClusterNames::label, Collectors.counting()));
 			return members.stream()
 				.map((member) -> (counts.getOrDefault(label(member), 0L) == 1 && Completion.isSafe(label(member)))
-						? label(member) : member.at("id").text())
+						? label(member) : member.text("id"))
 				.toList();
 		});
 	}
 
 	private static String label(Json member) {
-		return member.at("label").text();
+		return member.text("label");
 	}
 
 	/**

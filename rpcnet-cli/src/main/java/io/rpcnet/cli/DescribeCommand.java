@@ -58,13 +58,13 @@ record DescribeCommand(Session session) {
 			return;
 		}
 		Table table = new Table("CONTRACT", "VERSION", "METHODS");
-		contracts.forEach((name, contract) -> table.add(name, contract.at("version").text(),
-				String.join(", ", Catalog.names(contract.at("methods").items()))));
+		contracts.forEach((name, contract) -> table.add(name, contract.text("version"),
+				String.join(", ", Catalog.names(contract.items("methods")))));
 		this.session.terminal().print(table);
 	}
 
 	private static Json newer(Json one, Json other) {
-		return (one.at("version").number() > other.at("version").number()) ? one : other;
+		return (one.number("version") > other.number("version")) ? one : other;
 	}
 
 	private void describe(String name) {

@@ -81,7 +81,7 @@ final class NodesCommand {
 	}
 
 	private static String id(Json entry) {
-		return entry.at("node").at("id").text();
+		return entry.at("node").text("id");
 	}
 
 	private void show(NodeClient node, boolean top) {
@@ -127,19 +127,18 @@ final class NodesCommand {
 			Json node = entry.at("node");
 			NodeCalls calls = calls(entry);
 			CallStatistics received = calls.received();
-			table.add(node.at("label").text(), isAttached(entry) ? "attached" : node.at("role").text(),
-					state(entry, states), node.at("applicationVersion").text(), calls.perSecond(received.requests()),
-					received.failed(), received.slowest(),
-					String.join(", ", Catalog.names(node.at("contracts").items())));
+			table.add(node.text("label"), isAttached(entry) ? "attached" : node.text("role"), state(entry, states),
+					node.text("applicationVersion"), calls.perSecond(received.requests()), received.failed(),
+					received.slowest(), String.join(", ", Catalog.names(node.items("contracts"))));
 		}
 		this.terminal.print(table);
 	}
 
 	private static String state(Json entry, Map<String, Json> states) {
 		if (ClusterChecks.isUnresponsive(entry)) {
-			return entry.at("status").text();
+			return entry.text("status");
 		}
-		String state = entry.at("node").at("state").text();
+		String state = entry.at("node").text("state");
 		return (state.equals("UP") && isNotReady(entry, states)) ? "NOT_READY" : state;
 	}
 
@@ -174,12 +173,12 @@ final class NodesCommand {
 
 	/** Attached workers get no token, so many of them see an anonymous caller. */
 	private static boolean hidesDetails(Json entry) {
-		return isAttached(entry) && entry.at("status").text().equals("UNAUTHENTICATED");
+		return isAttached(entry) && entry.text("status").equals("UNAUTHENTICATED");
 	}
 
 	private void remark(Json entry, Json state) {
-		String label = entry.at("node").at("label").text();
-		if (!state.at("drainSince").isNull()) {
+		String label = entry.at("node").text("label");
+		if (state.has("drainSince")) {
 			Duration time = Duration.between(Times.read(state.at("drainSince")), Instant.now());
 			this.terminal.warn("%s has been drained for %s. %s", label, Times.describe(time),
 					ClusterChecks.howToResume(label));
@@ -189,7 +188,7 @@ final class NodesCommand {
 					+ "or its 'rpcnet.security.directors' does not list the director.", label);
 		}
 		else if (ClusterChecks.deniesAccess(entry)) {
-			String failure = entry.at("failure").text();
+			String failure = entry.text("failure");
 			this.terminal.warn("%s denies access: %s", label, failure.contains(NodeMessages.UNTRUSTED_DIRECTOR)
 					? "it does not trust the connected node to forward your identity. Connect to a director that it trusts, "
 							+ "or grant the connected node 'rpcnet:read' in its 'rpcnet.security.identities'."

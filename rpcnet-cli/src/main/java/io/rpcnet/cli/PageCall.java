@@ -22,8 +22,7 @@ record PageCall(Json form) {
 
 	Json run(Target target) {
 		CallResult result = new CallResult();
-		try (Callee callee = Callee.find(target, this.form.at("route").text(),
-				(int) this.form.at("version").number())) {
+		try (Callee callee = Callee.find(target, this.form.text("route"), (int) this.form.number("version"))) {
 			call(callee, result);
 		}
 		catch (CallFailedException ex) {
@@ -37,7 +36,7 @@ record PageCall(Json form) {
 		boolean stream = this.form.at("stream").isTrue();
 		Answers responses = Answers.call(callee.node().connection(),
 				stream ? Frame.REQUEST_STREAM : Frame.REQUEST_RESPONSE, callee.metadata(timeout),
-				this.form.at("arguments").text().getBytes(StandardCharsets.UTF_8));
+				this.form.text("arguments").getBytes(StandardCharsets.UTF_8));
 		long deadline = System.nanoTime() + timeout.toNanos();
 		byte[] item = responses.take(timeout);
 		for (int count = 0; item != null; count++) {

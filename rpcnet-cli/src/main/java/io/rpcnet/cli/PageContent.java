@@ -105,10 +105,10 @@ final class PageContent implements AutoCloseable {
 	private Json describe(Json server, String contract) {
 		try {
 			List<Json> contracts = Catalog.of(connect(), contract).contracts();
-			Address address = Address.parse(server.at("rpcAddress").text());
+			Address address = Address.parse(server.text("rpcAddress"));
 			// An attached worker must never get the user's token
 			if (!hasAllVersions(contracts, server, contract) && address != null
-					&& !NodeIds.isAttached(server.at("id").text())) {
+					&& !NodeIds.isAttached(server.text("id"))) {
 				try (NodeClient other = this.target.get().connect(address)) {
 					contracts = Catalog.of(other, contract).contracts();
 				}
@@ -122,9 +122,7 @@ final class PageContent implements AutoCloseable {
 
 	private static boolean hasAllVersions(List<Json> described, Json server, String contract) {
 		List<Json> versions = described.stream().map((entry) -> entry.at("version")).toList();
-		return server.at("contracts")
-			.items()
-			.stream()
+		return server.stream("contracts")
 			.filter((served) -> Catalog.name(served).equals(contract))
 			.allMatch((served) -> versions.contains(served.at("version")));
 	}

@@ -30,18 +30,15 @@ record PoliciesCommand(Session session) {
 		}
 		Map<Json, List<String>> nodes = new LinkedHashMap<>();
 		for (Json entry : entries) {
-			String label = entry.at("node").at("label").text();
+			String label = entry.at("node").text("label");
 			Json view = entry.at("view");
-			view.at("values")
-				.items()
-				.stream()
-				.filter((value) -> matches(value.at("method").text(), name))
+			view.stream("values")
+				.filter((value) -> matches(value.text("method"), name))
 				.forEach((value) -> nodes.computeIfAbsent(value, (key) -> new ArrayList<>()).add(label));
-			if (!view.at("rejection").isNull()) {
-				terminal.warn("%s rejected new properties: %s", label, view.at("rejection").text());
+			if (view.has("rejection")) {
+				terminal.warn("%s rejected new properties: %s", label, view.text("rejection"));
 			}
-			view.at("needRestart")
-				.items()
+			view.items("needRestart")
 				.forEach((key) -> terminal.warn("%s needs a restart for '%s'.", label, key.text()));
 		}
 		print(nodes);
@@ -58,12 +55,11 @@ record PoliciesCommand(Session session) {
 		Table table = new Table("METHOD", "POLICY", "VALUE", "NODES", "SOURCE");
 		nodes.entrySet()
 			.stream()
-			.sorted(Comparator
-				.comparing((row) -> row.getKey().at("method").text() + " " + row.getKey().at("policy").text()))
+			.sorted(Comparator.comparing((row) -> row.getKey().text("method") + " " + row.getKey().text("policy")))
 			.forEach((row) -> {
 				Json value = row.getKey();
-				table.add(value.at("method").text(), value.at("policy").text(), value.at("value").text(),
-						String.join(", ", row.getValue()), value.at("source").text());
+				table.add(value.text("method"), value.text("policy"), value.text("value"),
+						String.join(", ", row.getValue()), value.text("source"));
 				if (this.session.json()) {
 					this.session.terminal().print(value.with("nodes", Json.ofStrings(row.getValue())), true);
 				}

@@ -40,7 +40,7 @@ record WhyCommand(Session session) {
 					diagnosis.withoutDetails()
 						.stream()
 						.limit(5)
-						.map((entry) -> entry.at("node").at("label").text())
+						.map((entry) -> entry.at("node").text("label"))
 						.collect(Collectors.joining(", ")));
 		}
 		return diagnosis.check().result();

@@ -35,13 +35,13 @@ public final class CallFailedException extends RuntimeException {
 	 * @param error its fields, as {@code status} and {@code message}
 	 */
 	static CallFailedException of(Json error) {
-		String status = error.at("status").text();
+		String status = error.text("status");
 		boolean business = error.at("business").isTrue();
 		// The message of a validation failure already lists its details
 		boolean shown = !error.at("details").fields().isEmpty() && error.at("details").at("violations").isNull();
 		return new CallFailedException(
-				"%s%s: %s%s".formatted(status, business ? " " + error.at("type").text() : "",
-						error.at("message").text(), shown ? " " + error.at("details") : ""),
+				"%s%s: %s%s".formatted(status, business ? " " + error.text("type") : "", error.text("message"),
+						shown ? " " + error.at("details") : ""),
 				withAdvice(error, business ? "" : Advice.after(status)), true);
 	}
 
@@ -67,7 +67,7 @@ public final class CallFailedException extends RuntimeException {
 	 * Return the name of the status, or an empty string.
 	 */
 	public String status() {
-		return this.error.at("status").text();
+		return this.error.text("status");
 	}
 
 	public boolean isUnimplemented() {
@@ -94,9 +94,9 @@ public final class CallFailedException extends RuntimeException {
 	 * Return the message and the fix, for the terminal.
 	 */
 	public String text() {
-		String requestId = this.error.at("requestId").text();
+		String requestId = this.error.text("requestId");
 		String request = requestId.isEmpty() ? "" : " (request %s)".formatted(requestId);
-		return "%s%s %s".formatted(getMessage(), request, this.error.at("advice").text()).strip();
+		return "%s%s %s".formatted(getMessage(), request, this.error.text("advice")).strip();
 	}
 
 }

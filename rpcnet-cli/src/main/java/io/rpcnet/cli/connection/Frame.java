@@ -167,7 +167,7 @@ public record Frame(int stream, int type, int flags, byte[] body) {
 		String text = new String(this.body, 4, this.body.length - 4, StandardCharsets.UTF_8);
 		try {
 			Json error = JsonReader.read(text);
-			if (!error.at("status").text().isEmpty()) {
+			if (!error.text("status").isEmpty()) {
 				return error;
 			}
 		}

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * A JSON value. A missing field reads as null, so that responses of other versions need
@@ -64,6 +65,13 @@ public sealed interface Json {
 	}
 
 	/**
+	 * Return whether a field is present and not null.
+	 */
+	default boolean has(String name) {
+		return !at(name).isNull();
+	}
+
+	/**
 	 * Return the fields of an object. Other values have none.
 	 */
 	default Map<String, Json> fields() {
@@ -77,6 +85,17 @@ public sealed interface Json {
 		return (this instanceof Items array) ? array.values() : List.of();
 	}
 
+	default List<Json> items(String name) {
+		return at(name).items();
+	}
+
+	/**
+	 * Return the items of a field as a stream.
+	 */
+	default Stream<Json> stream(String name) {
+		return items(name).stream();
+	}
+
 	/**
 	 * Return the text of a string, or a number or boolean as it is written. Other values
 	 * have an empty string.
@@ -84,6 +103,10 @@ public sealed interface Json {
 	default String text() {
 		return (this instanceof Text string) ? string.value()
 				: (this instanceof Literal literal && !isNull()) ? literal.value() : "";
+	}
+
+	default String text(String name) {
+		return at(name).text();
 	}
 
 	/**
@@ -96,6 +119,10 @@ public sealed interface Json {
 		catch (NumberFormatException ex) {
 			return 0;
 		}
+	}
+
+	default long number(String name) {
+		return at(name).number();
 	}
 
 	default boolean isTrue() {

@@ -62,8 +62,7 @@ public final class CallResult {
 	 */
 	public Json json() {
 		Json result = this.fields.with("millis", Duration.ofNanos(System.nanoTime() - this.start).toMillis());
-		return (this.items.isEmpty() && !result.at("status").isNull()) ? result
-				: result.with("items", Json.of(this.items));
+		return (this.items.isEmpty() && result.has("status")) ? result : result.with("items", Json.of(this.items));
 	}
 
 }

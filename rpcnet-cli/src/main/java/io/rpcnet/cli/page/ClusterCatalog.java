@@ -78,8 +78,8 @@ public final class ClusterCatalog {
 	private static Map<Key, List<Json>> servers(List<Json> nodes) {
 		Map<Key, List<Json>> servers = new TreeMap<>(Comparator.comparing(Key::name).thenComparing(Key::version));
 		for (Json node : nodes) {
-			if (!node.at("rpcAddress").isNull() && !node.at("role").text().equals("client")) {
-				for (Json contract : node.at("contracts").items()) {
+			if (node.has("rpcAddress") && !node.text("role").equals("client")) {
+				for (Json contract : node.items("contracts")) {
 					servers.computeIfAbsent(Key.of(contract), (key) -> new ArrayList<>()).add(node);
 				}
 			}
@@ -88,7 +88,7 @@ public final class ClusterCatalog {
 	}
 
 	private static String id(Json node) {
-		return node.at(node.at("id").isNull() ? "label" : "id").text();
+		return node.text(node.at("id").isNull() ? "label" : "id");
 	}
 
 	/**
@@ -111,7 +111,7 @@ public final class ClusterCatalog {
 	private record Key(String name, long version) {
 
 		static Key of(Json contract) {
-			return new Key(contract.at("name").text(), contract.at("version").number());
+			return new Key(contract.text("name"), contract.number("version"));
 		}
 
 	}
@@ -160,17 +160,17 @@ public final class ClusterCatalog {
 		private Entry request(Key key, List<Json> candidates) {
 			String failure = "";
 			boolean denied = false;
-			Comparator<Json> upFirst = Comparator.comparing((node) -> !node.at("state").text().equals("UP"));
+			Comparator<Json> upFirst = Comparator.comparing((node) -> !node.text("state").equals("UP"));
 			for (Json node : candidates.stream().sorted(upFirst).limit(MAX_ATTEMPTS).toList()) {
 				Json response = request(node, key.name());
-				for (Json contract : response.at("contracts").items()) {
+				for (Json contract : response.items("contracts")) {
 					if (Key.of(contract).equals(key)) {
 						return new Entry(id(node), contract, "", now());
 					}
 				}
-				denied = CallFailedException.isRefusal(response.at("status").text());
-				failure = "%s: %s".formatted(node.at("label").text(), response.at("message").isNull()
-						? "The node does not describe this contract." : response.at("message").text());
+				denied = CallFailedException.isRefusal(response.text("status"));
+				failure = "%s: %s".formatted(node.text("label"), response.at("message").isNull()
+						? "The node does not describe this contract." : response.text("message"));
 			}
 			return failed(failure, denied ? DENIED_RETRY_DELAY : RETRY_DELAY);
 		}
@@ -178,7 +178,7 @@ public final class ClusterCatalog {
 		private Json request(Json node, String contract) {
 			Json known = this.unreachable.get(id(node));
 			Json response = (known != null) ? known : ClusterCatalog.this.source.request(node, contract);
-			if (Set.of("UNAVAILABLE", "DEADLINE_EXCEEDED").contains(response.at("status").text())) {
+			if (Set.of("UNAVAILABLE", "DEADLINE_EXCEEDED").contains(response.text("status"))) {
 				this.unreachable.put(id(node), response);
 			}
 			return response;

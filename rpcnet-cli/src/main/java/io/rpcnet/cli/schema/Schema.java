@@ -36,7 +36,7 @@ public final class Schema {
 		String first = "";
 		for (Json layer = node; layer != null && this.layers.size() < MAX_LAYERS; layer = referredTo(layer)) {
 			this.layers.add(layer);
-			first = first.isEmpty() ? layer.at("$ref").text() : first;
+			first = first.isEmpty() ? layer.text("$ref") : first;
 		}
 		this.reference = first;
 	}
@@ -46,7 +46,7 @@ public final class Schema {
 	}
 
 	private static boolean hasExactKeyword(Json node) {
-		String format = node.at("format").text();
+		String format = node.text("format");
 		boolean found = node.at("title") instanceof Json.Text || node.at("x-optional").isTrue()
 				|| format.startsWith("int") || format.equals("float") || format.equals("double")
 				|| format.equals("decimal");
@@ -57,16 +57,16 @@ public final class Schema {
 	}
 
 	private @Nullable Json referredTo(Json layer) {
-		String target = layer.at("$ref").text();
+		String target = layer.text("$ref");
 		if (target.startsWith(DEFINITIONS)) {
 			return this.document.definitions().at(target.substring(DEFINITIONS.length()));
 		}
-		return isNullableChoice(layer) ? layer.at("anyOf").items().get(0) : null;
+		return isNullableChoice(layer) ? layer.items("anyOf").get(0) : null;
 	}
 
 	private static boolean isNullableChoice(Json layer) {
-		List<Json> choices = layer.at("anyOf").items();
-		return choices.size() == 2 && choices.get(1).at("type").text().equals("null");
+		List<Json> choices = layer.items("anyOf");
+		return choices.size() == 2 && choices.get(1).text("type").equals("null");
 	}
 
 	/**
@@ -81,7 +81,7 @@ public final class Schema {
 	 */
 	public Json keyword(String name) {
 		for (Json layer : this.layers) {
-			if (!layer.at(name).isNull()) {
+			if (layer.has(name)) {
 				return layer.at(name);
 			}
 		}
@@ -271,7 +271,7 @@ public final class Schema {
 			if (anyCase && property.getKey().equalsIgnoreCase(name)) {
 				return property.getKey();
 			}
-			for (Json alias : property.getValue().at("x-aliases").items()) {
+			for (Json alias : property.getValue().items("x-aliases")) {
 				if (anyCase ? alias.text().equalsIgnoreCase(name) : alias.text().equals(name)) {
 					return property.getKey();
 				}

@@ -18,14 +18,14 @@ public record SealedType(Schema type) {
 	 * Return the name of a schema's discriminator field, or an empty string.
 	 */
 	static String discriminator(Schema type) {
-		String declared = type.keyword("discriminator").at("propertyName").text();
+		String declared = type.keyword("discriminator").text("propertyName");
 		if (!declared.isEmpty()) {
 			return declared;
 		}
 		// Older nodes only give the field a constant value in each subtype
 		Schema first = type.with(type.keyword("oneOf").items().get(0));
 		for (Map.Entry<String, Json> property : first.properties().entrySet()) {
-			if (!property.getValue().at("const").isNull()) {
+			if (property.getValue().has("const")) {
 				return property.getKey();
 			}
 		}
@@ -51,7 +51,7 @@ public record SealedType(Schema type) {
 		String discriminator = discriminator();
 		for (Schema subtype : subtypes()) {
 			boolean selected = name.isNull() ? !subtype.keyword("required").items().contains(Json.of(discriminator))
-					: subtype.keyword("properties").at(discriminator).at("const").text().equals(name.text());
+					: subtype.keyword("properties").at(discriminator).text("const").equals(name.text());
 			if (selected) {
 				return subtype;
 			}

@@ -81,7 +81,7 @@ public record Callee(NodeClient node, Method method, CallOptions options) implem
 		Address address = this.node.connection().address();
 		try {
 			Json self = this.node.view("node").at("node");
-			return "%s (%s) at %s".formatted(self.at("label").text(), self.at("role").text(), address);
+			return "%s (%s) at %s".formatted(self.text("label"), self.text("role"), address);
 		}
 		catch (CallFailedException ex) {
 			// The label needs the 'rpcnet:read' permission, but the call does not

@@ -169,11 +169,8 @@ final class CalleeFinder {
 	 */
 	private static boolean mayFailOver(NodeClient node) {
 		try {
-			return !node.connection().isDraining() && node.view("workers")
-				.at("regions")
-				.items()
-				.stream()
-				.anyMatch((region) -> region.at("connected").isTrue());
+			return !node.connection().isDraining()
+					&& node.view("workers").stream("regions").anyMatch((region) -> region.at("connected").isTrue());
 		}
 		catch (CallFailedException ex) {
 			// The missing contract is the more useful error

@@ -22,8 +22,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	 */
 	public static Catalog all(NodeClient node) {
 		Json response = node.request("rpcnet.Catalog.services", null);
-		return new Catalog(response.at("contracts").items(),
-				response.at("forwarded").items().stream().map(Json::text).toList());
+		return new Catalog(response.items("contracts"), response.stream("forwarded").map(Json::text).toList());
 	}
 
 	/**
@@ -31,7 +30,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	 */
 	public static Catalog of(NodeClient node, String contract) {
 		try {
-			return new Catalog(node.request("rpcnet.Catalog.contract", Json.of(contract)).at("contracts").items(),
+			return new Catalog(node.request("rpcnet.Catalog.contract", Json.of(contract)).items("contracts"),
 					List.of());
 		}
 		catch (CallFailedException ex) {
@@ -49,7 +48,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	}
 
 	public static String name(Json contract) {
-		return contract.at("name").text();
+		return contract.text("name");
 	}
 
 	/**
@@ -70,7 +69,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	public List<Json> methods() {
 		List<Json> methods = new ArrayList<>();
 		for (Json contract : this.contracts) {
-			for (Json method : contract.at("methods").items()) {
+			for (Json method : contract.items("methods")) {
 				methods.add(method.with("contract", name(contract)).with("version", contract.at("version")));
 			}
 		}
@@ -81,9 +80,10 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	 * Return the contracts of a version, or all for 0.
 	 */
 	Catalog ofVersion(int version) {
-		return (version == 0) ? this : new Catalog(
-				this.contracts.stream().filter((contract) -> contract.at("version").number() == version).toList(),
-				this.forwarded);
+		return (version == 0) ? this
+				: new Catalog(
+						this.contracts.stream().filter((contract) -> contract.number("version") == version).toList(),
+						this.forwarded);
 	}
 
 	/**
@@ -92,8 +92,8 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	@Nullable Method method(String route) {
 		Method newest = null;
 		for (Json entry : methods()) {
-			if (route.equals(entry.at("contract").text() + "." + name(entry))
-					&& (newest == null || entry.at("version").number() > newest.version())) {
+			if (route.equals(entry.text("contract") + "." + name(entry))
+					&& (newest == null || entry.number("version") > newest.version())) {
 				newest = Method.of(entry);
 			}
 		}

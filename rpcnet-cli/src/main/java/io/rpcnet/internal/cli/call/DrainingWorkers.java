@@ -30,9 +30,7 @@ public final class DrainingWorkers {
 		List<Json> workers;
 		try {
 			workers = node.view("cluster")
-				.at("members")
-				.items()
-				.stream()
+				.stream("members")
 				.filter((member) -> exports(member, name, version))
 				.toList();
 		}
@@ -44,20 +42,18 @@ public final class DrainingWorkers {
 			return null;
 		}
 		return failure("All nodes that serve '%s' are draining: %s.".formatted(name,
-				String.join(", ", workers.stream().map((worker) -> worker.at("label").text()).toList())));
+				String.join(", ", workers.stream().map((worker) -> worker.text("label")).toList())));
 	}
 
 	private static boolean exports(Json member, String name, int version) {
 		List<String> names = List.of(name, name.substring(0, Math.max(0, name.lastIndexOf('.'))));
-		return member.at("contracts")
-			.items()
-			.stream()
+		return member.stream("contracts")
 			.anyMatch((contract) -> names.contains(Catalog.name(contract))
-					&& (version == 0 || contract.at("version").number() == version));
+					&& (version == 0 || contract.number("version") == version));
 	}
 
 	static boolean isDraining(Json member) {
-		return member.at("state").text().equals("DRAINING");
+		return member.text("state").equals("DRAINING");
 	}
 
 	static CallFailedException failure(String message) {

@@ -28,11 +28,10 @@ public record Method(String route, int version, String interaction, @Nullable Li
 	 * Read an entry of {@link Catalog#methods()}.
 	 */
 	static Method of(Json method) {
-		String interaction = method.at("interaction").text();
+		String interaction = method.text("interaction");
 		boolean channel = interaction.equals("request-channel");
-		return new Method(method.at("contract").text() + "." + method.at("name").text(),
-				(int) method.at("version").number(), interaction,
-				parameters(method.at(channel ? "parameters" : "request"), method.at("parameterNames").items()),
+		return new Method(method.text("contract") + "." + method.text("name"), (int) method.number("version"),
+				interaction, parameters(method.at(channel ? "parameters" : "request"), method.items("parameterNames")),
 				channel ? Schema.of(method.at("request")) : null,
 				method.at("response").isNull() ? null : Schema.of(method.at("response")),
 				method.at("idempotent").isTrue(), null);

@@ -32,11 +32,11 @@ public final class MethodPrinter {
 	 * @param options the options that each example needs to reach the same cluster
 	 */
 	public static List<String> lines(List<Json> entries, List<String> options) {
-		boolean versions = entries.stream().mapToLong((entry) -> entry.at("version").number()).distinct().count() > 1;
+		boolean versions = entries.stream().mapToLong((entry) -> entry.number("version")).distinct().count() > 1;
 		MethodPrinter description = new MethodPrinter();
 		for (Json entry : entries) {
 			Method method = Method.of(entry);
-			description.addMethod(method, entry.at("errors").items(), versions);
+			description.addMethod(method, entry.items("errors"), versions);
 			description.addExample(method, options, versions);
 		}
 		return description.lines();
@@ -67,8 +67,8 @@ public final class MethodPrinter {
 	private void addError(Json error) {
 		Schema details = Schema.of(error.at("details"));
 		String fields = details.fields().isEmpty() ? "" : " " + TypeNames.fields(details);
-		String status = error.at("status").isNull() ? "" : "  (%s)".formatted(error.at("status").text());
-		this.signatures.add("  throws " + error.at("type").text() + fields + status);
+		String status = error.at("status").isNull() ? "" : "  (%s)".formatted(error.text("status"));
+		this.signatures.add("  throws " + error.text("type") + fields + status);
 		this.responses.addAll(details.fields());
 	}
 

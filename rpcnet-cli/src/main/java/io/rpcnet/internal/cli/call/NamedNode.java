@@ -51,7 +51,7 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 		try {
 			Json self = entry.view("node").at("node");
 			List<Json> members = members(entry, self);
-			members.forEach((member) -> labels.add(member.at("label").text()));
+			members.forEach((member) -> labels.add(member.text("label")));
 			Json member = select(members, name);
 			if (member == null) {
 				return null;
@@ -78,13 +78,13 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 	}
 
 	private static List<Json> members(NodeClient node, Json self) {
-		List<Json> members = node.view("cluster").at("members").items();
+		List<Json> members = node.view("cluster").items("members");
 		return members.isEmpty() ? List.of(self) : members;
 	}
 
 	private static @Nullable Json select(List<Json> members, String name) {
 		List<Json> named = members.stream()
-			.filter((member) -> !name.isEmpty() && (id(member).equals(name) || member.at("label").text().equals(name)))
+			.filter((member) -> !name.isEmpty() && (id(member).equals(name) || member.text("label").equals(name)))
 			.toList();
 		if (named.size() > 1) {
 			throw new UsageException("%d nodes have the label '%s'; use one of their ids: %s".formatted(named.size(),
@@ -99,15 +99,15 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 				|| members.stream().filter((member) -> member.at("tags").at("identity").equals(identity)).count() > 1) {
 			throw new CallFailedException("INVALID_ARGUMENT",
 					"The attached worker '%s' has no unique 'identity' tag, so its director cannot select it."
-						.formatted(worker.at("label").text()),
+						.formatted(worker.text("label")),
 					"Give each attached worker a certificate with a separate name.");
 		}
 		return identity.text();
 	}
 
 	private static NodeClient connectDirectly(Target target, Json member) {
-		String label = member.at("label").text();
-		Address address = Address.parse(member.at("rpcAddress").text());
+		String label = member.text("label");
+		Address address = Address.parse(member.text("rpcAddress"));
 		if (address == null) {
 			throw new CallFailedException("UNAVAILABLE", "Node '%s' has no RPC listener.".formatted(label), "");
 		}
@@ -131,22 +131,22 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 	}
 
 	private static String id(Json member) {
-		return member.at("id").text();
+		return member.text("id");
 	}
 
 	String label() {
-		return this.member.at("label").text();
+		return this.member.text("label");
 	}
 
 	/**
 	 * Return whether the node is a director that does not serve a contract itself.
 	 */
 	boolean forwards(String contract) {
-		return this.member.at("role").text().equals("director") && !Catalog.isBuiltIn(contract) && !exports(contract);
+		return this.member.text("role").equals("director") && !Catalog.isBuiltIn(contract) && !exports(contract);
 	}
 
 	boolean exports(String contract) {
-		return Catalog.names(this.member.at("contracts").items()).contains(contract);
+		return Catalog.names(this.member.items("contracts")).contains(contract);
 	}
 
 }

@@ -133,11 +133,9 @@ final class CallProblems {
 	}
 
 	private boolean concerns(Problem ofNode, Failure withoutNode) {
-		Stream<String> failed = withoutNode.node.view.at("failed")
-			.items()
-			.stream()
-			.filter((node) -> node.at("contracts").items().contains(Json.of(withoutNode.contract())))
-			.map((node) -> node.at("label").text());
+		Stream<String> failed = withoutNode.node.view.stream("failed")
+			.filter((node) -> node.items("contracts").contains(Json.of(withoutNode.contract())))
+			.map((node) -> node.text("label"));
 		Stream<String> serving = this.reports.stream()
 			.filter((node) -> node == withoutNode.node || node.contracts().contains(withoutNode.contract()))
 			.map((node) -> node.label);
@@ -221,7 +219,7 @@ final class CallProblems {
 					.forEach((called) -> problem.edges.add(List.of(failure.node.label, called.label)));
 			}
 			failure.node.recent("callers", failure.route)
-				.filter((calls) -> failure.isIncoming() && calls.at("failures").number() > 0)
+				.filter((calls) -> failure.isIncoming() && calls.number("failures") > 0)
 				.flatMap((calls) -> CallerRates.unreported(calls, this.reports).stream())
 				// A director knows an attached worker only by its certificate
 				.filter((name) -> problem.failures.stream()

@@ -115,8 +115,8 @@ public final class Diagnosis {
 	 */
 	public List<Json> withoutDetails() {
 		return this.reports.stream()
-			.filter((report) -> report.recent.at("detailed").text().equals("false"))
-			.filter((report) -> !report.recent.at("waits").isNull() || this.problems.stream()
+			.filter((report) -> report.recent.text("detailed").equals("false"))
+			.filter((report) -> report.recent.has("waits") || this.problems.stream()
 				.anyMatch((problem) -> problem.origins.stream().anyMatch((origin) -> origin.node == report)))
 			.filter((report) -> !this.problems.isEmpty())
 			.map((report) -> report.entry)

@@ -51,7 +51,7 @@ public record DiagnosisQuery(Target target) {
 		boolean attached = incomplete.stream().anyMatch((entry) -> NodeIds.isAttached(id(entry)));
 		long patience = Math.max(deadline - System.nanoTime(), MIN_PATIENCE.toNanos());
 		List<CompletableFuture<List<Json>>> direct = Stream
-			.concat(entries.stream().filter((entry) -> attached && entry.at("view").at("attached").number() > 0),
+			.concat(entries.stream().filter((entry) -> attached && entry.at("view").number("attached") > 0),
 					incomplete.stream())
 			.distinct()
 			.limit(MAX_DIRECT)
@@ -67,7 +67,7 @@ public record DiagnosisQuery(Target target) {
 	}
 
 	private static String id(Json entry) {
-		return entry.at("node").at("id").text();
+		return entry.at("node").text("id");
 	}
 
 	/** Return the entries of a node and of its attached workers. */
@@ -77,8 +77,8 @@ public record DiagnosisQuery(Target target) {
 				return List.of();
 			}
 			Json view = node.view("summary");
-			Json attached = (view.at("attached").number() > 0)
-					? node.request("rpcnet.Node.attached", Json.of("summary")) : Json.NULL;
+			Json attached = (view.number("attached") > 0) ? node.request("rpcnet.Node.attached", Json.of("summary"))
+					: Json.NULL;
 			return Stream
 				.concat(Stream.of(Json.EMPTY.with("node", entry.at("node")).with("view", view)),
 						attached.items().stream())

@@ -38,14 +38,14 @@ final class Failure {
 	Failure(Report node, Json row) {
 		this.node = node;
 		this.row = row;
-		this.side = row.at("side").text();
-		this.route = row.at("route").text();
-		this.status = row.at("status").text();
+		this.side = row.text("side");
+		this.route = row.text("route");
+		this.status = row.text("status");
 		// A caller that cancels most calls has a timeout of its own
-		this.reason = row.at("reason").text().replace("CANCELLED", "TIMEOUT");
-		this.subject = row.at("subject").text();
-		this.peer = row.at("peer").text();
-		this.count = row.at("count").number();
+		this.reason = row.text("reason").replace("CANCELLED", "TIMEOUT");
+		this.subject = row.text("subject");
+		this.peer = row.text("peer");
+		this.count = row.number("count");
 	}
 
 	boolean is(String... reasons) {
@@ -71,7 +71,7 @@ final class Failure {
 	}
 
 	String handler() {
-		return this.row.at("handler").text();
+		return this.row.text("handler");
 	}
 
 	String contract() {
@@ -79,22 +79,22 @@ final class Failure {
 	}
 
 	long millis() {
-		return this.row.at("millis").number();
+		return this.row.number("millis");
 	}
 
 	long requests() {
-		return Math.max(1, this.row.at("requests").number());
+		return Math.max(1, this.row.number("requests"));
 	}
 
 	long age() {
-		return this.row.at("age").number();
+		return this.row.number("age");
 	}
 
 	/**
 	 * Return whether ten more failures would have occurred by now at the earlier rate.
 	 */
 	boolean hasEnded() {
-		long later = this.row.at("later").number();
+		long later = this.row.number("later");
 		// Payloads are only sampled
 		return is("FIELD") ? age() > 15 && later > 10
 				: age() >= 5 && (double) later * this.count / Math.max(1, requests() - later) >= 10;

@@ -33,7 +33,7 @@ final class FailureGraph {
 	FailureGraph(List<Report> reports) {
 		this.reports = reports;
 		this.byName = Lists.group(reports, (report) -> report.label);
-		Lists.group(reports, (report) -> report.node.at("rpcAddress").text()).forEach(this.byName::putIfAbsent);
+		Lists.group(reports, (report) -> report.node.text("rpcAddress")).forEach(this.byName::putIfAbsent);
 		List<Failure> all = reports.stream().flatMap((report) -> report.failures.stream()).toList();
 		all.forEach((failure) -> link(this.callers, onCalledNode(failure), failure));
 		all.forEach((failure) -> this.causes.put(failure, findCauses(failure)));

@@ -36,7 +36,7 @@ final class Lists {
 	}
 
 	static long sum(Collection<Json> entries, String field) {
-		return entries.stream().mapToLong((entry) -> entry.at(field).number()).sum();
+		return entries.stream().mapToLong((entry) -> entry.number(field)).sum();
 	}
 
 }

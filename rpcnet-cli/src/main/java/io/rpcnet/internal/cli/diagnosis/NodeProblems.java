@@ -64,7 +64,7 @@ final class NodeProblems {
 
 	/** Group the entries of a list of all nodes by a field. */
 	private Map<String, List<Seen>> seen(Function<Report, Json> list, String field) {
-		return Lists.group(seen(list), (seen) -> seen.entry().at(field).text());
+		return Lists.group(seen(list), (seen) -> seen.entry().text(field));
 	}
 
 	private List<Seen> seen(Function<Report, Json> list) {
@@ -84,11 +84,9 @@ final class NodeProblems {
 
 	// Loading classes also stops a loop, but not repeatedly in one place
 	private static Json blocking(Report report) {
-		return Json.of(report.recent.at("waits")
-			.items()
-			.stream()
-			.filter((wait) -> wait.at("eventLoop").isTrue() && wait.at("count").number() >= Failure.MIN_COUNT
-					&& wait.at("age").number() < 15)
+		return Json.of(report.recent.stream("waits")
+			.filter((wait) -> wait.at("eventLoop").isTrue() && wait.number("count") >= Failure.MIN_COUNT
+					&& wait.number("age") < 15)
 			.toList());
 	}
 
@@ -96,14 +94,14 @@ final class NodeProblems {
 		// A node may be just too busy for this query, or about to leave
 		if (report.isUnresponsive()) {
 			boolean confirmed = NodeIds.isAttached(report.id()) || this.reports.stream()
-				.anyMatch((other) -> other.view.at("suspected").items().contains(report.node.at("id")));
+				.anyMatch((other) -> other.view.items("suspected").contains(report.node.at("id")));
 			add((confirmed && report.isUp() && report.view.isNull()) ? Level.ERROR : Level.NOTE,
 					report.view.isNull() ? "no response" : "no RPC response", Runbook.DOWN, "%s does not respond%s: %s",
-					report.label, report.view.isNull() ? "" : " on its RPC port", report.entry.at("failure").text())
+					report.label, report.view.isNull() ? "" : " on its RPC port", report.entry.text("failure"))
 				.on(report.label);
 		}
-		for (Json failed : report.view.at("failed").items()) {
-			String label = failed.at("label").text();
+		for (Json failed : report.view.items("failed")) {
+			String label = failed.text("label");
 			if (this.reports.stream().noneMatch((other) -> other.label.equals(label))) {
 				add(Level.ERROR, "failed", Runbook.DOWN, "%s has failed and has not rejoined", label).on(label);
 			}
@@ -114,7 +112,7 @@ final class NodeProblems {
 	private void unservedContracts() {
 		Map<String, String> last = new TreeMap<>();
 		seen((report) -> report.view.at("failed"), "label").forEach((label,
-				same) -> same.get(0).entry().at("contracts").items().forEach((name) -> last.put(name.text(), label)));
+				same) -> same.get(0).entry().items("contracts").forEach((name) -> last.put(name.text(), label)));
 		this.reports.forEach((report) -> report.contracts().forEach((name) -> last.put(name, report.label)));
 		this.reports.stream().filter(Report::isUp).forEach((report) -> report.contracts().forEach(last::remove));
 		this.reports.stream()
@@ -126,7 +124,7 @@ final class NodeProblems {
 	}
 
 	private void readiness(Report report) {
-		String drain = report.view.at("drain").text();
+		String drain = report.view.text("drain");
 		if (!drain.isEmpty() && !drain.equals("ACTIVE")) {
 			Json since = report.view.at("drainSince");
 			Duration time = since.isNull() ? Duration.ZERO
@@ -136,7 +134,7 @@ final class NodeProblems {
 					Times.describe(time))
 				.on(report.label);
 		}
-		else if (report.view.at("ready").text().equals("false")) {
+		else if (report.view.text("ready").equals("false")) {
 			add(Level.NOTE, "not ready", Runbook.NOT_READY, "%s is not ready, so callers avoid it", report.label)
 				.on(report.label);
 		}
@@ -148,26 +146,25 @@ final class NodeProblems {
 			Problem problem = add(left.isNegative() ? Level.ERROR : Level.WARNING, "certificate", Runbook.CERTIFICATE,
 					"The certificate of %s %s (bundle %s)", Lists.names(same, Seen::label),
 					left.isNegative() ? "has expired" : "expires in " + Times.describe(left),
-					Lists.names(same, (seen) -> seen.entry().at("bundle").text()));
+					Lists.names(same, (seen) -> seen.entry().text("bundle")));
 			same.stream().filter((seen) -> left.isNegative()).forEach((seen) -> problem.on(seen.label()));
 		}
 		seen((report) -> report.view.at("refused"), "problem").forEach((reason, same) -> add(Level.WARNING,
 				"certificate", Runbook.CERTIFICATE, "%s rejected the updated files of bundle %s: %s",
-				Lists.names(same, Seen::label), same.get(0).entry().at("bundle").text(), reason));
+				Lists.names(same, Seen::label), same.get(0).entry().text("bundle"), reason));
 	}
 
 	private void connections(Report report) {
-		if (!report.view.at("notJoined").isNull()) {
+		if (report.view.has("notJoined")) {
 			add(Level.ERROR, "not joined", Runbook.APART, "%s has not joined the cluster. %s", report.label,
-					report.view.at("notJoined").text())
+					report.view.text("notJoined"))
 				.on(report.label);
 		}
-		report.view.at("joinFailures")
-			.items()
+		report.view.items("joinFailures")
 			.forEach((failure) -> add(Level.WARNING, "cannot join", Runbook.APART, "%s", failure.text()));
-		for (Json region : report.view.at("regions").items()) {
-			add(Level.WARNING, "region", Runbook.REGION, "Region %s is not connected to %s%s", region.at("name").text(),
-					report.label, region.at("obstacle").isNull() ? "" : ": " + region.at("obstacle").text());
+		for (Json region : report.view.items("regions")) {
+			add(Level.WARNING, "region", Runbook.REGION, "Region %s is not connected to %s%s", region.text("name"),
+					report.label, region.at("obstacle").isNull() ? "" : ": " + region.text("obstacle"));
 		}
 	}
 
@@ -177,7 +174,7 @@ final class NodeProblems {
 				: report.view.at("unreachable"), "label")
 			.forEach((label, same) -> {
 				List<String> reasons = same.stream()
-					.map((seen) -> seen.entry().at("reason").text())
+					.map((seen) -> seen.entry().text("reason"))
 					.filter((reason) -> !NodeMessages.CONNECTING.matcher(reason).find())
 					.toList();
 				boolean up = this.reports.stream().anyMatch((report) -> report.label.equals(label) && report.isUp());
@@ -205,14 +202,14 @@ final class NodeProblems {
 				add(Level.WARNING, "slow", Runbook.SLOW,
 						"%s responds in %s ms, %s \u00d7 slower than comparable nodes, and receives %s of the calls",
 						node.label, mean, mean / usual, Diagnosis.percent((double) requests / allRequests))
-					.on(node.label).details.addAll(Waits.describe(node.recent.at("waits").items().stream()));
+					.on(node.label).details.addAll(Waits.describe(node.recent.stream("waits")));
 			}
 		}
 	}
 
 	private void slowMethods() {
 		seen((report) -> report.recent.at("methods"), "route").forEach((route, all) -> {
-			List<Seen> served = all.stream().filter((seen) -> seen.entry().at("side").text().equals("server")).toList();
+			List<Seen> served = all.stream().filter((seen) -> seen.entry().text("side").equals("server")).toList();
 			List<Json> calls = served.stream().map(Seen::entry).toList();
 			long requests = Lists.sum(calls, "requests");
 			long mean = Lists.sum(calls, "millis") / Math.max(1, requests);
@@ -225,7 +222,7 @@ final class NodeProblems {
 	}
 
 	private void rejectedProperties() {
-		Lists.group(this.reports, (report) -> report.view.at("rejectedProperties").text()).forEach((reason, same) -> {
+		Lists.group(this.reports, (report) -> report.view.text("rejectedProperties")).forEach((reason, same) -> {
 			if (!reason.isEmpty()) {
 				Problem problem = add(Level.ERROR, "configuration", Runbook.CALLS,
 						"%s rejected new properties, and uses the previous ones", Lists.labels(same));

@@ -47,7 +47,7 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 			this.origins.forEach((origin) -> problem.on(origin.node.label));
 		}
 		this.origins.stream()
-			.map((origin) -> origin.row.at("detail").text())
+			.map((origin) -> origin.row.text("detail"))
 			.filter((detail) -> !detail.isEmpty())
 			.findFirst()
 			.or(() -> Optional.of(first.subject).filter((type) -> first.is("EXCEPTION")))
@@ -95,7 +95,7 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 			lines.addAll(Waits.describe(this.origins.stream()
 				.map((origin) -> origin.node)
 				.distinct()
-				.flatMap((node) -> first.is("LIMIT") ? node.recent.at("waits").items().stream()
+				.flatMap((node) -> first.is("LIMIT") ? node.recent.stream("waits")
 						: node.recent("waits", first.route))));
 		}
 		lines.addAll(otherMethods(first));
@@ -110,7 +110,7 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 					first.is("TIMEOUT") ? "after " + made.get(0).millis() + " ms" : "which may be the cause"));
 		}
 		if (first.is("EXCEPTION", "PAYLOAD", "REMOTE")) {
-			lines.add("Example: request id %s on %s".formatted(first.row.at("requestId").text(), first.node.label));
+			lines.add("Example: request id %s on %s".formatted(first.row.text("requestId"), first.node.label));
 		}
 		return lines;
 	}
@@ -120,22 +120,21 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 	 * deadline.
 	 */
 	private static List<String> otherMethods(Failure origin) {
-		Stream<Json> methods = origin.node.recent.at("methods").items().stream();
+		Stream<Json> methods = origin.node.recent.stream("methods");
 		if (origin.is("LIMIT")) {
-			return methods.filter((method) -> method.at("inFlight").number() > 1)
-				.max(Comparator.comparingLong((method) -> method.at("inFlight").number()))
+			return methods.filter((method) -> method.number("inFlight") > 1)
+				.max(Comparator.comparingLong((method) -> method.number("inFlight")))
 				.stream()
-				.map((method) -> "%s calls of %s are in flight on %s".formatted(method.at("inFlight").text(),
-						method.at("route").text(), origin.node.label))
+				.map((method) -> "%s calls of %s are in flight on %s".formatted(method.text("inFlight"),
+						method.text("route"), origin.node.label))
 				.toList();
 		}
-		ToLongFunction<Json> mean = (method) -> method.at("millis").number()
-				/ Math.max(1, method.at("requests").number());
+		ToLongFunction<Json> mean = (method) -> method.number("millis") / Math.max(1, method.number("requests"));
 		return methods
-			.filter((method) -> origin.is("TIMEOUT") && method.at("handler").text().equals(origin.route)
+			.filter((method) -> origin.is("TIMEOUT") && method.text("handler").equals(origin.route)
 					&& 4 * mean.applyAsLong(method) > origin.millis())
 			.map((method) -> "It waits %s ms on average for %s".formatted(mean.applyAsLong(method),
-					method.at("route").text()))
+					method.text("route")))
 			.toList();
 	}
 
@@ -145,7 +144,7 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 			.map(Report::gap)
 			.filter((reason) -> !reason.isEmpty())
 			.findFirst()
-			.orElse(called.stream().anyMatch((node) -> node.recent.at("millis").number() < 1000 * outgoing.age())
+			.orElse(called.stream().anyMatch((node) -> node.recent.number("millis") < 1000 * outgoing.age())
 					? "it has restarted since" : "it has recorded no such failures");
 		return "%s (%s)".formatted(outgoing.peer, called.isEmpty() ? "not among the visible nodes" : gap);
 	}

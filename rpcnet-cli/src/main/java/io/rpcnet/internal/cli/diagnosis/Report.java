@@ -31,8 +31,8 @@ final class Report {
 		this.node = entry.at("node");
 		this.view = entry.at("view");
 		this.recent = this.view.at("recent");
-		this.label = this.node.at("label").text();
-		List<Failure> all = this.recent.at("failures").items().stream().map((row) -> new Failure(this, row)).toList();
+		this.label = this.node.text("label");
+		List<Failure> all = this.recent.stream("failures").map((row) -> new Failure(this, row)).toList();
 		Map<String, List<Failure>> cancelled = Lists.group(all.stream().filter(Failure::isCancellation).toList(),
 				(row) -> row.side + row.route);
 		this.failures = all.stream()
@@ -42,28 +42,28 @@ final class Report {
 	}
 
 	String id() {
-		return this.node.at("id").text();
+		return this.node.text("id");
 	}
 
 	String application() {
-		return this.node.at("application").isNull() ? this.label : this.node.at("application").text();
+		return this.node.at("application").isNull() ? this.label : this.node.text("application");
 	}
 
 	String version() {
-		return this.node.at("applicationVersion").text();
+		return this.node.text("applicationVersion");
 	}
 
 	boolean isUp() {
-		return this.node.at("state").text().equals("UP");
+		return this.node.text("state").equals("UP");
 	}
 
 	List<String> contracts() {
-		return Catalog.names(this.node.at("contracts").items());
+		return Catalog.names(this.node.items("contracts"));
 	}
 
 	/** Return a key that is equal for nodes that do the same work. */
 	String work() {
-		return this.node.at("role").text() + (contracts().isEmpty() ? application() : new TreeSet<>(contracts()));
+		return this.node.text("role") + (contracts().isEmpty() ? application() : new TreeSet<>(contracts()));
 	}
 
 	/** Return why the failures of this node are not all known, or an empty string. */
@@ -77,16 +77,16 @@ final class Report {
 
 	// The oldest nodes with views have no summary
 	boolean isUnresponsive() {
-		return ClusterChecks.isUnresponsive(this.entry) && !this.entry.at("status").text().equals("NOT_FOUND");
+		return ClusterChecks.isUnresponsive(this.entry) && !this.entry.text("status").equals("NOT_FOUND");
 	}
 
 	double perSecond(long count) {
-		return 1000.0 * count / Math.max(1000, this.recent.at("millis").number());
+		return 1000.0 * count / Math.max(1000, this.recent.number("millis"));
 	}
 
 	/** Return the entries of a list of recent calls that belong to a method. */
 	Stream<Json> recent(String list, String route) {
-		return this.recent.at(list).items().stream().filter((entry) -> entry.at("route").text().equals(route));
+		return this.recent.stream(list).filter((entry) -> entry.text("route").equals(route));
 	}
 
 }

@@ -31,7 +31,7 @@ public final class CallFlows {
 	public CallFlows(List<Json> entries, Function<Json, NodeCalls> calls) {
 		for (Json entry : entries) {
 			Json node = entry.at("node");
-			Peer peer = new Peer(node.at("id").text(), node.at("label").text(), calls.apply(entry));
+			Peer peer = new Peer(node.text("id"), node.text("label"), calls.apply(entry));
 			this.peers.add(peer);
 			this.byId.put(peer.id(), peer);
 		}

@@ -28,10 +28,10 @@ public record CallStatistics(long requests, long failures, Map<Long, Long> withi
 		long measured = 0;
 		Map<Long, Long> within = new HashMap<>();
 		for (Json entry : entries) {
-			requests += entry.at("requests").number();
-			failures += entry.at("failures").number() + entry.at("refusals").number();
+			requests += entry.number("requests");
+			failures += entry.number("failures") + entry.number("refusals");
 			// Older nodes do not report how many calls have a latency
-			measured += entry.at(entry.at("timed").isNull() ? "requests" : "timed").number();
+			measured += entry.number(entry.at("timed").isNull() ? "requests" : "timed");
 			entry.at("within")
 				.fields()
 				.forEach((limit, count) -> within.merge(Json.of(limit).number(), count.number(), Long::sum));

@@ -44,16 +44,16 @@ public final class ClusterChecks {
 
 	/** Older nodes respond, but have no views. */
 	public static boolean isUnresponsive(Json entry) {
-		String status = entry.at("status").text();
+		String status = entry.text("status");
 		return !status.isEmpty() && !status.equals("UNIMPLEMENTED") && !deniesAccess(entry);
 	}
 
 	public static String describeUnresponsive(Json entry) {
-		return "%s does not respond: %s".formatted(label(entry), entry.at("failure").text());
+		return "%s does not respond: %s".formatted(label(entry), entry.text("failure"));
 	}
 
 	public static boolean deniesAccess(Json entry) {
-		return CallFailedException.isRefusal(entry.at("status").text());
+		return CallFailedException.isRefusal(entry.text("status"));
 	}
 
 	/** Return the labels of the nodes that respond, but deny access to this caller. */
@@ -65,22 +65,22 @@ public final class ClusterChecks {
 		return new Check("Are all nodes back that failed in the last ten minutes?",
 				"Have all nodes that failed in the last ten minutes rejoined or been replaced?",
 				problems(clusters, "failed",
-						(node) -> "%s failed at %s".formatted(node.at("label").text(), node.at("time").text())),
+						(node) -> "%s failed at %s".formatted(node.text("label"), node.text("time"))),
 				"A node is down");
 	}
 
 	public static Check unreachable(List<Json> clusters) {
 		return new Check("Can nodes connect to the ones that they call?",
 				"Can all nodes connect to the nodes that they call?",
-				problems(clusters, "unreachable", (node) -> "%s cannot be reached: %s"
-					.formatted(node.at("label").text(), node.at("reason").text())),
+				problems(clusters, "unreachable",
+						(node) -> "%s cannot be reached: %s".formatted(node.text("label"), node.text("reason"))),
 				"Calls are blocked but gossip works");
 	}
 
 	private static List<String> problems(List<Json> nodes, String list, Function<Json, String> description) {
 		Map<String, List<String>> seen = new LinkedHashMap<>();
 		for (Json node : nodes) {
-			for (Json entry : node.at("view").at(list).items()) {
+			for (Json entry : node.at("view").items(list)) {
 				seen.computeIfAbsent(description.apply(entry), (key) -> new ArrayList<>()).add(label(node));
 			}
 		}
@@ -95,10 +95,8 @@ public final class ClusterChecks {
 		for (Json node : clusters) {
 			// Each director has its own attached workers, and they see no members
 			int members = (int) node.at("view")
-				.at("members")
-				.items()
-				.stream()
-				.filter((member) -> !NodeIds.isAttached(member.at("id").text()))
+				.stream("members")
+				.filter((member) -> !NodeIds.isAttached(member.text("id")))
 				.count();
 			if (members > 0) {
 				seen.computeIfAbsent(members, (key) -> new ArrayList<>()).add(label(node));
@@ -117,8 +115,8 @@ public final class ClusterChecks {
 		Map<String, Map<String, List<String>>> applications = new LinkedHashMap<>();
 		for (Json entry : nodes) {
 			Json node = entry.at("node");
-			String version = node.at("applicationVersion").text();
-			String application = node.at("role").text() + Catalog.names(node.at("contracts").items());
+			String version = node.text("applicationVersion");
+			String application = node.text("role") + Catalog.names(node.items("contracts"));
 			if (!version.isEmpty()) {
 				applications.computeIfAbsent(application, (key) -> new LinkedHashMap<>())
 					.computeIfAbsent(version, (key) -> new ArrayList<>())
@@ -138,10 +136,10 @@ public final class ClusterChecks {
 	public static List<String> sharedContracts(List<Json> clusters) {
 		Map<String, Set<String>> owners = new TreeMap<>();
 		for (Json node : clusters) {
-			for (Json member : node.at("view").at("members").items()) {
-				String application = member.at("application").text();
+			for (Json member : node.at("view").items("members")) {
+				String application = member.text("application");
 				if (!application.isEmpty()) {
-					Catalog.names(member.at("contracts").items())
+					Catalog.names(member.items("contracts"))
 						.forEach((name) -> owners.computeIfAbsent(name, (key) -> new TreeSet<>()).add(application));
 				}
 			}
@@ -158,18 +156,18 @@ public final class ClusterChecks {
 	public static Check certificates(List<Json> nodes, Instant now) {
 		List<String> problems = new ArrayList<>();
 		for (Json node : nodes) {
-			for (Json certificate : node.at("view").at("certificates").items()) {
+			for (Json certificate : node.at("view").items("certificates")) {
 				Instant end = Times.read(certificate.at("notAfter"));
 				Duration quarter = Duration.between(Times.read(certificate.at("notBefore")), end).dividedBy(4);
 				if (now.isAfter(end.minus((quarter.compareTo(WARNING) < 0) ? quarter : WARNING))) {
 					problems.add("%s: '%s' of bundle '%s' expires on %s".formatted(label(node), name(certificate),
-							certificate.at("bundle").text(), certificate.at("notAfter").text()));
+							certificate.text("bundle"), certificate.text("notAfter")));
 				}
 			}
-			for (Json update : node.at("view").at("updates").items()) {
-				if (update.at("result").text().equals("REFUSED")) {
+			for (Json update : node.at("view").items("updates")) {
+				if (update.text("result").equals("REFUSED")) {
 					problems.add("%s: the updated files of bundle '%s' were rejected: %s".formatted(label(node),
-							update.at("bundle").text(), update.at("problem").text()));
+							update.text("bundle"), update.text("problem")));
 				}
 			}
 		}
@@ -178,16 +176,16 @@ public final class ClusterChecks {
 
 	// The certificates of cert-manager have no subject
 	private static String name(Json certificate) {
-		String subject = certificate.at("subject").text();
-		List<Json> names = certificate.at("alternativeNames").items();
+		String subject = certificate.text("subject");
+		List<Json> names = certificate.items("alternativeNames");
 		return !subject.isEmpty() ? subject
-				: !names.isEmpty() ? names.get(0).text() : "serial=" + certificate.at("serialNumber").text();
+				: !names.isEmpty() ? names.get(0).text() : "serial=" + certificate.text("serialNumber");
 	}
 
 	public static Check drains(List<Json> nodes, Instant now) {
 		List<String> problems = new ArrayList<>();
 		for (Json node : nodes) {
-			String state = node.at("view").at("drain").text();
+			String state = node.at("view").text("drain");
 			if (!state.isEmpty() && !state.equals("ACTIVE")) {
 				Json since = node.at("view").at("drainSince");
 				problems.add("%s is %s%s. %s".formatted(label(node), state,
@@ -211,10 +209,10 @@ public final class ClusterChecks {
 	public static Check regions(List<Json> workers) {
 		List<String> problems = new ArrayList<>();
 		for (Json node : workers) {
-			for (Json region : node.at("view").at("regions").items()) {
+			for (Json region : node.at("view").items("regions")) {
 				if (!region.at("connected").isTrue()) {
-					problems.add("%s is not connected to '%s': %s".formatted(label(node), region.at("name").text(),
-							region.at("obstacle").text()));
+					problems.add("%s is not connected to '%s': %s".formatted(label(node), region.text("name"),
+							region.text("obstacle")));
 				}
 			}
 		}
@@ -242,7 +240,7 @@ public final class ClusterChecks {
 	}
 
 	private static String label(Json entry) {
-		return entry.at("node").at("label").text();
+		return entry.at("node").text("label");
 	}
 
 }

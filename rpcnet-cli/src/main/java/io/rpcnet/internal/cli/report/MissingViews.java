@@ -34,12 +34,12 @@ public final class MissingViews {
 		Map<String, List<String>> labels = new LinkedHashMap<>();
 		for (Json entry : entries) {
 			if (entry.at("view").isNull() && relevant.test(entry.at("node"))) {
-				labels.computeIfAbsent(reason(entry.at("status").text()), (key) -> new ArrayList<>())
-					.add(entry.at("node").at("label").text());
+				labels.computeIfAbsent(reason(entry.text("status")), (key) -> new ArrayList<>())
+					.add(entry.at("node").text("label"));
 			}
 			if (lacksAttached(entry)) {
 				labels.computeIfAbsent("no report", (key) -> new ArrayList<>())
-					.add("the attached workers of " + entry.at("node").at("label").text());
+					.add("the attached workers of " + entry.at("node").text("label"));
 			}
 		}
 		List<String> sentences = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class MissingViews {
 	}
 
 	public static boolean hasNoListener(Json entry) {
-		return entry.at("view").isNull() && entry.at("status").text().isEmpty();
+		return entry.at("view").isNull() && entry.text("status").isEmpty();
 	}
 
 	private static String reason(String status) {

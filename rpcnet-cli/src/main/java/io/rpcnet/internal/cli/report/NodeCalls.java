@@ -29,7 +29,7 @@ public record NodeCalls(Json before, Json now) {
 		}
 		// In a summary, the failures already include the denied calls
 		Json merged = !calls.isNull() ? calls : summary.with("sent",
-				Json.of(summary.at("sent").items().stream().map((sent) -> sent.with("refusals", 0)).toList()));
+				Json.of(summary.stream("sent").map((sent) -> sent.with("refusals", 0)).toList()));
 		return merged.with("recent", summary.at("recent"))
 			.with("callers", (merged.at("callers").isNull() ? summary : merged).at("callers"));
 	}
@@ -40,13 +40,11 @@ public record NodeCalls(Json before, Json now) {
 	 */
 	double unsent() {
 		Json recent = this.now.at("recent");
-		return 1000.0 * recent.at("failures")
-			.items()
-			.stream()
-			.filter((row) -> !row.at("side").text().equals("server") && row.at("peer").isNull()
-					&& !row.at("reason").text().equals("FIELD") && row.at("age").number() < 5)
-			.mapToLong((row) -> row.at("count").number())
-			.sum() / Math.max(1000, recent.at("millis").number());
+		return 1000.0 * recent.stream("failures")
+			.filter((row) -> !row.text("side").equals("server") && row.at("peer").isNull()
+					&& !row.text("reason").equals("FIELD") && row.number("age") < 5)
+			.mapToLong((row) -> row.number("count"))
+			.sum() / Math.max(1000, recent.number("millis"));
 	}
 
 	/**
@@ -58,11 +56,8 @@ public record NodeCalls(Json before, Json now) {
 	}
 
 	private static CallStatistics received(Json view) {
-		return CallStatistics.of(view.at("received")
-			.items()
-			.stream()
-			.filter((entry) -> !Catalog.isBuiltIn(entry.at("contract").text()))
-			.toList());
+		return CallStatistics
+			.of(view.stream("received").filter((entry) -> !Catalog.isBuiltIn(entry.text("contract"))).toList());
 	}
 
 	/**
@@ -78,10 +73,8 @@ public record NodeCalls(Json before, Json now) {
 
 	private static Map<String, List<Json>> byNode(Json view) {
 		Map<String, List<Json>> entries = new LinkedHashMap<>();
-		view.at("sent")
-			.items()
-			.forEach((entry) -> entries.computeIfAbsent(entry.at("node").text(), (label) -> new ArrayList<>())
-				.add(entry));
+		view.items("sent")
+			.forEach((entry) -> entries.computeIfAbsent(entry.text("node"), (label) -> new ArrayList<>()).add(entry));
 		return entries;
 	}
 
@@ -104,12 +97,12 @@ public record NodeCalls(Json before, Json now) {
 
 	private static Map<String, Json> index(Json entries, String key) {
 		Map<String, Json> index = new LinkedHashMap<>();
-		entries.items().forEach((entry) -> index.put(entry.at(key).text(), entry));
+		entries.items().forEach((entry) -> index.put(entry.text(key), entry));
 		return index;
 	}
 
 	private static long increase(Json before, Json now) {
-		return Math.max(0, now.at("requests").number() - before.at("requests").number());
+		return Math.max(0, now.number("requests") - before.number("requests"));
 	}
 
 	/**

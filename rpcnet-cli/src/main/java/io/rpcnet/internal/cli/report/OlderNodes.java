@@ -25,8 +25,8 @@ public record OlderNodes(Session session) {
 			if (this.session.json()) {
 				this.session.terminal().print(node, true);
 			}
-			List<String> services = node.at("services").items().stream().map(Json::text).toList();
-			table.add(address.toString(), node.at("state").text(), node.at("applicationVersion").text(),
+			List<String> services = node.stream("services").map(Json::text).toList();
+			table.add(address.toString(), node.text("state"), node.text("applicationVersion"),
 					String.join(", ", services));
 		}
 		if (!this.session.json()) {

@@ -47,8 +47,7 @@ public record Target(List<Address> addresses, @Nullable Tls tls, @Nullable Strin
 	 * @throws CallFailedException if the member cannot be reached, or denies access
 	 */
 	public @Nullable NodeClient connectDirectly(Json member) {
-		Address address = NodeIds.isAttached(member.at("id").text()) ? null
-				: Address.parse(member.at("rpcAddress").text());
+		Address address = NodeIds.isAttached(member.text("id")) ? null : Address.parse(member.text("rpcAddress"));
 		if (address == null || this.token != null || this.tls == null) {
 			return null;
 		}
