@@ -15,8 +15,10 @@ import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * Serves the page of the cluster to browsers on this machine, until the process exits.
+ *
+ * @param session the command line, the terminal and the cluster
  */
-final class UiCommand {
+record UiCommand(Session session) {
 
 	private static final int LAST_PORT = 65535;
 
@@ -24,14 +26,8 @@ final class UiCommand {
 
 	private static final int HEXADECIMAL = 16;
 
-	private final Session session;
-
-	UiCommand(Session session) {
-		this.session = session;
-		session.line().require();
-	}
-
 	void run() {
+		this.session.line().require();
 		int port = this.session.line().number("--port", 0);
 		if (port > LAST_PORT) {
 			throw new UsageException("--port needs a number up to %d".formatted(LAST_PORT));

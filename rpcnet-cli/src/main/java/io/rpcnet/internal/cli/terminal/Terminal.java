@@ -11,24 +11,12 @@ import io.rpcnet.cli.json.Printable;
 /**
  * Where the command reads and writes. Results go to standard output, everything else to
  * standard error.
+ *
+ * @param in standard input
+ * @param out standard output
+ * @param err standard error
  */
-public final class Terminal {
-
-	private final InputStream in;
-
-	private final PrintStream out;
-
-	private final PrintStream err;
-
-	public Terminal(InputStream in, PrintStream out, PrintStream err) {
-		this.in = in;
-		this.out = out;
-		this.err = err;
-	}
-
-	public InputStream in() {
-		return this.in;
-	}
+public record Terminal(InputStream in, PrintStream out, PrintStream err) {
 
 	/**
 	 * Print a line of the result.
