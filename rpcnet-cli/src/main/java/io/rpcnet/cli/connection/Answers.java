@@ -30,12 +30,19 @@ public final class Answers implements Receiver {
 
 	private final Semaphore requested = new Semaphore(0);
 
+	private final long start = System.nanoTime();
+
+	private final byte[] metadata;
+
+	private long bytes;
+
 	private int stream;
 
 	private int taken;
 
-	private Answers(Connection connection) {
+	private Answers(Connection connection, byte[] metadata) {
 		this.connection = connection;
+		this.metadata = metadata;
 	}
 
 	/**
@@ -43,10 +50,9 @@ public final class Answers implements Receiver {
 	 * @param type the type of the first frame
 	 */
 	public static Answers call(Connection connection, int type, byte[] metadata, byte[] data) {
-		Answers responses = new Answers(connection);
+		Answers responses = new Answers(connection, metadata);
 		boolean many = type == Frame.REQUEST_STREAM || type == Frame.REQUEST_CHANNEL;
-		responses.stream = connection.call(type, many ? CREDIT : 0, metadata, data,
-				connection.trace().observe(metadata, responses));
+		responses.stream = connection.call(type, many ? CREDIT : 0, metadata, data, responses);
 		return responses;
 	}
 
@@ -130,6 +136,7 @@ public final class Answers implements Receiver {
 
 	@Override
 	public void next(byte[] data) throws IOException {
+		this.bytes += data.length;
 		if (this.credit.decrementAndGet() < 0) {
 			throw new IOException("The node sent more items than requested");
 		}
@@ -146,6 +153,7 @@ public final class Answers implements Receiver {
 
 	@Override
 	public void end(@Nullable CallFailedException failure) {
+		this.connection.trace().ended(this.metadata, failure, this.start, this.bytes);
 		this.queue.add(new Signal(null, failure));
 	}
 

@@ -14,7 +14,8 @@ public interface Receiver {
 	 * Take an item.
 	 * @throws IOException if the node may not send it
 	 */
-	void next(byte[] data) throws IOException;
+	default void next(byte[] data) throws IOException {
+	}
 
 	/**
 	 * Take notice that the node wants more items.

@@ -69,49 +69,18 @@ public final class Trace {
 	}
 
 	/**
-	 * Return a receiver that also reports the outcome and duration of a call.
+	 * Report the outcome and duration of a call.
+	 * @param start the nano time at which the call began
 	 */
-	Receiver observe(byte[] metadata, Receiver receiver) {
-		return isEnabled() ? new TracedCall(RequestMetadata.route(metadata), receiver) : receiver;
+	void ended(byte[] metadata, @Nullable CallFailedException failure, long start, long bytes) {
+		if (isEnabled()) {
+			log("%s: %s after %d ms, %d bytes received", RequestMetadata.route(metadata),
+					(failure != null) ? failure.status() : "OK", millisSince(start), bytes);
+		}
 	}
 
 	private static long millisSince(long start) {
 		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-	}
-
-	private final class TracedCall implements Receiver {
-
-		private final long start = System.nanoTime();
-
-		private final String route;
-
-		private final Receiver receiver;
-
-		private long bytes;
-
-		private TracedCall(String route, Receiver receiver) {
-			this.route = route;
-			this.receiver = receiver;
-		}
-
-		@Override
-		public void next(byte[] data) throws IOException {
-			this.bytes += data.length;
-			this.receiver.next(data);
-		}
-
-		@Override
-		public void requested(int items) {
-			this.receiver.requested(items);
-		}
-
-		@Override
-		public void end(@Nullable CallFailedException failure) {
-			log("%s: %s after %d ms, %d bytes received", this.route, (failure != null) ? failure.status() : "OK",
-					millisSince(this.start), this.bytes);
-			this.receiver.end(failure);
-		}
-
 	}
 
 }

@@ -32,19 +32,7 @@ public final class Measurement {
 	 */
 	public synchronized Receiver begin(long due) {
 		this.inFlight++;
-		return new Receiver() {
-
-			@Override
-			public void next(byte[] data) {
-				// The end follows
-			}
-
-			@Override
-			public void end(@Nullable CallFailedException failure) {
-				Measurement.this.end(due, failure);
-			}
-
-		};
+		return (failure) -> end(due, failure);
 	}
 
 	private synchronized void end(long due, @Nullable CallFailedException failure) {
