@@ -1,5 +1,8 @@
 package io.rpcnet.test;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -47,8 +50,20 @@ final class ContractListener implements TestExecutionListener {
 	public void afterTestClass(TestContext test) {
 		if (test.getAttribute(FAILURE) instanceof String failure && !failure.isEmpty()
 				&& reporters.computeIfAbsent(failure, (added) -> test.getTestClass()) == test.getTestClass()) {
-			GradleConsole.print(failure);
+			printForGradle(failure);
 			throw new AssertionError(failure);
+		}
+	}
+
+	/**
+	 * By default, Gradle shows neither the message of a test failure nor what a test logs
+	 * or prints to {@code System.err}, but it does forward the standard error of the test
+	 * process.
+	 */
+	private static void printForGradle(String message) {
+		if (System.getProperty("org.gradle.test.worker") != null) {
+			// Closing this stream would close the standard error of the process
+			new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(message);
 		}
 	}
 

@@ -42,7 +42,25 @@ public final class CallFailedException extends RuntimeException {
 		return new CallFailedException(
 				"%s%s: %s%s".formatted(status, business ? " " + error.text("type") : "", error.text("message"),
 						shown ? " " + error.at("details") : ""),
-				withAdvice(error, business ? "" : Advice.after(status)), true);
+				withAdvice(error, business ? "" : advice(status)), true);
+	}
+
+	/**
+	 * Return the fix to suggest, or an empty string if the message is sufficient.
+	 * @param status the name of the status
+	 */
+	private static String advice(String status) {
+		return switch (status) {
+			case "INVALID_ARGUMENT" -> "Run 'rpcnet describe' to see the parameters of the method.";
+			case "UNAUTHENTICATED" -> "Send a valid token with --token, or a certificate with --certificate and --key.";
+			case "PERMISSION_DENIED" ->
+				"Grant the permission in the node's 'rpcnet.security.identities', or use another --token or --certificate.";
+			case "UNIMPLEMENTED" -> "Run 'rpcnet describe' to list the available methods.";
+			case "DEADLINE_EXCEEDED" -> "Increase --timeout to wait longer.";
+			case "UNAVAILABLE", "RESOURCE_EXHAUSTED" -> "Run 'rpcnet check' to look for the cause.";
+			case "INTERNAL" -> "Search the node's log for the request id to find the cause.";
+			default -> "";
+		};
 	}
 
 	private static Json withAdvice(Json error, String advice) {

@@ -103,7 +103,7 @@ record DataArguments(Method method, Validator validator) {
 		if (!unknown.isEmpty()) {
 			throw new UsageException("there is no parameter '%s'; %s".formatted(unknown.get(0), this.method.usage()));
 		}
-		return new ArgumentList(this.method, parameters).payload(values, this.validator);
+		return this.method.payload(parameters, values, this.validator);
 	}
 
 	/**

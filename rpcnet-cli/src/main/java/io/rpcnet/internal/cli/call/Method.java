@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.schema.Schema;
 import io.rpcnet.cli.schema.TypeNames;
+import io.rpcnet.cli.schema.Validator;
+import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
  * A method of a contract, as the catalog of a node describes it.
@@ -101,6 +103,43 @@ public record Method(String route, int version, String interaction, @Nullable Li
 		List<String> taken = (this.parameters != null) ? this.parameters.stream().map(Parameter::describe).toList()
 				: List.of();
 		return "%s takes %s".formatted(this.route, taken.isEmpty() ? "no arguments" : String.join(", ", taken));
+	}
+
+	/**
+	 * Validate the arguments, and return the payload or null if there are no parameters.
+	 * @param parameters the parameters, or untyped ones if they are unknown
+	 * @param values a value for each parameter, or null if it is omitted
+	 */
+	@Nullable Json payload(List<Parameter> parameters, List<@Nullable Json> values, Validator validator) {
+		// A channel's arguments are an array even if there is only one
+		boolean alone = parameters.size() == 1 && !isChannel();
+		// Only a shorter array selects the default values of Kotlin
+		int length = values.size();
+		while (!alone && length > 0 && values.get(length - 1) == null) {
+			length--;
+		}
+		List<Json> arguments = new ArrayList<>();
+		for (Parameter parameter : parameters) {
+			Json value = values.get(parameter.index());
+			if (value != null) {
+				validator.validate(value, parameter.type(), parameter.label());
+			}
+			else {
+				requireOmissible(parameter, !alone && parameter.index() < length);
+			}
+			arguments.add((value != null) ? value : Json.NULL);
+		}
+		return arguments.isEmpty() ? null : alone ? arguments.get(0) : Json.of(arguments.subList(0, length));
+	}
+
+	private void requireOmissible(Parameter parameter, boolean beforeOthers) {
+		if (!parameter.type().isOptional() || parameter.type().isBinary()) {
+			throw new UsageException("%s is missing; %s".formatted(parameter.label(), usage()));
+		}
+		if (beforeOthers && !parameter.type().isNullable()) {
+			throw new UsageException(
+					"%s can be omitted only together with all later arguments".formatted(parameter.label()));
+		}
 	}
 
 	/**

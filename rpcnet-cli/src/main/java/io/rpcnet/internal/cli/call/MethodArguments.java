@@ -90,7 +90,7 @@ final class MethodArguments {
 			values.add(given.isEmpty() ? null
 					: new ValueAssembler(this.validator).assemble(given, parameter.type(), parameter.label()));
 		}
-		Json payload = new ArgumentList(this.method, this.parameters).payload(values, this.validator);
+		Json payload = this.method.payload(this.parameters, values, this.validator);
 		if (values.contains(null)) {
 			this.doubts.forEach(this.validator::warn);
 		}
