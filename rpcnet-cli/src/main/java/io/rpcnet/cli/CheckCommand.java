@@ -18,7 +18,6 @@ import io.rpcnet.internal.cli.report.MissingViews;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.Session;
-import io.rpcnet.internal.cli.terminal.Terminal;
 
 /**
  * Checks a cluster, and names the runbook for each problem. A check that could not see
@@ -168,26 +167,7 @@ final class CheckCommand {
 
 	private void print(Check check) {
 		this.worst = Collections.max(List.of(this.worst, check.result()));
-		try {
-			write(check);
-		}
-		catch (Terminal.ClosedException ex) {
-			// The exit status must still cover all checks
-		}
-	}
-
-	private void write(Check check) {
-		Terminal terminal = this.session.terminal();
-		if (this.session.json()) {
-			terminal.print(check.json(), true);
-			return;
-		}
-		terminal.print(check.result().prefix() + check.text());
-		check.problems().forEach((problem) -> terminal.print("     " + problem));
-		check.unchecked().forEach((reason) -> terminal.print("     " + reason));
-		if (check.result() == Check.Result.NO) {
-			terminal.print("     See the runbook '%s'".formatted(check.runbook()));
-		}
+		this.session.terminal().printIfOpen(this.session.json() ? List.of(check.json().toString()) : check.lines());
 	}
 
 }

@@ -97,7 +97,8 @@ final class NodesCommand {
 			}
 			printNodes(entries, states);
 			if (top) {
-				printCalls(entries);
+				this.terminal.print("");
+				this.terminal.print(new CallFlows(entries, this::calls).table());
 			}
 			entries.forEach((entry) -> remark(entry, states.getOrDefault(id(entry), Json.NULL)));
 		}
@@ -146,11 +147,6 @@ final class NodesCommand {
 	private static boolean isNotReady(Json entry, Map<String, Json> states) {
 		Json ready = states.getOrDefault(id(entry), Json.NULL).at("ready");
 		return !ready.isNull() && !ready.isTrue();
-	}
-
-	private void printCalls(List<Json> entries) {
-		this.terminal.print("");
-		this.terminal.print(new CallFlows(entries, this::calls).table());
 	}
 
 	private Json describe(Json entry, Map<String, Json> states) {

@@ -41,12 +41,10 @@ final class PageHandler implements HttpHandler {
 	public void handle(HttpExchange exchange) throws IOException {
 		try (exchange) {
 			String part = exchange.getRequestURI().getPath().substring(this.path.length()).replaceFirst("^/", "");
-			boolean sends = exchange.getRequestMethod().equals("POST");
 			try {
-				if (sends) {
-					byte[] sent = exchange.getRequestBody().readNBytes(LARGEST);
-					respond(exchange, part.equals("call")
-							? this.content.call(JsonReader.read(new String(sent, StandardCharsets.UTF_8))) : null);
+				if (exchange.getRequestMethod().equals("POST")) {
+					String sent = new String(exchange.getRequestBody().readNBytes(LARGEST), StandardCharsets.UTF_8);
+					respond(exchange, part.equals("call") ? this.content.call(JsonReader.read(sent)) : null);
 				}
 				else {
 					show(exchange, part);

@@ -28,12 +28,7 @@ record WhyCommand(Session session) {
 		this.session.line().require();
 		Diagnosis diagnosis = diagnose();
 		Terminal terminal = this.session.terminal();
-		try {
-			(this.session.json() ? List.of(diagnosis.json().toString()) : diagnosis.lines()).forEach(terminal::print);
-		}
-		catch (Terminal.ClosedException ex) {
-			// The exit status must still tell whether calls fail
-		}
+		terminal.printIfOpen(this.session.json() ? List.of(diagnosis.json().toString()) : diagnosis.lines());
 		if (!diagnosis.withoutDetails().isEmpty()) {
 			terminal.warn(
 					"Exception messages and stack frames of %s are hidden. They need the 'rpcnet:messages' permission. For nodes that you cannot reach directly, the connected node also needs it.",

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.cli.report;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import io.rpcnet.cli.json.Json;
@@ -32,6 +33,16 @@ public record Check(String id, String text, List<String> problems, String runboo
 		return !this.problems.isEmpty() ? Result.NO : this.unchecked.isEmpty() ? Result.YES : Result.UNKNOWN;
 	}
 
+	public List<String> lines() {
+		List<String> lines = new ArrayList<>(List.of(result().prefix + this.text));
+		this.problems.forEach((problem) -> lines.add("     " + problem));
+		this.unchecked.forEach((reason) -> lines.add("     " + reason));
+		if (result() == Result.NO) {
+			lines.add("     See the runbook '%s'".formatted(this.runbook));
+		}
+		return lines;
+	}
+
 	public Json json() {
 		Json json = Json.EMPTY.with("question", this.id).with("yes", Json.of(result() == Result.YES));
 		if (result() == Result.NO) {
@@ -57,10 +68,6 @@ public record Check(String id, String text, List<String> problems, String runboo
 		Result(String prefix, int exitStatus) {
 			this.prefix = prefix;
 			this.exitStatus = exitStatus;
-		}
-
-		public String prefix() {
-			return this.prefix;
 		}
 
 		public int exitStatus() {

@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.Printable;
@@ -48,6 +49,18 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err) {
 
 	public void print(Table table) {
 		table.lines().forEach(this::print);
+	}
+
+	/**
+	 * Print lines of a result whose exit status matters even if they are not read.
+	 */
+	public void printIfOpen(List<String> lines) {
+		try {
+			lines.forEach(this::print);
+		}
+		catch (ClosedException ex) {
+			// The exit status still reports the outcome
+		}
 	}
 
 	/**
