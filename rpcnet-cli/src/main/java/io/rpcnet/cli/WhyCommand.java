@@ -3,13 +3,13 @@ package io.rpcnet.cli;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.diagnosis.CallerRates.Rate;
 import io.rpcnet.internal.cli.diagnosis.Diagnosis;
 import io.rpcnet.internal.cli.diagnosis.DiagnosisQuery;
 import io.rpcnet.internal.cli.report.Check;
+import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.NodeCalls;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
@@ -29,14 +29,11 @@ record WhyCommand(Session session) {
 		Diagnosis diagnosis = diagnose();
 		Terminal terminal = this.session.terminal();
 		terminal.printIfOpen(this.session.json() ? List.of(diagnosis.json().toString()) : diagnosis.lines());
-		if (!diagnosis.withoutDetails().isEmpty()) {
+		List<String> hidden = diagnosis.withoutDetails().stream().limit(5).map(ClusterChecks::label).toList();
+		if (!hidden.isEmpty()) {
 			terminal.warn(
 					"Exception messages and stack frames of %s are hidden. They need the 'rpcnet:messages' permission. For nodes that you cannot reach directly, the connected node also needs it.",
-					diagnosis.withoutDetails()
-						.stream()
-						.limit(5)
-						.map((entry) -> entry.at("node").text("label"))
-						.collect(Collectors.joining(", ")));
+					String.join(", ", hidden));
 		}
 		return diagnosis.check().result();
 	}

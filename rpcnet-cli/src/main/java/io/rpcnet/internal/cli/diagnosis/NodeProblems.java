@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.diagnosis.Problem.Level;
+import io.rpcnet.internal.cli.report.MissingViews;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.NodeMessages;
 import io.rpcnet.internal.cli.terminal.Times;
@@ -92,7 +93,7 @@ final class NodeProblems {
 
 	private void availability(Report report) {
 		// A node may be just too busy for this query, or about to leave
-		if (report.isUnresponsive()) {
+		if (MissingViews.isUnresponsive(report.entry)) {
 			boolean confirmed = NodeIds.isAttached(report.id()) || this.reports.stream()
 				.anyMatch((other) -> other.view.items("suspected").contains(report.node.at("id")));
 			add((confirmed && report.isUp() && report.view.isNull()) ? Level.ERROR : Level.NOTE,

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
-import io.rpcnet.internal.cli.report.ClusterChecks;
+import io.rpcnet.internal.cli.report.MissingViews;
 
 /**
  * A node with its summary, or with the reason why it has sent none.
@@ -71,13 +71,7 @@ final class Report {
 		if (!this.recent.isNull()) {
 			return this.recent.at("truncated").isTrue() ? "too many different failures" : "";
 		}
-		return ClusterChecks.deniesAccess(this.entry) ? "access denied"
-				: isUnresponsive() ? "no response" : "older RpcNet version";
-	}
-
-	// The oldest nodes with views have no summary
-	boolean isUnresponsive() {
-		return ClusterChecks.isUnresponsive(this.entry) && !this.entry.text("status").equals("NOT_FOUND");
+		return MissingViews.reason(this.entry);
 	}
 
 	double perSecond(long count) {

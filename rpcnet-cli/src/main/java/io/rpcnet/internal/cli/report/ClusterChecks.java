@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
@@ -64,71 +63,53 @@ public final class ClusterChecks {
 	public static Check failed(List<Json> clusters) {
 		return new Check("Are all nodes back that failed in the last ten minutes?",
 				"Have all nodes that failed in the last ten minutes rejoined or been replaced?",
-				problems(clusters, "failed",
-						(node) -> "%s failed at %s".formatted(node.text("label"), node.text("time"))),
-				"A node is down");
+				problems(clusters, "failed", "%s failed at %s", "time"), "A node is down");
 	}
 
 	public static Check unreachable(List<Json> clusters) {
 		return new Check("Can nodes connect to the ones that they call?",
 				"Can all nodes connect to the nodes that they call?",
-				problems(clusters, "unreachable",
-						(node) -> "%s cannot be reached: %s".formatted(node.text("label"), node.text("reason"))),
+				problems(clusters, "unreachable", "%s cannot be reached: %s", "reason"),
 				"Calls are blocked but gossip works");
 	}
 
-	private static List<String> problems(List<Json> nodes, String list, Function<Json, String> description) {
-		Map<String, List<String>> seen = new LinkedHashMap<>();
+	private static List<String> problems(List<Json> nodes, String list, String format, String detail) {
+		NodeGroups seen = new NodeGroups();
 		for (Json node : nodes) {
 			for (Json entry : node.at("view").items(list)) {
-				seen.computeIfAbsent(description.apply(entry), (key) -> new ArrayList<>()).add(label(node));
+				seen.add(format.formatted(entry.text("label"), entry.text(detail)), label(node));
 			}
 		}
-		List<String> problems = new ArrayList<>();
-		seen.forEach(
-				(problem, labels) -> problems.add("%s (seen by %s)".formatted(problem, String.join(", ", labels))));
-		return problems;
+		return seen.describe("%s (seen by %s)");
 	}
 
 	public static Check members(List<Json> clusters) {
-		Map<Integer, List<String>> seen = new LinkedHashMap<>();
+		NodeGroups seen = new NodeGroups();
 		for (Json node : clusters) {
 			// Each director has its own attached workers, and they see no members
-			int members = (int) node.at("view")
+			long members = node.at("view")
 				.stream("members")
 				.filter((member) -> !NodeIds.isAttached(member.text("id")))
 				.count();
 			if (members > 0) {
-				seen.computeIfAbsent(members, (key) -> new ArrayList<>()).add(label(node));
+				seen.add("%d members".formatted(members), label(node));
 			}
 		}
-		List<String> problems = new ArrayList<>();
-		if (seen.size() > 1) {
-			seen.forEach(
-					(members, labels) -> problems.add("%d members: %s".formatted(members, String.join(", ", labels))));
-		}
-		return new Check("Do all nodes see the same members?", problems, "Nodes do not find each other");
+		return new Check("Do all nodes see the same members?", seen.differences(), "Nodes do not find each other");
 	}
 
 	/** Nodes with the same role and contracts run the same application. */
 	public static Check versions(List<Json> nodes) {
-		Map<String, Map<String, List<String>>> applications = new LinkedHashMap<>();
+		Map<String, NodeGroups> applications = new LinkedHashMap<>();
 		for (Json entry : nodes) {
 			Json node = entry.at("node");
 			String version = node.text("applicationVersion");
 			String application = node.text("role") + Catalog.names(node.items("contracts"));
 			if (!version.isEmpty()) {
-				applications.computeIfAbsent(application, (key) -> new LinkedHashMap<>())
-					.computeIfAbsent(version, (key) -> new ArrayList<>())
-					.add(label(entry));
+				applications.computeIfAbsent(application, (key) -> new NodeGroups()).add(version, label(entry));
 			}
 		}
-		List<String> problems = new ArrayList<>();
-		applications.values()
-			.stream()
-			.filter((versions) -> versions.size() > 1)
-			.forEach((versions) -> versions
-				.forEach((version, labels) -> problems.add("%s: %s".formatted(version, String.join(", ", labels)))));
+		List<String> problems = applications.values().stream().flatMap((same) -> same.differences().stream()).toList();
 		return new Check("Do nodes with the same services have the same version?", problems, "Update and roll back");
 	}
 
@@ -144,13 +125,10 @@ public final class ClusterChecks {
 				}
 			}
 		}
-		return owners.entrySet()
-			.stream()
-			.filter((contract) -> contract.getValue().size() > 1)
-			.map((contract) -> ("The applications %s all export the contract '%s'. They share its calls, unless "
-					+ "callers and directors set its 'peer-identities'.")
-				.formatted(contract.getValue(), contract.getKey()))
-			.toList();
+		owners.values().removeIf((applications) -> applications.size() == 1);
+		String note = "The applications %s all export the contract '%s'. They share its calls, unless "
+				+ "callers and directors set its 'peer-identities'.";
+		return owners.entrySet().stream().map((shared) -> note.formatted(shared.getValue(), shared.getKey())).toList();
 	}
 
 	public static Check certificates(List<Json> nodes, Instant now) {
@@ -239,7 +217,7 @@ public final class ClusterChecks {
 		return new Check("Do all clocks agree?", "Are all clocks synchronized?", problems, "Clocks differ");
 	}
 
-	private static String label(Json entry) {
+	public static String label(Json entry) {
 		return entry.at("node").text("label");
 	}
 

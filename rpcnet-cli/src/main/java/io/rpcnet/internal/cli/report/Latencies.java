@@ -57,8 +57,4 @@ final class Latencies {
 		return this.total;
 	}
 
-	long longest() {
-		return this.longest;
-	}
-
 }

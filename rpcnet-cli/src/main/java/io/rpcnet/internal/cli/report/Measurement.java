@@ -83,7 +83,7 @@ public final class Measurement {
 		}
 		return Json.EMPTY.with("succeeded", this.latencies.total())
 			.with("failed", failed)
-			.with("millis", times.with("max", millis(this.latencies.longest())));
+			.with("millis", times.with("max", millis(this.latencies.within(1))));
 	}
 
 	private static Json millis(long micros) {

@@ -1,12 +1,8 @@
 package io.rpcnet.internal.cli.report;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
-import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 
 /**
@@ -31,21 +27,16 @@ public final class MissingViews {
 	 * @param relevant selects the nodes to which the check applies
 	 */
 	public static List<String> of(List<Json> entries, Predicate<Json> relevant) {
-		Map<String, List<String>> labels = new LinkedHashMap<>();
+		NodeGroups missing = new NodeGroups();
 		for (Json entry : entries) {
 			if (entry.at("view").isNull() && relevant.test(entry.at("node"))) {
-				labels.computeIfAbsent(reason(entry.text("status")), (key) -> new ArrayList<>())
-					.add(entry.at("node").text("label"));
+				missing.add(reason(entry), ClusterChecks.label(entry));
 			}
 			if (lacksAttached(entry)) {
-				labels.computeIfAbsent("no report", (key) -> new ArrayList<>())
-					.add("the attached workers of " + entry.at("node").text("label"));
+				missing.add("no report", "the attached workers of " + ClusterChecks.label(entry));
 			}
 		}
-		List<String> sentences = new ArrayList<>();
-		labels.forEach(
-				(reason, names) -> sentences.add("Not checked (%s): %s".formatted(reason, String.join(", ", names))));
-		return sentences;
+		return missing.describe("Not checked (%s): %s");
 	}
 
 	/** Return whether a director has not sent the views of its attached workers. */
@@ -57,11 +48,17 @@ public final class MissingViews {
 		return entry.at("view").isNull() && entry.text("status").isEmpty();
 	}
 
-	private static String reason(String status) {
-		if (CallFailedException.isRefusal(status)) {
+	/** Return why a node has sent no view. */
+	public static String reason(Json entry) {
+		if (ClusterChecks.deniesAccess(entry)) {
 			return "access denied";
 		}
-		return List.of("", "UNIMPLEMENTED", "NOT_FOUND").contains(status) ? "older RpcNet version" : "no response";
+		return isUnresponsive(entry) ? "no response" : "older RpcNet version";
+	}
+
+	// The oldest nodes with views lack some of them, such as the summary
+	public static boolean isUnresponsive(Json entry) {
+		return ClusterChecks.isUnresponsive(entry) && !entry.text("status").equals("NOT_FOUND");
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
@@ -72,10 +73,8 @@ public record NodeCalls(Json before, Json now) {
 	}
 
 	private static Map<String, List<Json>> byNode(Json view) {
-		Map<String, List<Json>> entries = new LinkedHashMap<>();
-		view.items("sent")
-			.forEach((entry) -> entries.computeIfAbsent(entry.text("node"), (label) -> new ArrayList<>()).add(entry));
-		return entries;
+		return view.stream("sent")
+			.collect(Collectors.groupingBy((entry) -> entry.text("node"), LinkedHashMap::new, Collectors.toList()));
 	}
 
 	/**

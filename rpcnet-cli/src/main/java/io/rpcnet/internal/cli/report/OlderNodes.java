@@ -1,5 +1,6 @@
 package io.rpcnet.internal.cli.report;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import io.rpcnet.cli.connection.Address;
@@ -39,15 +40,11 @@ public record OlderNodes(Session session) {
 	private Json describe(Address address) {
 		Json described = Json.EMPTY.with("rpcAddress", address.toString());
 		try (NodeClient node = this.session.target().connect(address)) {
-			Json services = Json.of(Catalog.all(node)
-				.contracts()
-				.stream()
-				.filter((contract) -> !Catalog.isBuiltIn(Catalog.name(contract)))
-				.map((contract) -> contract.at("name"))
-				.toList());
+			List<String> services = new ArrayList<>(Catalog.names(Catalog.all(node).contracts()));
+			services.removeIf(Catalog::isBuiltIn);
 			return described.with("state", "UP")
 				.with("applicationVersion", node.request("rpcnet.Health.health", null).at("version"))
-				.with("services", services);
+				.with("services", Json.ofStrings(services));
 		}
 		catch (CallFailedException ex) {
 			return described.with("state", ex.status()).with("failure", ex.text());
