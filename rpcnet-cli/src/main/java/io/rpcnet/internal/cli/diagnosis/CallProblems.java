@@ -210,10 +210,8 @@ final class CallProblems {
 			boolean own = !problem.origins.contains(failure) && problem.origins.stream()
 				.anyMatch((origin) -> origin.node == failure.node && origin.route.equals(failure.handler()));
 			if (failure.isOutgoing() && !failure.is("FIELD") && !own) {
-				victims.merge(
-						failure.node.application()
-								+ (failure.handler().isEmpty() ? "" : " (" + failure.handler() + ")"),
-						distance, Math::max);
+				String handler = failure.handler().isEmpty() ? "" : " (" + failure.handler() + ")";
+				victims.merge(failure.node.application() + handler, distance, Math::max);
 				problem.edges.add(List.of(failure.node.label));
 				this.graph.called(failure)
 					.forEach((called) -> problem.edges.add(List.of(failure.node.label, called.label)));

@@ -54,22 +54,16 @@ public final class Diagnosis {
 	 * Return whether one-way calls of a method fail, which their senders cannot count.
 	 */
 	public boolean failsOneWay(String route) {
-		return this.reports.stream()
-			.flatMap((report) -> report.failures.stream())
-			.anyMatch((failure) -> failure.isOneWay() && failure.route.equals(route));
+		return Failure.of(this.reports).anyMatch((failure) -> failure.isOneWay() && failure.route.equals(route));
 	}
 
 	/**
 	 * Return the verdict on calls, with the lines of the problems that make them fail.
 	 */
 	public Check check() {
-		return new Check("Do calls succeed?",
-				this.problems.stream()
-					.filter(Problem::failsCalls)
-					.flatMap((problem) -> problem.lines().stream())
-					.toList(),
-				"Calls fail")
-			.withUnchecked(unknown());
+		List<String> lines = new ArrayList<>();
+		this.problems.stream().filter(Problem::failsCalls).map(Problem::lines).forEach(lines::addAll);
+		return new Check("Do calls succeed?", lines, "Calls fail").withUnchecked(unknown());
 	}
 
 	/** Return the lines of all findings, the worst first. */
@@ -124,17 +118,13 @@ public final class Diagnosis {
 	}
 
 	public Json json() {
+		List<Json> problems = new ArrayList<>();
+		List<Json> notes = new ArrayList<>();
+		this.problems.forEach((problem) -> ((problem.level != Level.NOTE) ? problems : notes).add(problem.json()));
 		return Json.EMPTY.with("failing", Json.of(this.problems.stream().anyMatch(Problem::failsCalls)))
-			.with("problems", json(false))
-			.with("notes", json(true))
+			.with("problems", Json.of(problems))
+			.with("notes", Json.of(notes))
 			.with("unknown", Json.ofStrings(unknown()));
-	}
-
-	private Json json(boolean notes) {
-		return Json.of(this.problems.stream()
-			.filter((problem) -> (problem.level == Level.NOTE) == notes)
-			.map(Problem::json)
-			.toList());
 	}
 
 	/** Format a share, without rounding a few calls to none. */

@@ -2,6 +2,7 @@ package io.rpcnet.internal.cli.diagnosis;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,12 +78,11 @@ public record DiagnosisQuery(Target target) {
 				return List.of();
 			}
 			Json view = node.view("summary");
-			Json attached = (view.number("attached") > 0) ? node.request("rpcnet.Node.attached", Json.of("summary"))
-					: Json.NULL;
-			return Stream
-				.concat(Stream.of(Json.EMPTY.with("node", entry.at("node")).with("view", view)),
-						attached.items().stream())
-				.toList();
+			List<Json> entries = new ArrayList<>(List.of(Json.EMPTY.with("node", entry.at("node")).with("view", view)));
+			if (view.number("attached") > 0) {
+				entries.addAll(node.request("rpcnet.Node.attached", Json.of("summary")).items());
+			}
+			return entries;
 		}
 	}
 

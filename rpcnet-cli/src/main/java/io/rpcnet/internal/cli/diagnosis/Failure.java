@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.rpcnet.cli.json.Json;
 
@@ -46,6 +47,10 @@ final class Failure {
 		this.subject = row.text("subject");
 		this.peer = row.text("peer");
 		this.count = row.number("count");
+	}
+
+	static Stream<Failure> of(List<Report> nodes) {
+		return nodes.stream().flatMap((node) -> node.failures.stream());
 	}
 
 	boolean is(String... reasons) {

@@ -34,7 +34,7 @@ final class FailureGraph {
 		this.reports = reports;
 		this.byName = Lists.group(reports, (report) -> report.label);
 		Lists.group(reports, (report) -> report.node.text("rpcAddress")).forEach(this.byName::putIfAbsent);
-		List<Failure> all = reports.stream().flatMap((report) -> report.failures.stream()).toList();
+		List<Failure> all = Failure.of(reports).toList();
 		all.forEach((failure) -> link(this.callers, onCalledNode(failure), failure));
 		all.forEach((failure) -> this.causes.put(failure, findCauses(failure)));
 		this.causes.forEach((failure, found) -> link(this.effects, found, failure));
@@ -64,8 +64,7 @@ final class FailureGraph {
 			return List.of();
 		}
 		// A director without a worker responds with UNAVAILABLE
-		List<Failure> same = called(outgoing).stream()
-			.flatMap((report) -> report.failures.stream())
+		List<Failure> same = Failure.of(called(outgoing))
 			.filter((other) -> other != outgoing && other.isIncoming() && other.route.equals(outgoing.route))
 			.filter((other) -> other.status.equals(outgoing.status)
 					|| (other.is("NO_NODE") && outgoing.status.equals("UNAVAILABLE")))

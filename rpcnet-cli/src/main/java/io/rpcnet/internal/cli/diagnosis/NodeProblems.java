@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.rpcnet.cli.json.Json;
@@ -116,8 +116,7 @@ final class NodeProblems {
 				same) -> same.get(0).entry().items("contracts").forEach((name) -> last.put(name.text(), label)));
 		this.reports.forEach((report) -> report.contracts().forEach((name) -> last.put(name, report.label)));
 		this.reports.stream().filter(Report::isUp).forEach((report) -> report.contracts().forEach(last::remove));
-		this.reports.stream()
-			.flatMap((report) -> report.failures.stream())
+		Failure.of(this.reports)
 			.filter((call) -> call.is("NO_NODE") && call.isOfFailingMethod())
 			.forEach((call) -> last.remove(call.contract()));
 		last.forEach((name, label) -> add(Level.WARNING, "no node", Runbook.NO_WORKERS,
@@ -245,11 +244,9 @@ final class NodeProblems {
 		Map<String, List<Report>> versions = Lists.group(equals, Report::version);
 		versions.remove("");
 		if (versions.size() > 1) {
-			add(Level.NOTE, "versions", Runbook.UPDATE, "Versions differ: %s",
-					versions.entrySet()
-						.stream()
-						.map((same) -> same.getKey() + " on " + Lists.labels(same.getValue()))
-						.collect(Collectors.joining("; ")));
+			StringJoiner text = new StringJoiner("; ");
+			versions.forEach((version, nodes) -> text.add(version + " on " + Lists.labels(nodes)));
+			add(Level.NOTE, "versions", Runbook.UPDATE, "Versions differ: %s", text);
 		}
 	}
 

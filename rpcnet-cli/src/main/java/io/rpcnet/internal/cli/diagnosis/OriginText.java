@@ -67,16 +67,14 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 				"%s cannot get a token from %s, on %s%s".formatted(applications(), first.subject, nodes, outcome());
 			case "FIELD" -> "%s loses a field of %s: %s".formatted(applications(), payload(first), first.subject);
 			case "PAYLOAD" -> "%s cannot decode %s on %s%s".formatted(applications(), payload(first), nodes, outcome());
-			case "UNKNOWN_METHOD" -> "%s calls %s, which %s lacks on %s: %s".formatted(
-					caused.stream()
-						.filter(Failure::isOutgoing)
-						.findFirst()
-						.map((call) -> call.node.application())
-						.orElse("A caller"),
-					first.route,
-					Lists.names(this.origins,
-							(origin) -> (origin.node.application() + " " + origin.node.version()).strip()),
-					nodes, first.status);
+			case "UNKNOWN_METHOD" -> {
+				Optional<Failure> call = caused.stream().filter(Failure::isOutgoing).findFirst();
+				String caller = call.map((outgoing) -> outgoing.node.application()).orElse("A caller");
+				String called = Lists.names(this.origins,
+						(origin) -> (origin.node.application() + " " + origin.node.version()).strip());
+				yield "%s calls %s, which %s lacks on %s: %s".formatted(caller, first.route, called, nodes,
+						first.status);
+			}
 			case "NO_NODE" -> (isServed(first.contract()) || first.node.node.at("gossipAddress").isNull())
 					? "No node of %s is available to %s%s".formatted(first.contract(), applications(), outcome())
 					: "No member of the cluster serves %s%s".formatted(first.contract(), outcome());

@@ -1,11 +1,13 @@
 package io.rpcnet.internal.cli.diagnosis;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.rpcnet.cli.json.Json;
@@ -57,10 +59,7 @@ final class Problem {
 
 	/** Return the number of calls that still fail, on all nodes. */
 	long weight() {
-		return this.failures.stream()
-			.filter((failure) -> !failure.hasEnded())
-			.mapToLong((failure) -> failure.count)
-			.sum();
+		return Failure.count(this.failures.stream().filter((failure) -> !failure.hasEnded()).toList());
 	}
 
 	List<String> lines() {
@@ -69,26 +68,22 @@ final class Problem {
 	}
 
 	Json json() {
+		List<Failure> failed = this.origins.stream().filter((origin) -> !origin.is("FIELD")).toList();
+		List<List<String>> affected = this.edges.stream().filter((edge) -> !this.nodes.contains(edge.get(0))).toList();
 		return Json.EMPTY.with("level", this.level.name().toLowerCase(Locale.ROOT))
 			.with("reason", this.reason)
 			.with("text", this.text)
 			.with("details", Json.ofStrings(this.details))
 			.with("nodes", Json.ofStrings(this.nodes))
-			.with("methods", Json.ofStrings(this.origins.stream().map((origin) -> origin.route).distinct().toList()))
-			.with("statuses",
-					Json.ofStrings(this.origins.stream()
-						.filter((origin) -> !origin.is("FIELD"))
-						.map((origin) -> origin.status)
-						.distinct()
-						.toList()))
-			.with("affected",
-					Json.ofStrings(this.edges.stream()
-						.map((edge) -> edge.get(0))
-						.filter((label) -> !this.nodes.contains(label))
-						.distinct()
-						.toList()))
+			.with("methods", distinct(this.origins, (origin) -> origin.route))
+			.with("statuses", distinct(failed, (origin) -> origin.status))
+			.with("affected", distinct(affected, (edge) -> edge.get(0)))
 			.with("edges", Json.of(this.edges.stream().filter((edge) -> edge.size() > 1).map(Json::ofStrings).toList()))
 			.with("runbook", this.runbook.id);
+	}
+
+	private static <T> Json distinct(Collection<T> values, Function<T, String> name) {
+		return Json.ofStrings(values.stream().map(name).distinct().toList());
 	}
 
 	enum Level {
