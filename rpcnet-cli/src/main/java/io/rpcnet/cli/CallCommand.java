@@ -26,13 +26,12 @@ record CallCommand(Session session) {
 
 	void run() {
 		List<String> words = this.session.line().words();
-		try (Callee callee = Callee.find(this.session)) {
-			try {
-				call(callee, words.subList(1, words.size()));
-			}
-			catch (CallFailedException ex) {
-				throw explain(ex, callee.method());
-			}
+		Callee callee = Callee.find(this.session);
+		try (callee) {
+			call(callee, words.subList(1, words.size()));
+		}
+		catch (CallFailedException ex) {
+			throw explain(ex, callee.method());
 		}
 	}
 

@@ -87,9 +87,8 @@ record DescribeCommand(Session session) {
 			List<Json> methods = Catalog.of(node, name).methods();
 			int end = name.lastIndexOf('.');
 			if (methods.isEmpty() && end > 0) {
-				methods = Catalog.of(node, name.substring(0, end))
-					.methods()
-					.stream()
+				List<Json> all = Catalog.of(node, name.substring(0, end)).methods();
+				methods = all.stream()
 					.filter((method) -> Catalog.name(method).equals(name.substring(end + 1)))
 					.toList();
 			}

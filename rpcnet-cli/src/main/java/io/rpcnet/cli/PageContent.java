@@ -51,12 +51,10 @@ final class PageContent implements AutoCloseable {
 	 * Connect to a node, unless that is done.
 	 */
 	synchronized NodeClient connect() {
-		NodeClient connected = this.node;
-		if (connected == null) {
-			connected = this.target.get().connect();
-			this.node = connected;
+		if (this.node == null) {
+			this.node = this.target.get().connect();
 		}
-		return connected;
+		return this.node;
 	}
 
 	/**

@@ -62,12 +62,12 @@ final class CalleeFinder {
 						withoutContract.add(node);
 					}
 					else if (callee.isDraining()) {
-						target.trace().log("Skipped %s: it is draining", address);
-						reason = draining(address);
+						reason = skip(address, target.trace(), "draining",
+								"Add another node or a director to --to, or resume the node.");
 					}
 					else if (callee.readiness() != Connection.READY) {
-						target.trace().log("Skipped %s: it is not ready", address);
-						reason = notReady(address);
+						reason = skip(address, target.trace(), "not ready",
+								"Its 'rpcnet.lifecycle.readiness-mode' is 'strict'. To call it regardless, name it with --node.");
 						if (callee
 							.readiness() < ((lastResort != null) ? lastResort.readiness() : Connection.REFUSING)) {
 							lastResort = callee;
@@ -96,9 +96,7 @@ final class CalleeFinder {
 			}
 		}
 		finally {
-			for (NodeClient node : unused) {
-				node.close();
-			}
+			unused.forEach(NodeClient::close);
 		}
 		throw (reason != null) ? reason : missing("None of the queried nodes has");
 	}
@@ -178,16 +176,11 @@ final class CalleeFinder {
 		}
 	}
 
-	private CallFailedException draining(Address address) {
+	private CallFailedException skip(Address address, Trace trace, String state, String advice) {
+		trace.log("Skipped %s: it is %s", address, state);
 		return new CallFailedException("UNAVAILABLE",
-				"%s is draining, and no other queried node accepts calls to '%s'.".formatted(address, this.contract),
-				"Add another node or a director to --to, or resume the node.");
-	}
-
-	private CallFailedException notReady(Address address) {
-		return new CallFailedException("UNAVAILABLE",
-				"%s is not ready, and no other queried node accepts calls to '%s'.".formatted(address, this.contract),
-				"Its 'rpcnet.lifecycle.readiness-mode' is 'strict'. To call it regardless, name it with --node.");
+				"%s is %s, and no other queried node accepts calls to '%s'.".formatted(address, state, this.contract),
+				advice);
 	}
 
 	private CallFailedException missing(String subject) {

@@ -1,7 +1,9 @@
 package io.rpcnet.internal.cli.call;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -80,24 +82,19 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	 * Return the contracts of a version, or all for 0.
 	 */
 	Catalog ofVersion(int version) {
-		return (version == 0) ? this
-				: new Catalog(
-						this.contracts.stream().filter((contract) -> contract.number("version") == version).toList(),
-						this.forwarded);
+		Predicate<Json> selected = (contract) -> version == 0 || contract.number("version") == version;
+		return new Catalog(this.contracts.stream().filter(selected).toList(), this.forwarded);
 	}
 
 	/**
 	 * Return the newest version of a method, or null.
 	 */
 	@Nullable Method method(String route) {
-		Method newest = null;
-		for (Json entry : methods()) {
-			if (route.equals(entry.text("contract") + "." + name(entry))
-					&& (newest == null || entry.number("version") > newest.version())) {
-				newest = Method.of(entry);
-			}
-		}
-		return newest;
+		return methods().stream()
+			.filter((entry) -> route.equals(entry.text("contract") + "." + name(entry)))
+			.max(Comparator.comparingLong((entry) -> entry.number("version")))
+			.map(Method::of)
+			.orElse(null);
 	}
 
 }

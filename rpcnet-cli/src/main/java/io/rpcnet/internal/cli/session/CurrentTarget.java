@@ -1,6 +1,7 @@
 package io.rpcnet.internal.cli.session;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -25,14 +26,9 @@ public final class CurrentTarget {
 	public CurrentTarget(Target initial, DevelopmentNodes nodes) {
 		this.initial = initial;
 		this.nodes = nodes;
-		this.namespace = !initial.development() ? null
-				: nodes.running()
-					.entrySet()
-					.stream()
-					.filter((running) -> !Collections.disjoint(running.getValue(), initial.addresses()))
-					.map(Map.Entry::getKey)
-					.findFirst()
-					.orElse(null);
+		Map<String, List<Address>> running = initial.development() ? nodes.running() : new HashMap<>();
+		running.values().removeIf((addresses) -> Collections.disjoint(addresses, initial.addresses()));
+		this.namespace = running.keySet().stream().findFirst().orElse(null);
 	}
 
 	// Concurrent lookups would mistake each other's file locks for running nodes

@@ -2,8 +2,8 @@ package io.rpcnet.internal.cli.session;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +47,7 @@ public record NodeClient(Connection connection, Duration timeout) implements Aut
 	 * @return for each view, an entry for each node
 	 */
 	public List<List<Json>> views(String... names) {
-		List<Answers> begun = new ArrayList<>();
-		for (String name : names) {
-			begun.add(begin("rpcnet.Node.views", Json.of(name)));
-		}
+		List<Answers> begun = Stream.of(names).map((name) -> begin("rpcnet.Node.views", Json.of(name))).toList();
 		return begun.stream().map((responses) -> read(responses).items()).toList();
 	}
 

@@ -43,12 +43,10 @@ public final class Session {
 	 * errors are reported first.
 	 */
 	public Target target() {
-		Target found = this.target;
-		if (found == null) {
-			found = TargetFinder.of(this.line, this.terminal).find();
-			this.target = found;
+		if (this.target == null) {
+			this.target = TargetFinder.of(this.line, this.terminal).find();
 		}
-		return found;
+		return this.target;
 	}
 
 }
