@@ -74,7 +74,7 @@ record CallCommand(Session session) {
 		if (this.session.json()) {
 			throw new UsageException("--raw and --json cannot be combined");
 		}
-		boolean described = method.parameters() != null;
+		boolean described = method.whyUnknown() == null;
 		if (described && (method.response() == null || !method.response().isBytes())) {
 			throw new UsageException("--raw needs a method that returns bytes, not " + method.describe());
 		}

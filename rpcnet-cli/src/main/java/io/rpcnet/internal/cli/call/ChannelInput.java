@@ -64,8 +64,7 @@ public final class ChannelInput {
 
 	private void prepare(List<String> words) {
 		DataOption data = DataOption.of(this.session);
-		List<Method.Parameter> parameters = this.method.parameters();
-		if (parameters != null && !parameters.isEmpty()) {
+		if (!this.method.parameters().isEmpty()) {
 			this.prepared
 				.add(Payload.encode(MethodArguments.read(this.method, words, this.validator), Schema.ANYTHING));
 		}

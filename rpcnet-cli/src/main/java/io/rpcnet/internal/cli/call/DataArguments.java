@@ -35,7 +35,7 @@ record DataArguments(Method method, Validator validator) {
 	 */
 	@Nullable Json read(String data) {
 		List<Parameter> parameters = this.method.parameters();
-		if (parameters == null) {
+		if (this.method.whyUnknown() != null) {
 			return readSingle(data, new Parameter("", 0, Schema.ANYTHING));
 		}
 		if (parameters.size() == 1) {

@@ -43,7 +43,7 @@ final class ExampleCall {
 	 * Return the method's name and its arguments, without quotes.
 	 */
 	static @Nullable List<String> words(Method method) {
-		List<Parameter> parameters = (method.parameters() != null) ? method.parameters() : List.of();
+		List<Parameter> parameters = method.parameters();
 		boolean named = parameters.stream()
 			.map(Parameter::name)
 			.filter(MethodArguments::isIdentifier)

@@ -17,14 +17,14 @@ import io.rpcnet.internal.cli.terminal.UsageException;
  * @param route the contract and the method
  * @param version the version of the contract, or 0 if it is unknown
  * @param interaction how it is called, as {@code request-response}
- * @param parameters the values that it takes, or null if they are unknown
+ * @param parameters the values that it takes, or none if they are unknown
  * @param item the type of what a channel takes in any number, or null for other methods
  * @param response the type of a response, or null if there is none
  * @param idempotent whether it may be called again
  * @param whyUnknown why the node does not describe the method, or null if it does
  */
-public record Method(String route, int version, String interaction, @Nullable List<Parameter> parameters,
-		@Nullable Schema item, @Nullable Schema response, boolean idempotent, @Nullable String whyUnknown) {
+public record Method(String route, int version, String interaction, List<Parameter> parameters, @Nullable Schema item,
+		@Nullable Schema response, boolean idempotent, @Nullable String whyUnknown) {
 
 	/**
 	 * Read an entry of {@link Catalog#methods()}.
@@ -45,7 +45,7 @@ public record Method(String route, int version, String interaction, @Nullable Li
 	 * @param cause why there is no description, as a clause
 	 */
 	static Method unknown(String route, int version, String cause) {
-		return new Method(route, version, "request-response", null, null, Schema.ANYTHING, false, cause);
+		return new Method(route, version, "request-response", List.of(), null, Schema.ANYTHING, false, cause);
 	}
 
 	private static List<Parameter> parameters(Json request, List<Json> names) {
@@ -82,10 +82,7 @@ public record Method(String route, int version, String interaction, @Nullable Li
 	 * Describe the method for people, as {@code count(item: string) -> int32}.
 	 */
 	public String describe() {
-		List<String> taken = new ArrayList<>();
-		if (this.parameters != null) {
-			this.parameters.forEach((parameter) -> taken.add(parameter.describe()));
-		}
+		List<String> taken = new ArrayList<>(this.parameters.stream().map(Parameter::describe).toList());
 		if (this.item != null) {
 			taken.add("stream of " + TypeNames.of(this.item));
 		}
@@ -100,8 +97,7 @@ public record Method(String route, int version, String interaction, @Nullable Li
 	 * List the parameters for an error message.
 	 */
 	String usage() {
-		List<String> taken = (this.parameters != null) ? this.parameters.stream().map(Parameter::describe).toList()
-				: List.of();
+		List<String> taken = this.parameters.stream().map(Parameter::describe).toList();
 		return "%s takes %s".formatted(this.route, taken.isEmpty() ? "no arguments" : String.join(", ", taken));
 	}
 

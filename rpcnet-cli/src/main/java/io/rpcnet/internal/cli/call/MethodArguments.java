@@ -52,7 +52,7 @@ final class MethodArguments {
 	static @Nullable Json read(Method method, List<String> words, Validator validator) {
 		words.forEach(Words::requireDecoded);
 		List<Parameter> parameters = method.parameters();
-		if (parameters == null) {
+		if (method.whyUnknown() != null) {
 			parameters = new ArrayList<>();
 			for (String word : words) {
 				requireNoFile(word);
@@ -177,7 +177,7 @@ final class MethodArguments {
 				.formatted(name, problem, fix));
 		}
 		// For an unknown method, a single warning covers all arguments
-		if (!likeName || next == null || this.method.parameters() == null) {
+		if (!likeName || next == null || this.method.whyUnknown() != null) {
 			return;
 		}
 		if (next.name().isEmpty()) {

@@ -44,9 +44,7 @@ public final class MethodPrinter {
 
 	private void addMethod(Method method, List<Json> errors, boolean showVersion) {
 		this.signatures.add(method.describe() + (showVersion ? "  (version %d)".formatted(method.version()) : ""));
-		if (method.parameters() != null) {
-			method.parameters().forEach((parameter) -> addRequest(parameter.label(), parameter.type()));
-		}
+		method.parameters().forEach((parameter) -> addRequest(parameter.label(), parameter.type()));
 		if (method.item() != null) {
 			addRequest("each item", method.item());
 		}

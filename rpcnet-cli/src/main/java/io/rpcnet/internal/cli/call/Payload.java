@@ -33,8 +33,7 @@ public final class Payload {
 	 * @throws InvalidValueException if the service would not receive what was typed
 	 */
 	public static byte[] of(Method method, List<String> words, Session session) {
-		List<Method.Parameter> parameters = method.parameters();
-		Schema type = (parameters != null && parameters.size() == 1) ? parameters.get(0).type() : Schema.ANYTHING;
+		Schema type = (method.parameters().size() == 1) ? method.parameters().get(0).type() : Schema.ANYTHING;
 		DataOption data = DataOption.of(session);
 		Validator validator = validator(session);
 		if (method.whyUnknown() != null && (data != null || !words.isEmpty())) {
