@@ -43,12 +43,7 @@ public final class ValueAssembler {
 	 * @param given the value that the JSON of an enclosing object has supplied, or null
 	 */
 	private Json assemble(@Nullable Json given, List<Assignment> assignments, Schema type, String path, int depth) {
-		List<String> words = new ArrayList<>();
-		for (Assignment assignment : assignments) {
-			if (assignment.field() == null) {
-				words.add(assignment.word());
-			}
-		}
+		List<String> words = assignments.stream().filter((own) -> own.field() == null).map(Assignment::word).toList();
 		if (given != null && !words.isEmpty()) {
 			throw InvalidValueException.givenTwice(path);
 		}

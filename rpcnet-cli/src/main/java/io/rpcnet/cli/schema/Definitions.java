@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -119,9 +120,8 @@ public final class Definitions {
 	}
 
 	private static List<String> enumAliases(Schema type) {
-		return type.keyword("x-enum-aliases")
-			.fields()
-			.entrySet()
+		Map<String, Json> aliases = type.keyword("x-enum-aliases").fields();
+		return aliases.entrySet()
 			.stream()
 			.map((alias) -> alias.getKey() + " means " + alias.getValue().text())
 			.toList();

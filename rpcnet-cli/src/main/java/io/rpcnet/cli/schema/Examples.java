@@ -92,11 +92,8 @@ public final class Examples {
 				fields.put(ScalarExamples.key(type.mapKey(), i), value);
 			}
 		}
-		boolean complete = type.keyword("required")
-			.items()
-			.stream()
-			.allMatch((name) -> fields.containsKey(name.text()));
-		return complete ? new Json.Fields(fields) : null;
+		List<String> required = type.keyword("required").items().stream().map(Json::text).toList();
+		return fields.keySet().containsAll(required) ? new Json.Fields(fields) : null;
 	}
 
 	private @Nullable Json subtype(SealedType type) {

@@ -3,6 +3,8 @@ package io.rpcnet.cli.schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -138,12 +140,8 @@ public final class Schema {
 	}
 
 	public boolean isNullable() {
-		for (Json layer : this.layers) {
-			if (isNullableType(layer.at("type")) || isNullableChoice(layer)) {
-				return true;
-			}
-		}
-		return kind() == Kind.ANY;
+		return this.layers.stream().anyMatch((layer) -> isNullableType(layer.at("type")) || isNullableChoice(layer))
+				|| kind() == Kind.ANY;
 	}
 
 	/**
@@ -199,22 +197,15 @@ public final class Schema {
 	 * Return the enum constant with a name or alias, or null.
 	 */
 	public @Nullable Json constant(String name) {
-		for (Json constant : constants()) {
-			if (!constant.isNull() && constant.text().equals(name)) {
-				return constant;
-			}
-		}
-		Map<String, Json> aliases = keyword("x-enum-aliases").fields();
-		return (aliases.containsKey(name) || !ignoresCase()) ? aliases.get(name) : constantInAnyCase(name, aliases);
+		Optional<Json> exact = findConstant(name::equals);
+		return ((exact.isEmpty() && ignoresCase()) ? findConstant(name::equalsIgnoreCase) : exact).orElse(null);
 	}
 
-	private @Nullable Json constantInAnyCase(String name, Map<String, Json> aliases) {
-		return Stream
-			.concat(constants().stream()
-				.filter((constant) -> !constant.isNull() && constant.text().equalsIgnoreCase(name)),
-					aliases.keySet().stream().filter(name::equalsIgnoreCase).map(aliases::get))
-			.findFirst()
-			.orElse(null);
+	private Optional<Json> findConstant(Predicate<String> name) {
+		Map<String, Json> aliases = keyword("x-enum-aliases").fields();
+		Stream<Json> named = constants().stream()
+			.filter((constant) -> !constant.isNull() && name.test(constant.text()));
+		return Stream.concat(named, aliases.keySet().stream().filter(name).map(aliases::get)).findFirst();
 	}
 
 	private boolean ignoresCase() {
@@ -266,15 +257,11 @@ public final class Schema {
 		if (properties().containsKey(name)) {
 			return name;
 		}
-		boolean anyCase = ignoresCase();
+		Predicate<String> matches = ignoresCase() ? name::equalsIgnoreCase : name::equals;
 		for (Map.Entry<String, Json> property : properties().entrySet()) {
-			if (anyCase && property.getKey().equalsIgnoreCase(name)) {
+			if (matches.test(property.getKey())
+					|| property.getValue().stream("x-aliases").map(Json::text).anyMatch(matches)) {
 				return property.getKey();
-			}
-			for (Json alias : property.getValue().items("x-aliases")) {
-				if (anyCase ? alias.text().equalsIgnoreCase(name) : alias.text().equals(name)) {
-					return property.getKey();
-				}
 			}
 		}
 		return null;

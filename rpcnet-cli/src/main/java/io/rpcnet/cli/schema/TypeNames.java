@@ -1,7 +1,5 @@
 package io.rpcnet.cli.schema;
 
-import java.util.Map;
-
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.schema.Schema.Kind;
 
@@ -80,12 +78,9 @@ public final class TypeNames {
 	 * Return the fields of an object on one line.
 	 */
 	public static String fields(Schema type) {
-		Map<String, Json> fields = type.properties();
-		return fields.isEmpty()
-				? "{}" : "{ "
-						+ Messages.list(fields.entrySet(),
-								(field) -> Messages.shorten(field.getKey()) + ": " + of(type.with(field.getValue())))
-						+ " }";
+		String fields = Messages.list(type.properties().entrySet(),
+				(field) -> Messages.shorten(field.getKey()) + ": " + of(type.with(field.getValue())));
+		return fields.isEmpty() ? "{}" : "{ " + fields + " }";
 	}
 
 }

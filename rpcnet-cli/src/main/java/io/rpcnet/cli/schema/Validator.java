@@ -1,5 +1,6 @@
 package io.rpcnet.cli.schema;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -200,11 +201,8 @@ public final class Validator {
 	}
 
 	private static String unknownField(Schema type, String name, String path) {
-		List<String> names = type.properties()
-			.keySet()
-			.stream()
-			.filter((field) -> !type.keyword("properties").at(field).at("readOnly").isTrue())
-			.toList();
+		List<String> names = new ArrayList<>(type.properties().keySet());
+		names.removeIf((field) -> type.keyword("properties").at(field).at("readOnly").isTrue());
 		return "%s has no field %s; available fields: %s".formatted(path, Messages.quote(Json.of(name)),
 				names.isEmpty() ? "none" : Messages.list(names, Messages::shorten));
 	}

@@ -57,11 +57,9 @@ record DataArguments(Method method, Validator validator) {
 
 	private @Nullable Json readSingle(String data, Parameter parameter) {
 		Schema type = parameter.type();
-		if (data.stripLeading().startsWith("{") && Words.isJson(data)) {
-			Set<String> names = JsonReader.read(data).fields().keySet();
-			if (namesTheParameter(names, parameter)) {
-				return byName(Words.parse(data, NAME), List.of(parameter));
-			}
+		boolean object = data.stripLeading().startsWith("{") && Words.isJson(data);
+		if (object && namesTheParameter(JsonReader.read(data).fields().keySet(), parameter)) {
+			return byName(Words.parse(data, NAME), List.of(parameter));
 		}
 		// The data never names a further file
 		Json value = (type.isBytes() && data.startsWith("@"))

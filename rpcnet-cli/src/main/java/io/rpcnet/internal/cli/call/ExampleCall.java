@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,24 +32,9 @@ final class ExampleCall {
 	 * @param options the options to append
 	 */
 	static @Nullable String of(Method method, List<String> options) {
-		List<String> words = words(method);
-		if (words == null) {
-			return null;
-		}
-		words.addAll(options);
-		return words.stream().map(ExampleCall::quote).collect(Collectors.joining(" ", "rpcnet call ", ""));
-	}
-
-	/**
-	 * Return the method's name and its arguments, without quotes.
-	 */
-	static @Nullable List<String> words(Method method) {
 		List<Parameter> parameters = method.parameters();
-		boolean named = parameters.stream()
-			.map(Parameter::name)
-			.filter(MethodArguments::isIdentifier)
-			.distinct()
-			.count() == parameters.size();
+		Stream<String> names = parameters.stream().map(Parameter::name).filter(MethodArguments::isIdentifier);
+		boolean named = names.distinct().count() == parameters.size();
 		List<String> words = new ArrayList<>(List.of(method.route()));
 		for (Parameter parameter : parameters) {
 			String word = word(parameter.type());
@@ -67,7 +53,8 @@ final class ExampleCall {
 			}
 			words.addAll(List.of("-d", item.toString()));
 		}
-		return words;
+		words.addAll(options);
+		return words.stream().map(ExampleCall::quote).collect(Collectors.joining(" ", "rpcnet call ", ""));
 	}
 
 	private static @Nullable String word(Schema type) {

@@ -40,9 +40,7 @@ final class MethodArguments {
 		this.method = method;
 		this.parameters = parameters;
 		this.validator = validator;
-		for (int i = 0; i < parameters.size(); i++) {
-			this.assignments.add(new ArrayList<>());
-		}
+		parameters.forEach((parameter) -> this.assignments.add(new ArrayList<>()));
 	}
 
 	/**
