@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.StringNode;
 
 import io.rpcnet.internal.schema.Keywords;
 import io.rpcnet.internal.schema.Nullability;
@@ -32,13 +31,12 @@ record ConstraintComparison(Findings findings) {
 		JsonNode known = before.schema();
 		JsonNode current = now.schema();
 		List<String> added = new ArrayList<>();
-		current.path(Keywords.CONSTRAINTS).forEach((constraint) -> {
-			if (known.path(Keywords.CONSTRAINTS)
-				.valueStream()
-				.noneMatch((old) -> implies(old.asString(), constraint.asString()))) {
-				added.add("@" + constraint.asString());
+		List<String> constraints = PayloadValue.strings(known.path(Keywords.CONSTRAINTS));
+		for (String constraint : PayloadValue.strings(current.path(Keywords.CONSTRAINTS))) {
+			if (constraints.stream().noneMatch((old) -> implies(old, constraint))) {
+				added.add("@" + constraint);
 			}
-		});
+		}
 		if (current.has("pattern") && !current.get("pattern").equals(known.get("pattern"))) {
 			added.add("pattern " + current.get("pattern").asString());
 		}
@@ -80,10 +78,7 @@ record ConstraintComparison(Findings findings) {
 		}
 		return Stream.of(Limit.lower(value.schema()), Limit.upper(value.schema()))
 			.anyMatch((limit) -> limit != null && limit.isStricterThan(new Limit(BigDecimal.ZERO, false, "")))
-				|| value.schema()
-					.path(Keywords.CONSTRAINTS)
-					.valueStream()
-					.anyMatch(StringNode.valueOf("AssertTrue")::equals);
+				|| PayloadValue.strings(value.schema().path(Keywords.CONSTRAINTS)).contains("AssertTrue");
 	}
 
 	/**

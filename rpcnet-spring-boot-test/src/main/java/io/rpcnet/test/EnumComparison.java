@@ -1,5 +1,6 @@
 package io.rpcnet.test;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +72,9 @@ record EnumComparison(Findings findings) {
 	}
 
 	private static List<String> unknown(PayloadType writer, PayloadType reader) {
-		Set<String> known = Set.copyOf(constants(reader));
-		return constants(writer).stream()
-			.filter((constant) -> !known.contains(constant)
-					&& !reader.schema().path(Keywords.ENUM_ALIASES).has(constant))
-			.toList();
+		Set<String> known = new HashSet<>(constants(reader));
+		known.addAll(reader.schema().path(Keywords.ENUM_ALIASES).propertyNames());
+		return constants(writer).stream().filter(Predicate.not(known::contains)).toList();
 	}
 
 	/** Return the constants of the reader that it can get from the writer. */
@@ -86,7 +85,7 @@ record EnumComparison(Findings findings) {
 	}
 
 	private static List<String> constants(PayloadType type) {
-		return type.schema().path("enum").valueStream().map((constant) -> constant.asString("")).toList();
+		return PayloadValue.strings(type.schema().path("enum"));
 	}
 
 	private static String quote(List<String> constants) {

@@ -66,7 +66,7 @@ final class PayloadComparison {
 		if (!compareTypes(written, readable, place) && !compareTypes(written.at(Keywords.ACCEPTS), readable, place)) {
 			this.findings.add(changed(place, before, now), unreadable());
 		}
-		else if (!this.findings.isRequest() && isNumberAsString(written, read)) {
+		else if (!this.findings.isRequest() && !written.isAnything() && isString(written) != isString(read)) {
 			this.findings.warn(changed(place, before, now),
 					"callers of %s that do not use Jackson may fail to read it");
 		}
@@ -88,11 +88,8 @@ final class PayloadComparison {
 		return this.findings.isRequest() ? "calls to %s that send it may fail" : "callers of %s may fail to read it";
 	}
 
-	private static boolean isNumberAsString(PayloadValue written, PayloadValue read) {
-		return Stream.of(written, read)
-			.map((value) -> value.types().stream().allMatch((type) -> type.type().equals("string")))
-			.distinct()
-			.count() > 1 && !written.isAnything();
+	private static boolean isString(PayloadValue value) {
+		return value.types().stream().allMatch((type) -> type.type().equals("string"));
 	}
 
 	private void compareNull(PayloadValue before, PayloadValue now, String place) {

@@ -104,12 +104,8 @@ record PayloadType(String type, PayloadValue value, @Nullable String reference, 
 	 * Return the name of the property that identifies this subtype, or null.
 	 */
 	@Nullable String discriminator() {
-		return schema().path("properties")
-			.propertyStream()
-			.filter((property) -> property.getValue().has("const"))
-			.map(Map.Entry::getKey)
-			.findFirst()
-			.orElse(null);
+		JsonNode properties = schema().path("properties");
+		return PayloadValue.namesWhere(properties, (property) -> property.has("const")).findFirst().orElse(null);
 	}
 
 	/**
@@ -132,7 +128,7 @@ record PayloadType(String type, PayloadValue value, @Nullable String reference, 
 	}
 
 	boolean requires(String property) {
-		return schema().path("required").valueStream().anyMatch((name) -> name.asString("").equals(property));
+		return PayloadValue.strings(schema().path("required")).contains(property);
 	}
 
 }

@@ -2,8 +2,9 @@ package io.rpcnet.test;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
@@ -65,11 +66,21 @@ record PayloadValue(JsonNode schema, JsonNode document) {
 	}
 
 	private static List<String> namesOf(JsonNode subtype, JsonNode parent) {
-		return parent.at("/discriminator/mapping")
-			.propertyStream()
-			.filter((entry) -> entry.getValue().equals(subtype.path("$ref")))
-			.map(Map.Entry::getKey)
-			.toList();
+		return namesWhere(parent.at("/discriminator/mapping"), subtype.path("$ref")::equals).toList();
+	}
+
+	/**
+	 * Return the names of the members of an object whose values meet a condition.
+	 */
+	static Stream<String> namesWhere(JsonNode object, Predicate<JsonNode> condition) {
+		return object.propertyNames().stream().filter((name) -> condition.test(object.path(name)));
+	}
+
+	/**
+	 * Return the items of an array as strings.
+	 */
+	static List<String> strings(JsonNode array) {
+		return array.valueStream().map((item) -> item.asString("")).toList();
 	}
 
 	boolean isAnything() {

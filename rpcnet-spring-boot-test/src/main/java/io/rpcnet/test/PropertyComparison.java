@@ -1,6 +1,7 @@
 package io.rpcnet.test;
 
 import java.util.Map;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -132,14 +133,8 @@ record PropertyComparison(PayloadComparison values, Findings findings, PayloadTy
 		if (properties.has(name) && !properties.get(name).has("readOnly")) {
 			return name;
 		}
-		return properties.propertyStream()
-			.filter((property) -> property.getValue()
-				.path(Keywords.ALIASES)
-				.valueStream()
-				.anyMatch((alias) -> alias.asString("").equals(name)))
-			.map(Map.Entry::getKey)
-			.findFirst()
-			.orElse(null);
+		Predicate<JsonNode> hasAlias = (field) -> PayloadValue.strings(field.path(Keywords.ALIASES)).contains(name);
+		return PayloadValue.namesWhere(properties, hasAlias).findFirst().orElse(null);
 	}
 
 	private static PayloadValue property(PayloadType owner, String name) {
