@@ -9,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.json.JsonReader;
 
 /**
  * Checks the types that are strings in JSON: text, bytes, times and identifiers. The
@@ -97,14 +98,23 @@ final class Strings {
 	 * other values and types.
 	 */
 	static @Nullable String epochUnit(Json value, Schema type) {
-		boolean instant = type.format().equals("date-time") || type.format().equals("date-time-zoned");
+		if (type.format().equals("date")) {
+			// The service rejects digits in a string
+			return (value instanceof Json.Literal && JsonReader.isNumber(value.text())) ? "days" : null;
+		}
+		boolean instant = isDay(type) || type.format().equals("date-time") || type.format().equals("date-time-zoned");
 		if (!instant || Numbers.parse(value.text()) == null) {
 			return null;
 		}
 		// A Timestamp has nanoseconds, but is read like its superclass, Date
 		boolean date = type.keyword("x-precision").text().equals("milliseconds")
-				|| type.title().equals("java.sql.Timestamp");
+				|| type.title().startsWith("java.sql.");
 		return date ? "milliseconds" : "seconds";
+	}
+
+	static boolean isDay(Schema type) {
+		return type.format().equals("date")
+				|| (type.title().equals("java.sql.Date") && type.keyword("x-time-pattern").isNull());
 	}
 
 	/**

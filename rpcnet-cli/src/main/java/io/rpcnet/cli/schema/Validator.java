@@ -114,8 +114,8 @@ public final class Validator {
 		Strings.check(value, type, path);
 		String unit = Strings.epochUnit(value, type);
 		if (unit != null) {
-			warn("%s is a number, which the service reads as %s since 1970; to be explicit, use the form 2026-01-31T09:30:00Z"
-				.formatted(path, unit));
+			warn("%s is a number, which the service reads as %s since 1970; to be explicit, use the form %s"
+				.formatted(path, unit, Strings.isDay(type) ? "2026-01-31" : "2026-01-31T09:30:00Z"));
 		}
 	}
 

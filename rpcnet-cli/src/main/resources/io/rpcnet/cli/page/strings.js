@@ -33,9 +33,14 @@ function fitsString(value, type) {
 	return !(value instanceof Map) && (freeText || textOf(value).trim() !== '');
 }
 
-function validateString(text, { format, title, 'x-precision': precision, 'x-time-pattern': pattern }, path, warn) {
+function validateString(value, text, { format, title, 'x-precision': precision, 'x-time-pattern': pattern }, path, warn) {
 	if (pattern && isImpossibleTime(text, String(pattern))) {
 		reject(path, `must be an existing date or time, not '${text}'`);
+	}
+	// The service rejects digits in a string for a LocalDate
+	if (isDecimal(text) && (format === 'date' ? value instanceof Exact : title === 'java.sql.Date' && !pattern)) {
+		const unit = format === 'date' ? 'days' : 'milliseconds';
+		warn(`${path} is a number, which the service reads as ${unit} since 1970. To be explicit, use the form 2026-01-31.`);
 	}
 	if (!WITH_FRACTION.includes(format)) {
 		return;

@@ -79,7 +79,7 @@ function validateContent(value, type, path, warn, nested) {
 		rounded && reject(path, `is a ${format}, which cannot hold ${text} without losing precision`);
 	}
 	else if (type.type === 'string') {
-		validateString(text, type.keywords, path, warn);
+		validateString(value, text, type.keywords, path, warn);
 	}
 	else if (value instanceof Map || Array.isArray(value)) {
 		value.forEach((part, key) => nested(part, type.part({}), value instanceof Map ? `${path}.${key}` : `${path}[${key}]`));
