@@ -195,6 +195,8 @@ class ClusterCommandsTests {
 			CommandRun check = earlier.run("check");
 			assertThat(check.status()).isEqualTo(3);
 			assertThat(check.out().lines()).filteredOn((line) -> line.startsWith("unknown")).hasSize(9);
+			assertThat(earlier.run("check", "--calls").out().lines()).endsWith("unknown  Do calls succeed?",
+					"     Not checked: the queried node runs an older RpcNet version");
 		}
 	}
 
