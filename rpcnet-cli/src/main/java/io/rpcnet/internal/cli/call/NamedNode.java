@@ -111,19 +111,14 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 		if (address == null) {
 			throw new CallFailedException("UNAVAILABLE", "Node '%s' has no RPC listener.".formatted(label), "");
 		}
-		NodeClient node = null;
 		try {
-			node = target.connect(address);
-			// From outside the cluster's network, the address may lead to another node
-			if (!id(node.view("node").at("node")).equals(id(member))) {
+			NodeClient node = target.connectIfMember(address, member);
+			if (node == null) {
 				throw new CallFailedException("UNAVAILABLE", "Another node responds at %s.".formatted(address), "");
 			}
 			return node;
 		}
 		catch (CallFailedException ex) {
-			if (node != null) {
-				node.close();
-			}
 			throw new CallFailedException(ex.status(),
 					"Node '%s' cannot be called directly. %s".formatted(label, ex.getMessage()),
 					"Specify an address of that node with --to.");

@@ -48,9 +48,13 @@ public record Target(List<Address> addresses, @Nullable Tls tls, @Nullable Strin
 	 */
 	public @Nullable NodeClient connectDirectly(Json member) {
 		Address address = NodeIds.isAttached(member.text("id")) ? null : Address.parse(member.text("rpcAddress"));
-		if (address == null || this.token != null || this.tls == null) {
-			return null;
-		}
+		return (address != null && this.token == null && this.tls != null) ? connectIfMember(address, member) : null;
+	}
+
+	/**
+	 * Connect to an address, or return null if another node than the member responds.
+	 */
+	public @Nullable NodeClient connectIfMember(Address address, Json member) {
 		NodeClient node = connect(address);
 		boolean same = false;
 		try {
