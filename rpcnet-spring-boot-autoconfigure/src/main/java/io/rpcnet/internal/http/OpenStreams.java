@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.observability.AbstractLifecycle;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.lifecycle.RpcDrain;
 
@@ -16,14 +17,12 @@ import io.rpcnet.lifecycle.RpcDrain;
  * Ends the event streams that are still open after the drain, because their clients do
  * not read. They would otherwise delay the graceful shutdown of the web server.
  */
-public final class OpenStreams implements SmartLifecycle {
+public final class OpenStreams extends AbstractLifecycle implements SmartLifecycle {
 
 	/** The time for clients to read the last event. */
 	private static final Duration GRACE = Duration.ofSeconds(1);
 
 	private final Set<HttpExchange> exchanges = ConcurrentHashMap.newKeySet();
-
-	private volatile boolean running;
 
 	/** Track an exchange while its response is written. */
 	Mono<Void> track(HttpExchange exchange, Mono<Void> response) {
@@ -37,18 +36,8 @@ public final class OpenStreams implements SmartLifecycle {
 	}
 
 	@Override
-	public boolean isRunning() {
-		return this.running;
-	}
-
-	@Override
-	public void start() {
-		this.running = true;
-	}
-
-	@Override
 	public void stop() {
-		this.running = false;
+		super.stop();
 		List<HttpExchange> left = List.copyOf(this.exchanges);
 		if (!left.isEmpty()) {
 			RpcScheduler.TIMERS.get()

@@ -35,7 +35,8 @@ import io.rpcnet.internal.tls.RejectedPeerListener;
  * Implements {@link Lifecycle} without a phase, so that it stops after the servers and
  * before the beans that store events are destroyed.
  */
-public final class AuditTrail implements RejectedCallListener, RejectedPeerListener, Lifecycle, AutoCloseable {
+public final class AuditTrail extends AbstractLifecycle
+		implements RejectedCallListener, RejectedPeerListener, AutoCloseable {
 
 	static final String LOGGER = "io.rpcnet.audit";
 
@@ -68,14 +69,14 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 
 	private long readersSince = System.nanoTime();
 
-	private volatile boolean running = true;
-
 	/**
 	 * Create an audit trail.
 	 * @param events stores the events, or null to only log them
 	 */
 	public AuditTrail(@Nullable AuditEvents events) {
 		this.events = events;
+		// The bean is lazy, so Spring does not start it
+		start();
 	}
 
 	@Override
@@ -229,20 +230,10 @@ public final class AuditTrail implements RejectedCallListener, RejectedPeerListe
 	}
 
 	@Override
-	public void start() {
-		this.running = true;
-	}
-
-	@Override
 	public void stop() {
-		this.running = false;
+		super.stop();
 		recordRest();
 		this.queue.flush();
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
 	}
 
 	private void recordRest() {

@@ -16,6 +16,7 @@ import reactor.core.Disposables;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.observability.AbstractLifecycle;
 import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.lifecycle.ReadinessMode;
 import io.rpcnet.lifecycle.RpcDrain;
@@ -25,7 +26,8 @@ import io.rpcnet.lifecycle.RpcDrain;
  * ignores the states that a drain publishes, which are not the application's.
  * Thread-safe.
  */
-public final class ApplicationReadiness implements ApplicationListener<AvailabilityChangeEvent<?>>, SmartLifecycle {
+public final class ApplicationReadiness extends AbstractLifecycle
+		implements ApplicationListener<AvailabilityChangeEvent<?>>, SmartLifecycle {
 
 	/** How long the application may be not ready before a warning is logged. */
 	private static final Duration WARN_AFTER = Duration.ofMinutes(1);
@@ -39,8 +41,6 @@ public final class ApplicationReadiness implements ApplicationListener<Availabil
 	private final Supplier<Scheduler> timer;
 
 	private volatile boolean ready;
-
-	private volatile boolean running;
 
 	private Disposable warning = Disposables.disposed();
 
@@ -90,7 +90,7 @@ public final class ApplicationReadiness implements ApplicationListener<Availabil
 		NodeReadiness notReady = isRefusing() ? NodeReadiness.REFUSING : NodeReadiness.NOT_READY;
 		this.notices.setApplication(this.ready ? NodeReadiness.READY : notReady);
 		this.warning.dispose();
-		if (this.running && !this.ready) {
+		if (isRunning() && !this.ready) {
 			this.warning = this.timer.get().schedule(this::warn, WARN_AFTER.toMillis(), TimeUnit.MILLISECONDS);
 		}
 	}
@@ -105,19 +105,14 @@ public final class ApplicationReadiness implements ApplicationListener<Availabil
 
 	@Override
 	public synchronized void start() {
-		this.running = true;
+		super.start();
 		announce();
 	}
 
 	@Override
 	public synchronized void stop() {
-		this.running = false;
+		super.stop();
 		this.warning.dispose();
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
 	}
 
 }

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.observability.AbstractLifecycle;
 import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
@@ -31,7 +32,7 @@ import io.rpcnet.lifecycle.RpcDrain;
  * The steps run on a thread that ends when idle. This object's lock protects the state,
  * and is not held during slow work.
  */
-public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoCloseable {
+public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrain, SmartLifecycle, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcDrain.class);
 
@@ -54,8 +55,6 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 	private final ScheduledThreadPoolExecutor executor = executor();
 
 	private @Nullable Run run;
-
-	private boolean running;
 
 	/**
 	 * Create a drain. It begins with {@link #drain()} or {@link #stop()}.
@@ -82,14 +81,9 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 	}
 
 	@Override
-	public synchronized boolean isRunning() {
-		return this.running;
-	}
-
-	@Override
 	public void start() {
 		synchronized (this) {
-			this.running = true;
+			super.start();
 			takeCalls();
 		}
 		Duration usual = (this.node.member() != null) ? USUAL_HEARING_TIME : Duration.ZERO;
@@ -105,7 +99,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 
 	@Override
 	public synchronized boolean drain() {
-		if (!this.running || this.run != null) {
+		if (!isRunning() || this.run != null) {
 			return false;
 		}
 		begin();
@@ -122,7 +116,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 
 	@Override
 	public synchronized boolean resume() {
-		if (!this.running || this.run == null) {
+		if (!isRunning() || this.run == null) {
 			return false;
 		}
 		takeCalls();
@@ -164,7 +158,7 @@ public final class CoordinatedDrain implements RpcDrain, SmartLifecycle, AutoClo
 	public void stop(Runnable callback) {
 		Run current;
 		synchronized (this) {
-			this.running = false;
+			super.stop();
 			current = (this.run != null && !this.run.hasLeftHandlers()) ? this.run : begin();
 			current.phaseBegun = System.nanoTime();
 		}

@@ -15,6 +15,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ObjectUtils;
 
 import io.rpcnet.internal.net.EventLoopCheck;
+import io.rpcnet.internal.observability.AbstractLifecycle;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.transport.RpcServer;
 
@@ -26,7 +27,7 @@ import io.rpcnet.transport.RpcServer;
  * Stays UP while the application stops. The listener stops before the web server has
  * responded to its last requests, and a failed probe would cut these off.
  */
-public final class TransportHealthIndicator implements HealthIndicator, SmartLifecycle {
+public final class TransportHealthIndicator extends AbstractLifecycle implements HealthIndicator, SmartLifecycle {
 
 	/** Less than the second that Kubernetes waits for a probe by default. */
 	private static final Duration LOOP_LIMIT = Duration.ofMillis(800);
@@ -38,8 +39,6 @@ public final class TransportHealthIndicator implements HealthIndicator, SmartLif
 	private final CertificateReport certificates;
 
 	private final InstantSource clock;
-
-	private volatile boolean running;
 
 	private final EventLoopCheck check = new EventLoopCheck(LOOP_LIMIT);
 
@@ -66,21 +65,6 @@ public final class TransportHealthIndicator implements HealthIndicator, SmartLif
 	}
 
 	@Override
-	public void start() {
-		this.running = true;
-	}
-
-	@Override
-	public void stop() {
-		this.running = false;
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
-	}
-
-	@Override
 	public Health health() {
 		Health.Builder health = Health.up();
 		addListener(health);
@@ -96,7 +80,7 @@ public final class TransportHealthIndicator implements HealthIndicator, SmartLif
 		}
 		catch (IllegalStateException ex) {
 			health.withDetail("listener", String.valueOf(ex.getMessage()));
-			if (this.running) {
+			if (isRunning()) {
 				health.down();
 			}
 		}
