@@ -15,10 +15,7 @@ import org.springframework.context.annotation.Lazy;
 
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.observability.CallMetrics;
-import io.rpcnet.internal.observability.MeteredCalls;
-import io.rpcnet.internal.observability.MeteredNodes;
 import io.rpcnet.internal.policy.ClientRuntime;
-import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -41,8 +38,7 @@ public final class RpcMetricsAutoConfiguration {
 			ConfigurableListableBeanFactory beans) {
 		IntSupplier accepted = () -> server.stream().mapToInt(RpcServer::connections).sum();
 		IntSupplier made = () -> ClientRuntime.openConnections(beans);
-		return new CallMetrics(registry, new MeteredCalls(registry, Map.of(Side.SERVER, accepted, Side.CLIENT, made)),
-				new MeteredNodes(registry, RpcScheduler.TIMERS.get()));
+		return new CallMetrics(registry, Map.of(Side.SERVER, accepted, Side.CLIENT, made));
 	}
 
 }

@@ -2,15 +2,17 @@ package io.rpcnet.internal.observability;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Counter;
@@ -24,7 +26,7 @@ import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.Contract;
 
 /**
- * Reads calls from the meters that {@link MeteredCalls} and {@link MeteredNodes} keep.
+ * Reads calls from the meters that {@link CallMetrics} and {@link MeteredNodes} keep.
  *
  * @param registry the registry of these meters
  */
@@ -57,24 +59,18 @@ public record MeterCounts(MeterRegistry registry) implements CountedCalls {
 		// Operators and probes would see their own calls to built-in services
 		Predicate<Meter> included = (meter) -> sides.contains(tag(meter, "side"))
 				&& !Contract.isBuiltIn(tag(meter, "service"));
-		Map<String, List<Timer>> latencies = this.registry.find("rpc.latency")
-			.timers()
-			.stream()
-			.filter(included)
-			.collect(Collectors.groupingBy(name));
-		return this.registry.find("rpc.requests")
-			.counters()
-			.stream()
-			.filter(included)
-			.collect(Collectors.groupingBy(name, TreeMap::new, Collectors.toList()))
-			.entrySet()
-			.stream()
-			.map((group) -> new MeterGroup(group.getKey(), group.getValue(),
-					latencies.getOrDefault(group.getKey(), List.of())));
+		Map<String, MeterGroup> groups = new TreeMap<>();
+		Function<Meter, MeterGroup> group = (meter) -> groups.computeIfAbsent(name.apply(meter),
+				(key) -> new MeterGroup(key, new ArrayList<>(), new ArrayList<>()));
+		Stream<Counter> requests = this.registry.find("rpc.requests").counters().stream().filter(included);
+		requests.forEach((counter) -> group.apply(counter).requests().add(counter));
+		Stream<Timer> latencies = this.registry.find("rpc.latency").timers().stream().filter(included);
+		latencies.forEach((timer) -> group.apply(timer).latencies().add(timer));
+		return groups.values().stream().filter((each) -> !each.requests().isEmpty());
 	}
 
 	private static boolean isFault(String status) {
-		return !status.equals("OK") && MeteredNode.isFault(RpcStatus.valueOf(status));
+		return !status.equals("OK") && MeteredNodes.isFault(RpcStatus.valueOf(status));
 	}
 
 	private List<Sent> sent() {
@@ -88,11 +84,11 @@ public record MeterCounts(MeterRegistry registry) implements CountedCalls {
 	}
 
 	private Map<String, Long> countByNode(String meter) {
-		return this.registry.find(meter)
-			.counters()
-			.stream()
-			.collect(Collectors.toMap((counter) -> tag(counter, "node"), (counter) -> (long) counter.count(),
-					Long::sum));
+		Map<String, Long> counts = new HashMap<>();
+		for (Counter counter : this.registry.find(meter).counters()) {
+			counts.merge(tag(counter, "node"), (long) counter.count(), Long::sum);
+		}
+		return counts;
 	}
 
 	private static SortedMap<Long, Long> within(List<Timer> timers) {
@@ -110,8 +106,7 @@ public record MeterCounts(MeterRegistry registry) implements CountedCalls {
 	}
 
 	private static String tag(Meter meter, String name) {
-		String value = meter.getId().getTag(name);
-		return (value != null) ? value : "";
+		return Objects.requireNonNullElse(meter.getId().getTag(name), "");
 	}
 
 	private record MeterGroup(String name, List<Counter> requests, List<Timer> latencies) {

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.observability;
 
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -29,11 +28,9 @@ import io.rpcnet.internal.call.RetryReason;
  */
 final class MeteredMethod implements MethodMonitor {
 
-	private static final Duration[] BUCKETS = MeteredCalls.BUCKETS.toArray(Duration[]::new);
-
 	private final MeterRegistry registry;
 
-	private final MeteredCalls.SideMeters side;
+	private final CallMetrics.SideMeters side;
 
 	private final String service;
 
@@ -60,30 +57,23 @@ final class MeteredMethod implements MethodMonitor {
 
 	private final @Nullable Timer firstItem;
 
-	MeteredMethod(MeterRegistry registry, MeteredCalls.SideMeters side, String service, String method, boolean stream,
+	MeteredMethod(MeterRegistry registry, CallMetrics.SideMeters side, String service, String method, boolean stream,
 			Runnable forgotten) {
 		this.registry = registry;
 		this.forgotten = forgotten;
 		this.side = side;
 		this.service = service;
-		this.tags = MeteredCalls.tags(side.side()).and("service", service, "method", method);
+		this.tags = CallMetrics.tags(side.side()).and("service", service, "method", method);
 		this.succeeded = requests("OK");
 		if (stream) {
 			this.open = openStreams();
 			this.duration = own(timer("rpc.stream.duration", "Duration of streams").register(registry));
-			this.items = own(Counter.builder("rpc.stream.items")
-				.description("Items in the responses of streams")
-				.tags(this.tags)
-				.register(registry));
-			this.firstItem = own(timer("rpc.stream.first.item", "Time to the first item of a response")
-				.serviceLevelObjectives(BUCKETS)
-				.register(registry));
+			this.items = counter("rpc.stream.items", "Items in the responses of streams");
+			this.firstItem = latency("rpc.stream.first.item", "Time to the first item of a response");
 		}
 		else {
 			this.open = side.inFlight();
-			this.duration = own(
-					timer("rpc.latency", "Duration of calls with at most one response").serviceLevelObjectives(BUCKETS)
-						.register(registry));
+			this.duration = latency("rpc.latency", "Duration of calls with at most one response");
 			this.items = null;
 			this.firstItem = null;
 		}
@@ -97,14 +87,17 @@ final class MeteredMethod implements MethodMonitor {
 		return counter("rpc.errors", "Failed calls", "type", type);
 	}
 
-	private Counter counter(String name, String description, String tag, String value) {
-		return own(
-				Counter.builder(name).description(description).tags(this.tags.and(tag, value)).register(this.registry));
+	private Counter counter(String name, String description, String... tags) {
+		return own(Counter.builder(name).description(description).tags(this.tags).tags(tags).register(this.registry));
 	}
 
 	private <M extends Meter> M own(M meter) {
 		this.meters.add(meter);
 		return meter;
+	}
+
+	private Timer latency(String name, String description) {
+		return own(timer(name, description).serviceLevelObjectives(CallMetrics.BUCKETS).register(this.registry));
 	}
 
 	private Timer.Builder timer(String name, String description) {
@@ -171,10 +164,8 @@ final class MeteredMethod implements MethodMonitor {
 
 	@Override
 	public void mismatched(String description) {
-		own(Counter.builder("rpc.field.mismatches")
-			.description("Sampled payloads that lack a required field and have an unknown one")
-			.tags(this.tags)
-			.register(this.registry)).increment();
+		counter("rpc.field.mismatches", "Sampled payloads that lack a required field and have an unknown one")
+			.increment();
 	}
 
 	@Override

@@ -1,16 +1,22 @@
 package io.rpcnet.internal.observability;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import reactor.core.Disposable;
 import reactor.core.scheduler.Scheduler;
 
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.NodeMonitor;
 
 /**
@@ -30,6 +36,13 @@ public final class MeteredNodes implements NodeMonitor.Source, AutoCloseable {
 
 	/** Covers a last scrape and alerts that look back five minutes. */
 	static final Duration KEPT = Duration.ofMinutes(10);
+
+	/** Statuses that the caller caused, whichever node it called. */
+	private static final Set<RpcStatus> OF_CALLERS = EnumSet.of(RpcStatus.CANCELLED, RpcStatus.INVALID_ARGUMENT,
+			RpcStatus.NOT_FOUND);
+
+	/** Statuses that the caller caused, or the settings of the node. */
+	private static final Set<RpcStatus> DENIALS = EnumSet.of(RpcStatus.PERMISSION_DENIED, RpcStatus.UNAUTHENTICATED);
 
 	private final MeterRegistry registry;
 
@@ -54,10 +67,9 @@ public final class MeteredNodes implements NodeMonitor.Source, AutoCloseable {
 
 	@Override
 	public synchronized NodeMonitor monitor(String label) {
-		MeteredNode node = this.nodes.computeIfAbsent(tag(label),
-				(tag) -> new MeteredNode(tag, this.registry, this::gone));
-		node.addUser();
-		Disposable removal = this.removals.remove(node.tag());
+		MeteredNode node = this.nodes.computeIfAbsent(tag(label), (tag) -> new MeteredNode(tag, this.registry));
+		node.users++;
+		Disposable removal = this.removals.remove(node.tag);
 		if (removal != null) {
 			removal.dispose();
 		}
@@ -80,18 +92,18 @@ public final class MeteredNodes implements NodeMonitor.Source, AutoCloseable {
 		return this.nodes.size() < MAX_NODES;
 	}
 
-	private synchronized void gone(MeteredNode node) {
-		node.removeUser();
-		if (!node.isUsed() && !this.closed) {
-			this.removals.put(node.tag(),
+	private synchronized void release(MeteredNode node) {
+		node.users--;
+		if (node.users == 0 && !this.closed) {
+			this.removals.put(node.tag,
 					this.scheduler.schedule(() -> removeIfGone(node), KEPT.toMillis(), TimeUnit.MILLISECONDS));
 		}
 	}
 
 	private synchronized void removeIfGone(MeteredNode node) {
 		// The node may have come back while this thread waited for the lock
-		if (!node.isUsed() && this.nodes.get(node.tag()) == node) {
-			remove(node.tag());
+		if (node.users == 0 && this.nodes.get(node.tag) == node) {
+			remove(node.tag);
 		}
 	}
 
@@ -99,7 +111,7 @@ public final class MeteredNodes implements NodeMonitor.Source, AutoCloseable {
 		this.removals.remove(tag);
 		MeteredNode node = this.nodes.remove(tag);
 		if (node != null) {
-			node.remove(this.registry);
+			List.of(node.latency, node.failures, node.denials).forEach(this.registry::remove);
 		}
 	}
 
@@ -112,6 +124,71 @@ public final class MeteredNodes implements NodeMonitor.Source, AutoCloseable {
 		this.closed = true;
 		this.removals.values().forEach(Disposable::dispose);
 		this.removals.clear();
+	}
+
+	/**
+	 * Return whether a failure is the fault of the called node, not of its caller.
+	 */
+	static boolean isFault(RpcStatus status) {
+		return !OF_CALLERS.contains(status) && !DENIALS.contains(status);
+	}
+
+	/**
+	 * Records the calls to all nodes with one label.
+	 */
+	private final class MeteredNode implements NodeMonitor {
+
+		private final String tag;
+
+		private final Timer latency;
+
+		private final Counter failures;
+
+		private final Counter denials;
+
+		/**
+		 * The number of connections that use these meters. Guarded by
+		 * {@link MeteredNodes}.
+		 */
+		private int users;
+
+		MeteredNode(String tag, MeterRegistry registry) {
+			this.tag = tag;
+			this.latency = Timer.builder("rpc.node.latency")
+				.description("Time that callers wait for the response of a node")
+				.tag("node", tag)
+				.serviceLevelObjectives(CallMetrics.BUCKETS)
+				.register(registry);
+			this.failures = Counter.builder("rpc.node.failures")
+				.description("Failed calls to a node, excluding caller errors")
+				.tag("node", tag)
+				.register(registry);
+			this.denials = Counter.builder("rpc.node.refusals")
+				.description("Calls that a node rejected because authentication or authorization failed")
+				.tag("node", tag)
+				.register(registry);
+		}
+
+		@Override
+		public void waited(long nanos) {
+			this.latency.record(nanos, TimeUnit.NANOSECONDS);
+		}
+
+		@Override
+		public void failed(RpcStatus status) {
+			if (DENIALS.contains(status)) {
+				this.denials.increment();
+			}
+			else if (isFault(status)) {
+				this.failures.increment();
+			}
+		}
+
+		@Override
+		public void gone() {
+			release(this);
+		}
+
 	}
 
 }
