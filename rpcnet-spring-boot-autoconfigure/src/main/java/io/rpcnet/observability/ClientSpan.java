@@ -25,7 +25,7 @@ final class ClientSpan extends ObservedSpan {
 	ClientSpan(Observation observation, RpcClientObservationContext context, @Nullable String baggage) {
 		super(observation, context::ended);
 		this.context = context;
-		this.header = context.header();
+		this.header = context.headers().written();
 		this.baggage = baggage;
 	}
 

@@ -23,13 +23,13 @@ import io.rpcnet.internal.wire.TraceParent;
  * Creates an observation for each call, unless its trace is known not to be recorded.
  *
  * @param registry the application's registry
- * @param active whether any handler receives the observations
+ * @param isActive whether any handler receives the observations
  * @param serverConvention the application's convention, or null for the default
  * @param clientConvention the application's convention, or null for the default
  * @param passed passes traces on without a span, or null without a tracer
  * @param warnings reports baggage that cannot be sent
  */
-record ObservationCallTracer(ObservationRegistry registry, boolean active,
+record ObservationCallTracer(ObservationRegistry registry, boolean isActive,
 		@Nullable RpcServerObservationConvention serverConvention,
 		@Nullable RpcClientObservationConvention clientConvention, @Nullable TracePropagation passed,
 		WarningThrottle warnings) implements CallTracer {
@@ -37,11 +37,6 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 	private static final RpcServerObservationConvention serverDefault = new DefaultRpcServerObservationConvention();
 
 	private static final RpcClientObservationConvention clientDefault = new DefaultRpcClientObservationConvention();
-
-	@Override
-	public boolean isActive() {
-		return this.active;
-	}
 
 	@Override
 	@SuppressWarnings("try")
@@ -112,7 +107,8 @@ record ObservationCallTracer(ObservationRegistry registry, boolean active,
 		if (observation.isNoop()) {
 			return (this.passed != null) ? this.passed.pass(parent) : null;
 		}
-		return new ClientSpan(observation.parentObservation(parent).start(), context, context.baggage(this.warnings));
+		return new ClientSpan(observation.parentObservation(parent).start(), context,
+				context.headers().writtenBaggage(method.route(), this.warnings));
 	}
 
 }

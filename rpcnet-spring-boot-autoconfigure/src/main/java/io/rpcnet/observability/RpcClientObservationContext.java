@@ -1,12 +1,12 @@
 package io.rpcnet.observability;
 
+import java.util.Objects;
+
 import io.micrometer.observation.transport.Kind;
 import io.micrometer.observation.transport.SenderContext;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.log.WarningThrottle;
-import io.rpcnet.internal.wire.TraceParent;
 
 /**
  * The context of an observation of an outgoing call, for handlers and conventions.
@@ -23,8 +23,6 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 
 	private final String requestId;
 
-	private final TraceHeaders headers;
-
 	private volatile @Nullable String node;
 
 	private volatile @Nullable String outcome;
@@ -34,8 +32,7 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 		this.called = called;
 		this.observed = ObservedMethod.of(called);
 		this.requestId = requestId;
-		this.headers = new TraceHeaders(null, null);
-		setCarrier(this.headers);
+		setCarrier(new TraceHeaders(null, null));
 	}
 
 	/**
@@ -88,12 +85,8 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 		return this.outcome;
 	}
 
-	@Nullable TraceParent header() {
-		return this.headers.written();
-	}
-
-	@Nullable String baggage(WarningThrottle warnings) {
-		return this.headers.writtenBaggage(this.called.route(), warnings);
+	TraceHeaders headers() {
+		return Objects.requireNonNull(getCarrier());
 	}
 
 	void ended(String how) {

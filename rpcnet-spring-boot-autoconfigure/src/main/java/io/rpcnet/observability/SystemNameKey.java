@@ -14,13 +14,11 @@ enum SystemNameKey implements KeyName {
 	/**
 	 * The system: {@code rpcnet}.
 	 */
-	SYSTEM_NAME {
+	SYSTEM_NAME;
 
-		@Override
-		public String asString() {
-			return "rpc.system.name";
-		}
-
+	@Override
+	public String asString() {
+		return "rpc.system.name";
 	}
 
 }

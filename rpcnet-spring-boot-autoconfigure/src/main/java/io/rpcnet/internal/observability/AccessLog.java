@@ -1,7 +1,5 @@
 package io.rpcnet.internal.observability;
 
-import java.time.Duration;
-
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +20,11 @@ import io.rpcnet.observability.AccessLogProperties;
 
 /**
  * Logs each call when it ends, with the logger {@value #LOGGER}.
+ *
+ * @param info whether slow and failed calls are logged at INFO
+ * @param slowNanos the duration from which a call is slow
  */
-public final class AccessLog implements CallMonitor {
+public record AccessLog(boolean info, long slowNanos) implements CallMonitor {
 
 	static final String LOGGER = "io.rpcnet.access";
 
@@ -33,25 +34,11 @@ public final class AccessLog implements CallMonitor {
 
 	private static final Logger logger = LoggerFactory.getLogger(LOGGER);
 
-	private final boolean info;
-
-	private final long slowNanos;
-
-	/**
-	 * Create the log.
-	 * @param info whether slow and failed calls are logged at INFO
-	 * @param slow the duration from which a call is slow
-	 */
-	public AccessLog(boolean info, Duration slow) {
-		this.info = info;
-		this.slowNanos = slow.toNanos();
-	}
-
 	/** Create the log, and adapt the keys of calls to the application's log format. */
 	static AccessLog of(AccessLogProperties properties, Environment environment) {
 		CallLabels.useServiceKey(isEcs(environment) ? SERVICE_IN_ECS : CallLabels.SERVICE);
 		Printable.useStructured(isStructured(environment));
-		return new AccessLog(properties.info(), properties.slow());
+		return new AccessLog(properties.info(), properties.slow().toNanos());
 	}
 
 	// ECS defines a "service" object, and drops lines that have the key twice

@@ -81,44 +81,40 @@ public final class AuditTrail extends AbstractLifecycle
 
 	@Override
 	public void rejected(RejectedCall call) {
-		this.calls.add((others) -> record(call, others));
-	}
-
-	private void record(RejectedCall call, int others) {
-		String name = name(call.caller());
-		String certificate = (call.certificate() != null) ? nameOf(call.certificate()) : null;
-		logger.info("{} a call to '{}' by {}{}: {}{}",
-				call.enforced() ? "Refused" : "'rpcnet.security.enforce' is false: allowed",
-				Printable.text(call.route()), who(name, certificate), at(call.peer()),
-				Printable.text(bounded(call.reason())), more(others));
-		Map<String, @Nullable Object> data = new LinkedHashMap<>();
-		data.put("route", call.route());
-		data.put("peer", address(call.peer()));
-		data.put("certificate", certificate);
-		data.put("status", call.status().name());
-		data.put("reason", call.reason());
-		data.put("enforced", call.enforced());
-		data.put("others", others);
-		store(name, CALL_REJECTED, data);
+		this.calls.add((others) -> {
+			String name = name(call.caller());
+			String certificate = (call.certificate() != null) ? nameOf(call.certificate()) : null;
+			logger.info("{} a call to '{}' by {}{}: {}{}",
+					call.enforced() ? "Refused" : "'rpcnet.security.enforce' is false: allowed",
+					Printable.text(call.route()), who(name, certificate), at(call.peer()),
+					Printable.text(bounded(call.reason())), more(others));
+			Map<String, @Nullable Object> data = new LinkedHashMap<>();
+			data.put("route", call.route());
+			data.put("peer", address(call.peer()));
+			data.put("certificate", certificate);
+			data.put("status", call.status().name());
+			data.put("reason", call.reason());
+			data.put("enforced", call.enforced());
+			data.put("others", others);
+			store(name, CALL_REJECTED, data);
+		});
 	}
 
 	@Override
 	public void rejected(X509Certificate certificate, SocketAddress address, String reason) {
-		this.peers.add((others) -> record(certificate, address, reason, others));
-	}
-
-	private void record(X509Certificate certificate, SocketAddress address, String reason, int others) {
-		String name = nameOf(certificate);
-		String serialNumber = certificate.getSerialNumber().toString(16);
-		logger.info("Refused the peer {}{} with the certificate serial number {}: {}{}", who(name, null), at(address),
-				serialNumber, Printable.text(bounded(reason)), more(others));
-		Map<String, @Nullable Object> data = new LinkedHashMap<>();
-		data.put("certificate", name);
-		data.put("serialNumber", serialNumber);
-		data.put("peer", address(address));
-		data.put("reason", reason);
-		data.put("others", others);
-		store(name, PEER_REJECTED, data);
+		this.peers.add((others) -> {
+			String name = nameOf(certificate);
+			String serialNumber = certificate.getSerialNumber().toString(16);
+			logger.info("Refused the peer {}{} with the certificate serial number {}: {}{}", who(name, null),
+					at(address), serialNumber, Printable.text(bounded(reason)), more(others));
+			Map<String, @Nullable Object> data = new LinkedHashMap<>();
+			data.put("certificate", name);
+			data.put("serialNumber", serialNumber);
+			data.put("peer", address(address));
+			data.put("reason", reason);
+			data.put("others", others);
+			store(name, PEER_REJECTED, data);
+		});
 	}
 
 	/**
@@ -129,18 +125,17 @@ public final class AuditTrail extends AbstractLifecycle
 	 * @param reason why it was rejected
 	 */
 	public void rejected(@Nullable Principal who, @Nullable SocketAddress address, String action, String reason) {
-		this.actions.add((others) -> record(name(who), address, action, reason, others));
-	}
-
-	private void record(String name, @Nullable SocketAddress address, String action, String reason, int others) {
-		logger.info("Refused the action '{}' requested by {}{}: {}{}", Printable.text(bounded(action)), who(name, null),
-				at(address), Printable.text(bounded(reason)), more(others));
-		Map<String, @Nullable Object> data = new LinkedHashMap<>();
-		data.put("action", action);
-		data.put("peer", address(address));
-		data.put("reason", reason);
-		data.put("others", others);
-		store(name, ACTION_REJECTED, data);
+		this.actions.add((others) -> {
+			String name = name(who);
+			logger.info("Refused the action '{}' requested by {}{}: {}{}", Printable.text(bounded(action)),
+					who(name, null), at(address), Printable.text(bounded(reason)), more(others));
+			Map<String, @Nullable Object> data = new LinkedHashMap<>();
+			data.put("action", action);
+			data.put("peer", address(address));
+			data.put("reason", reason);
+			data.put("others", others);
+			store(name, ACTION_REJECTED, data);
+		});
 	}
 
 	/**

@@ -79,17 +79,13 @@ public record ClusterMetrics(NodeRegistry nodes, WorkerRegistry workers, Reachab
 	private void members(NodeRole role, NodeState state, MeterRegistry registry) {
 		Gauge.builder("cluster.members", this.nodes, (nodes) -> count(nodes, role, state))
 			.description("Nodes in the cluster, including this one")
-			.tag("role", name(role))
-			.tag("state", name(state))
+			.tag("role", role.name().toLowerCase(Locale.ROOT))
+			.tag("state", state.name().toLowerCase(Locale.ROOT))
 			.register(registry);
 	}
 
 	private static long count(NodeRegistry nodes, NodeRole role, NodeState state) {
 		return nodes.all().stream().filter((node) -> node.role() == role && node.state() == state).count();
-	}
-
-	private static String name(Enum<?> value) {
-		return value.name().toLowerCase(Locale.ROOT);
 	}
 
 }

@@ -50,11 +50,9 @@ final class LoggedNodePostProcessor implements EnvironmentPostProcessor {
 		Map<String, Object> settings = new HashMap<>();
 		settings.put("logging.structured.ecs.service.node-name", VALUE);
 		// Added members appear in every format
-		if (formats.size() == 1) {
-			formats.stream()
-				.map(FIELDS::get)
-				.filter(Objects::nonNull)
-				.forEach((field) -> settings.put("logging.structured.json.add." + field, VALUE));
+		String field = (formats.size() == 1) ? FIELDS.get(formats.iterator().next()) : null;
+		if (field != null) {
+			settings.put("logging.structured.json.add." + field, VALUE);
 		}
 		return settings;
 	}

@@ -288,8 +288,7 @@ public final class TracePropagation {
 		if (this.openTelemetry) {
 			return OpenTelemetryScopes.open(trace.header());
 		}
-		CurrentTraceContext.Scope scope = this.tracer.currentTraceContext().newScope(trace.context());
-		return scope::close;
+		return this.tracer.currentTraceContext().newScope(trace.context())::close;
 	}
 
 	/** Create the context in which the handler of a passed trace runs. */
