@@ -3,7 +3,6 @@ package io.rpcnet.internal.http;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import io.netty.buffer.ByteBuf;
@@ -19,7 +18,6 @@ import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.client.CallSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Interaction;
@@ -27,8 +25,6 @@ import io.rpcnet.internal.credentials.RequestCaller;
 import io.rpcnet.internal.http.catalog.CallPath;
 import io.rpcnet.internal.http.catalog.ForwardedContracts;
 import io.rpcnet.internal.http.catalog.HttpRejection;
-import io.rpcnet.internal.http.catalog.HttpSettings;
-import io.rpcnet.internal.http.catalog.OfferedContracts;
 import io.rpcnet.internal.http.catalog.OfferedMethod;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.server.HttpAcceptor;
@@ -58,7 +54,7 @@ final class HttpCall {
 
 	private final HttpResponder responder;
 
-	private final Parts parts;
+	private final HttpGateway gateway;
 
 	/** Null unless the call goes to another node. */
 	private final @Nullable ForwardedContracts forwarding;
@@ -76,15 +72,15 @@ final class HttpCall {
 
 	private @Nullable Duration timeout;
 
-	HttpCall(CallPath path, HttpExchange exchange, HttpResponder responder, Parts parts) {
+	HttpCall(CallPath path, HttpExchange exchange, HttpResponder responder, HttpGateway gateway) {
 		this.path = path;
 		this.exchange = exchange;
 		this.head = exchange.head();
 		this.token = this.head.token();
 		this.responder = responder;
-		this.parts = parts;
-		this.configuredTimeout = parts.settings().timeout().get();
-		this.forwarding = parts.contracts().forwarding(path.contract());
+		this.gateway = gateway;
+		this.configuredTimeout = gateway.settings().timeout().get();
+		this.forwarding = gateway.contracts().forwarding(path.contract());
 	}
 
 	Mono<Void> run() {
@@ -95,8 +91,8 @@ final class HttpCall {
 	}
 
 	private Mono<?> authenticate() {
-		HttpAuthenticator authenticator = this.parts.authenticator();
-		boolean anonymous = this.parts.settings().isAnonymous(this.path.contract());
+		HttpAuthenticator authenticator = this.gateway.authenticator();
+		boolean anonymous = this.gateway.settings().isAnonymous(this.path.contract());
 		Mono<Caller> user = authenticator.ofFilterChain(this.exchange);
 		if (anonymous) {
 			// A user who lacks a factor is anonymous, even with a token
@@ -133,7 +129,7 @@ final class HttpCall {
 	private Mono<OfferedMethod> findMethod() {
 		this.head.requireJson();
 		this.timeout = this.head.requestedTimeout();
-		return this.parts.contracts().find(this.path, remaining());
+		return this.gateway.contracts().find(this.path, remaining());
 	}
 
 	// Authentication, the description and the upload count towards the deadline
@@ -183,7 +179,7 @@ final class HttpCall {
 
 	/** Return what the values of filters add to a forwarded call, or null for nothing. */
 	private @Nullable RpcContext options(ContextView ofFilters) {
-		return (this.forwarding != null) ? this.parts.locals().send(RequestCaller.values(ofFilters), null) : null;
+		return (this.forwarding != null) ? this.gateway.locals().send(RequestCaller.values(ofFilters), null) : null;
 	}
 
 	private Request request(OfferedMethod method, byte[] body, @Nullable RpcContext options) {
@@ -194,7 +190,7 @@ final class HttpCall {
 			entries.putAll(this.head.entries());
 		}
 		ByteBuf data = method.arguments().payload(body);
-		ByteBuf metadata = (this.parts.settings().properties().lenient() ? method.route() : method.strictRoute())
+		ByteBuf metadata = (this.gateway.settings().properties().lenient() ? method.route() : method.strictRoute())
 			.encode(this.responder.requestId(), hasDeadline(method) ? remaining().toMillis() : RouteMetadata.ANY_TIME,
 					this.head.trace(), (options != null) ? options.tags() : Map.of(), entries,
 					(this.caller == null) ? this.token : null,
@@ -205,13 +201,13 @@ final class HttpCall {
 	private void reportRejection(RpcException failure) {
 		ByteBuf metadata = new RouteMetadata(this.path.route(), this.path.version(), null)
 			.encode(this.responder.requestId(), RouteMetadata.ANY_TIME, Map.of());
-		this.parts.acceptor()
+		this.gateway.acceptor()
 			.reportRejection(this.head.peer(), OwnedPayload.of(Unpooled.EMPTY_BUFFER, metadata), failure);
 	}
 
 	private Mono<Void> call(Request request) {
 		OfferedMethod method = request.method();
-		HttpAcceptor acceptor = this.parts.acceptor();
+		HttpAcceptor acceptor = this.gateway.acceptor();
 		CallFailures decoder = new CallFailures(this.responder.requestId(), method.isIdempotent());
 		boolean forwarded = this.forwarding != null;
 		// A local call puts its own entries over those of the web filters. A forwarded
@@ -244,25 +240,6 @@ final class HttpCall {
 	}
 
 	private record Request(OfferedMethod method, Payload payload) {
-
-	}
-
-	/**
-	 * The parts that all calls share.
-	 *
-	 * @param settings the configuration
-	 * @param contracts finds methods
-	 * @param authenticator identifies callers
-	 * @param acceptor runs or forwards calls
-	 * @param streams tracks event streams for the shutdown
-	 * @param problems describes failures
-	 * @param stalls ends slow transfers
-	 * @param draining tells whether this node drains
-	 * @param locals passes the values of filters to other nodes
-	 */
-	record Parts(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-			HttpAcceptor acceptor, OpenStreams streams, Problems problems, StallWatch stalls, BooleanSupplier draining,
-			CallLocals locals) {
 
 	}
 

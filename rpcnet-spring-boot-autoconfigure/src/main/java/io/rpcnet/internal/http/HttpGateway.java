@@ -18,14 +18,23 @@ import io.rpcnet.internal.server.HttpAcceptor;
 /**
  * Handles the requests under the base path, on either web stack. The adapter of the stack
  * passes each request here, and an {@link HttpCall} turns it into a call. Thread-safe.
+ *
+ * @param settings the configuration
+ * @param contracts finds methods
+ * @param authenticator identifies callers
+ * @param acceptor runs or forwards calls
+ * @param documents describes the contracts
+ * @param streams tracks event streams for the shutdown
+ * @param draining tells whether this node drains
+ * @param locals passes the values of filters to other nodes
+ * @param problems describes failures
+ * @param stalls ends slow transfers
  */
-public final class HttpGateway {
+public record HttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
+		HttpAcceptor acceptor, OpenApiDocuments documents, OpenStreams streams, BooleanSupplier draining,
+		CallLocals locals, Problems problems, StallWatch stalls) {
 
 	public static final List<String> DOCUMENT = List.of("openapi.json");
-
-	private final HttpCall.Parts parts;
-
-	private final OpenApiDocuments documents;
 
 	/**
 	 * Create the gateway.
@@ -34,9 +43,8 @@ public final class HttpGateway {
 	public HttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
 			HttpAcceptor acceptor, OpenApiDocuments documents, OpenStreams streams, BooleanSupplier draining,
 			CallLocals locals) {
-		this.parts = new HttpCall.Parts(settings, contracts, authenticator, acceptor, streams, new Problems(),
-				new StallWatch(), draining, locals);
-		this.documents = documents;
+		this(settings, contracts, authenticator, acceptor, documents, streams, draining, locals, new Problems(),
+				new StallWatch());
 	}
 
 	/**
@@ -44,7 +52,7 @@ public final class HttpGateway {
 	 * @return completes when the response is written. Cancelling it cancels the call
 	 */
 	public Mono<Void> handle(HttpExchange exchange) {
-		HttpResponder responder = new HttpResponder(exchange, this.parts);
+		HttpResponder responder = new HttpResponder(exchange, this);
 		return responder.complete(Mono.defer(() -> route(exchange, responder)));
 	}
 
@@ -58,15 +66,15 @@ public final class HttpGateway {
 		if (path == null) {
 			throw new HttpRejection(HttpStatus.NOT_FOUND,
 					"The path must be %1$s/{contract}/v{version}/{method}. %1$s/openapi.json lists the methods."
-						.formatted(head.contextPath() + this.parts.settings().path()));
+						.formatted(head.contextPath() + this.settings.path()));
 		}
 		responder.requireMethod("POST");
-		return new HttpCall(path, exchange, responder, this.parts).run();
+		return new HttpCall(path, exchange, responder, this).run();
 	}
 
 	private Mono<HttpReply> document(HttpExchange exchange) {
-		Mono<?> permitted = this.parts.settings().properties().openapi().anonymous() ? Mono.empty()
-				: this.parts.authenticator().require(exchange);
+		Mono<?> permitted = this.settings.properties().openapi().anonymous() ? Mono.empty()
+				: this.authenticator.require(exchange);
 		return permitted.then(Mono.defer(this.documents::get))
 			.map((json) -> HttpReply.of(HttpStatus.OK, PayloadCodecs.JSON, json));
 	}

@@ -28,7 +28,7 @@ final class HttpResponder {
 
 	private final HttpExchange exchange;
 
-	private final HttpCall.Parts parts;
+	private final HttpGateway gateway;
 
 	private final RequestBody body;
 
@@ -40,11 +40,11 @@ final class HttpResponder {
 
 	private volatile boolean sent;
 
-	HttpResponder(HttpExchange exchange, HttpCall.Parts parts) {
+	HttpResponder(HttpExchange exchange, HttpGateway gateway) {
 		this.exchange = exchange;
-		this.parts = parts;
-		this.body = new RequestBody(exchange, parts.settings(), parts.stalls());
-		this.unread = new UnreadResponse(exchange, parts.settings().properties().writeTimeout(), parts.stalls());
+		this.gateway = gateway;
+		this.body = new RequestBody(exchange, gateway.settings(), gateway.stalls());
+		this.unread = new UnreadResponse(exchange, gateway.settings().properties().writeTimeout(), gateway.stalls());
 	}
 
 	String requestId() {
@@ -92,7 +92,7 @@ final class HttpResponder {
 		this.sent = true;
 		reply.header(REQUEST_ID_HEADER, this.requestId);
 		// The client's next connection can then reach another node
-		if (this.parts.draining().getAsBoolean()) {
+		if (this.gateway.draining().getAsBoolean()) {
 			reply.closing();
 		}
 		return this.exchange.respond(reply);
@@ -107,11 +107,11 @@ final class HttpResponder {
 	Mono<Void> sendEvents(Flux<byte[]> items, boolean patient, boolean forwarded,
 			Function<Throwable, RpcException> decoder) {
 		this.exchange.expectEvents();
-		return this.parts.streams()
+		return this.gateway.streams()
 			.track(this.exchange,
 					new EventStream(this.unread, decoder, forwarded).send(items,
-							this.parts.settings().properties().heartbeatInterval(), patient,
-							(failure) -> this.parts.problems().json(failure, target()), this::send,
+							this.gateway.settings().properties().heartbeatInterval(), patient,
+							(failure) -> this.gateway.problems().json(failure, target()), this::send,
 							this.exchange.defersBody()));
 	}
 
@@ -121,7 +121,7 @@ final class HttpResponder {
 					Printable.thrown(thrown));
 		}
 		RpcException failure = WireErrors.decode(thrown, this.requestId, false);
-		HttpReply reply = this.parts.problems().reply(failure, target(), this.exchange.head().token() != null);
+		HttpReply reply = this.gateway.problems().reply(failure, target(), this.exchange.head().token() != null);
 		if (this.allowed != null) {
 			reply.header(HttpHeaders.ALLOW, this.allowed);
 		}

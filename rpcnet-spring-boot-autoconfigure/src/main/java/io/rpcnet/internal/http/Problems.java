@@ -12,7 +12,6 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
@@ -42,14 +41,9 @@ final class Problems {
 	HttpReply reply(RpcException failure, String target, boolean withToken) {
 		HttpStatus status = status(failure);
 		HttpReply reply = HttpReply.of(status, MediaType.APPLICATION_PROBLEM_JSON_VALUE, json(failure, target));
-		return switch (status) {
-			case UNAUTHORIZED ->
-				reply.header(HttpHeaders.WWW_AUTHENTICATE, withToken ? "Bearer error=\"invalid_token\"" : "Bearer");
-			case TOO_MANY_REQUESTS, SERVICE_UNAVAILABLE ->
-				reply.header(HttpHeaders.RETRY_AFTER, HttpFailures.seconds(failure.retryAfter()));
-			default -> (failure.retryAfter() != null && ResponseStatuses.isMapped(failure))
-					? reply.header(HttpHeaders.RETRY_AFTER, HttpFailures.seconds(failure.retryAfter())) : reply;
-		};
+		reply.headers().putAll(HttpFailures.headers(status, failure));
+		return (withToken && status == HttpStatus.UNAUTHORIZED)
+				? reply.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer error=\"invalid_token\"") : reply;
 	}
 
 	/**
@@ -107,15 +101,9 @@ final class Problems {
 			return rejection.httpStatus();
 		}
 		return switch (failure.status()) {
-			case INVALID_ARGUMENT -> HttpFailures.ofInvalidArgument(failure);
-			case UNAUTHENTICATED -> HttpStatus.UNAUTHORIZED;
-			case PERMISSION_DENIED -> HttpStatus.FORBIDDEN;
-			case NOT_FOUND, UNIMPLEMENTED -> HttpStatus.NOT_FOUND;
+			case UNIMPLEMENTED -> HttpStatus.NOT_FOUND;
 			case RESOURCE_EXHAUSTED -> exhausted(failure);
-			case UNAVAILABLE, CANCELLED -> HttpStatus.SERVICE_UNAVAILABLE;
-			case DEADLINE_EXCEEDED -> HttpStatus.GATEWAY_TIMEOUT;
-			case ABORTED -> HttpStatus.BAD_GATEWAY;
-			case INTERNAL -> HttpStatus.INTERNAL_SERVER_ERROR;
+			default -> HttpFailures.status(failure, true);
 		};
 	}
 

@@ -27,8 +27,12 @@ import io.rpcnet.internal.wire.TraceParent;
 
 /**
  * Reads the {@link RequestHead} of requests under the base path.
+ *
+ * @param baseSegments the number of segments in the base path
+ * @param metadataKeys the key of the metadata entry for each mapped header
+ * @param traces finds the span of a request, or null without a tracer
  */
-public final class RequestHeadReader {
+public record RequestHeadReader(int baseSegments, Map<String, String> metadataKeys, @Nullable TracePropagation traces) {
 
 	private static final String BEARER = "Bearer ";
 
@@ -39,20 +43,12 @@ public final class RequestHeadReader {
 
 	private static final String TRACE_STATE = "tracestate";
 
-	private final int baseSegments;
-
-	private final Map<String, String> metadataKeys;
-
-	private final @Nullable TracePropagation traces;
-
 	/**
 	 * Create a reader.
 	 * @param traces finds the span of a request, or null without a tracer
 	 */
 	public RequestHeadReader(HttpSettings settings, @Nullable TracePropagation traces) {
-		this.baseSegments = StringUtils.countOccurrencesOf(settings.path(), "/");
-		this.metadataKeys = settings.properties().headers();
-		this.traces = traces;
+		this(StringUtils.countOccurrencesOf(settings.path(), "/"), settings.properties().headers(), traces);
 	}
 
 	/**
@@ -65,10 +61,13 @@ public final class RequestHeadReader {
 			long contentLength, Function<String, List<String>> values, @Nullable Observation observation) {
 		Function<String, @Nullable String> headers = (name) -> CollectionUtils.firstElement(values.apply(name));
 		String authorization = headers.apply(HttpHeaders.AUTHORIZATION);
+		// Without a span of this node, the caller's trace is passed on, as over RSocket
+		PropagatedTrace own = (this.traces != null) ? this.traces.pass(observation) : null;
 		return new RequestHead(method, path.contextPath().value(), segments(path), query, peer, contentLength,
 				headers.apply(HttpHeaders.CONTENT_TYPE), headers.apply(HttpHeaders.CONTENT_ENCODING),
 				headers.apply(RequestHead.TIMEOUT_HEADER), token(authorization),
-				StringUtils.startsWithIgnoreCase(authorization, DPOP), trace(observation, headers), entries(headers),
+				StringUtils.startsWithIgnoreCase(authorization, DPOP),
+				(own != null) ? own.header() : parse(headers.apply("traceparent")), entries(headers),
 				ambiguousHeader(values), headers.apply(HttpHeaders.TRANSFER_ENCODING) != null);
 	}
 
@@ -116,12 +115,6 @@ public final class RequestHeadReader {
 		}
 		String text = authorization.substring(BEARER.length()).strip();
 		return text.isEmpty() ? null : BearerToken.of(text);
-	}
-
-	// Without a span of this node, the caller's trace is passed on, as over RSocket
-	private @Nullable TraceParent trace(@Nullable Observation observation, Function<String, @Nullable String> headers) {
-		PropagatedTrace own = (this.traces != null) ? this.traces.pass(observation) : null;
-		return (own != null) ? own.header() : parse(headers.apply("traceparent"));
 	}
 
 	private static @Nullable TraceParent parse(@Nullable String header) {

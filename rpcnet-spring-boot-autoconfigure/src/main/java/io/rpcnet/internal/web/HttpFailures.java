@@ -68,7 +68,8 @@ public record HttpFailures(boolean relaying) {
 	 * @param request the method and path of the request
 	 */
 	Response response(RpcException failure, String request) {
-		HttpStatus status = status(failure);
+		// A handler of this application may reject the user itself
+		HttpStatus status = status(failure, this.relaying || failure.requestId() == null);
 		ProblemDetail problem = ProblemDetail.forStatus(status);
 		// A 4xx is the client's mistake, and any client could fill the log with it
 		logger.atLevel(status.is4xxClientError() ? Level.DEBUG : Level.ERROR)
@@ -108,18 +109,23 @@ public record HttpFailures(boolean relaying) {
 		return URI.create(UriUtils.encode(type, StandardCharsets.UTF_8).replaceAll("(?<=.)%2F", "/"));
 	}
 
-	private static Map<String, String> headers(HttpStatus status, RpcException failure) {
+	/** Return the headers that the status of a failure requires. */
+	public static Map<String, String> headers(HttpStatus status, RpcException failure) {
 		return switch (status) {
 			case UNAUTHORIZED -> Map.of(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
-			case SERVICE_UNAVAILABLE -> Map.of(HttpHeaders.RETRY_AFTER, seconds(failure.retryAfter()));
+			case TOO_MANY_REQUESTS, SERVICE_UNAVAILABLE ->
+				Map.of(HttpHeaders.RETRY_AFTER, seconds(failure.retryAfter()));
 			default -> (failure.retryAfter() != null && ResponseStatuses.isMapped(failure))
 					? Map.of(HttpHeaders.RETRY_AFTER, seconds(failure.retryAfter())) : Map.of();
 		};
 	}
 
-	private HttpStatus status(RpcException failure) {
-		// A handler of this application may reject the user itself
-		boolean ofUser = this.relaying || failure.requestId() == null;
+	/**
+	 * Return the HTTP status of a failure.
+	 * @param ofUser whether a rejected call means that the user of the request is
+	 * rejected
+	 */
+	public static HttpStatus status(RpcException failure, boolean ofUser) {
 		return switch (failure.status()) {
 			case INVALID_ARGUMENT -> ofInvalidArgument(failure);
 			case NOT_FOUND -> HttpStatus.NOT_FOUND;
@@ -133,7 +139,7 @@ public record HttpFailures(boolean relaying) {
 	}
 
 	/** Return the HTTP status of a failure with {@code INVALID_ARGUMENT}. */
-	public static HttpStatus ofInvalidArgument(RpcException failure) {
+	private static HttpStatus ofInvalidArgument(RpcException failure) {
 		int code = ResponseStatuses.code(failure);
 		// These have their own RPC statuses, and rules that a type must not bypass
 		HttpStatus thrown = (code != 401 && code != 403 && code != 429) ? HttpStatus.resolve(code) : null;
@@ -143,7 +149,7 @@ public record HttpFailures(boolean relaying) {
 	/**
 	 * Return the value of a {@code Retry-After} header.
 	 */
-	public static String seconds(@Nullable Duration time) {
+	private static String seconds(@Nullable Duration time) {
 		long millis = Objects.requireNonNullElse(time, Duration.ZERO).toMillis();
 		return String.valueOf(Math.max(1, (millis + 999) / 1000));
 	}

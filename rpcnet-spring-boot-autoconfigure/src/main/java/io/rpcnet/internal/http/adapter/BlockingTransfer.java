@@ -22,13 +22,13 @@ import io.rpcnet.internal.http.HttpGateway;
  * The blocking reads or the blocking writes of one servlet request, which another thread
  * can abort. Thread-safe.
  */
-final class BlockingTransfer {
+abstract class BlockingTransfer {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
 	private static final String TOMCAT_REQUEST = "org.apache.catalina.connector.RequestFacade";
 
-	private final HttpServletRequest request;
+	protected final HttpServletRequest request;
 
 	private final boolean output;
 

@@ -14,15 +14,11 @@ import io.rpcnet.internal.server.pool.LentThread;
  * Reads a request body on the request thread. Each chunk is a separate task, so that the
  * thread can send a rejection in between.
  */
-final class ServletBodyReader {
+final class ServletBodyReader extends BlockingTransfer {
 
 	private static final int CHUNK = 8 * 1024;
 
-	private final HttpServletRequest request;
-
 	private final LentThread thread;
-
-	private final BlockingTransfer reads;
 
 	private final int chunkSize;
 
@@ -31,10 +27,9 @@ final class ServletBodyReader {
 	private volatile boolean finished;
 
 	ServletBodyReader(HttpServletRequest request, LentThread thread) {
+		super(request, false);
 		long length = request.getContentLengthLong();
-		this.request = request;
 		this.thread = thread;
-		this.reads = new BlockingTransfer(request, false);
 		this.chunkSize = (length > 0) ? (int) Math.min(length, CHUNK) : CHUNK;
 	}
 
@@ -63,7 +58,7 @@ final class ServletBodyReader {
 		byte[] chunk = new byte[this.chunkSize];
 		int count;
 		try {
-			count = this.reads.run(() -> input.read(chunk));
+			count = run(() -> input.read(chunk));
 		}
 		catch (IOException | RuntimeException ex) {
 			this.finished = true;
@@ -84,16 +79,12 @@ final class ServletBodyReader {
 	/** End the reading of a body that is no longer needed. */
 	void stop() {
 		if (this.started && !this.finished) {
-			this.reads.abort();
+			abort();
 		}
 	}
 
 	boolean isFinished() {
 		return this.finished;
-	}
-
-	void close() {
-		this.reads.close();
 	}
 
 }

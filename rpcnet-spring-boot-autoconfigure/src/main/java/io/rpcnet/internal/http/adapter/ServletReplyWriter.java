@@ -20,11 +20,9 @@ import io.rpcnet.internal.http.HttpReply;
  * Writes a response with blocking I/O, through the wrappers of filters. One thread at a
  * time may write.
  */
-final class ServletReplyWriter {
+final class ServletReplyWriter extends BlockingTransfer {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
-
-	private final BlockingTransfer writes;
 
 	private final boolean http1;
 
@@ -33,7 +31,7 @@ final class ServletReplyWriter {
 	private volatile boolean failed;
 
 	ServletReplyWriter(HttpServletRequest request, boolean http1) {
-		this.writes = new BlockingTransfer(request, true);
+		super(request, true);
 		this.http1 = http1;
 	}
 
@@ -72,7 +70,7 @@ final class ServletReplyWriter {
 	}
 
 	private void write(byte[] bytes, HttpServletResponse response, boolean flush) throws IOException {
-		this.writes.run(() -> {
+		run(() -> {
 			for (int offset = 0; offset < bytes.length; offset += HttpReply.SLICE) {
 				response.getOutputStream().write(bytes, offset, Math.min(HttpReply.SLICE, bytes.length - offset));
 				this.slices.incrementAndGet();
@@ -92,15 +90,6 @@ final class ServletReplyWriter {
 
 	long progress() {
 		return this.slices.get();
-	}
-
-	/** Return whether a write is in progress, which then fails. */
-	boolean abort() {
-		return this.writes.abort();
-	}
-
-	void close() {
-		this.writes.close();
 	}
 
 }

@@ -27,8 +27,6 @@ final class CatalogSource {
 
 	private final String label;
 
-	private final Mono<List<Catalog.ContractEntry>> request;
-
 	private final boolean retry;
 
 	private final Sinks.Empty<Void> done = Sinks.empty();
@@ -46,10 +44,9 @@ final class CatalogSource {
 	 * @param earlier the request that this one repeats, or null. Its entries apply until
 	 * this one succeeds
 	 */
-	CatalogSource(String id, String label, Mono<List<Catalog.ContractEntry>> request, @Nullable CatalogSource earlier) {
+	CatalogSource(String id, String label, @Nullable CatalogSource earlier) {
 		this.id = id;
 		this.label = label;
-		this.request = request;
 		this.retry = earlier != null && earlier.failure != null;
 		this.entries = (earlier != null) ? earlier.entries : List.of();
 	}
@@ -59,8 +56,8 @@ final class CatalogSource {
 	 * @param listener gets this source when it has its result, before {@link #whenDone}
 	 * completes
 	 */
-	void read(Consumer<CatalogSource> listener) {
-		this.request.subscribe((read) -> this.entries = read, (ex) -> finish(String.valueOf(ex.getMessage()), listener),
+	void read(Mono<List<Catalog.ContractEntry>> request, Consumer<CatalogSource> listener) {
+		request.subscribe((read) -> this.entries = read, (ex) -> finish(String.valueOf(ex.getMessage()), listener),
 				() -> finish(null, listener));
 	}
 

@@ -2,7 +2,6 @@ package io.rpcnet.internal.http.catalog;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.Collectors;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -97,7 +96,7 @@ public final class NamedArguments {
 
 	private String usage() {
 		return this.names.isEmpty() ? "The method has no parameters."
-				: "The parameters are %s.".formatted(this.names.stream().collect(Collectors.joining("', '", "'", "'")));
+				: "The parameters are '%s'.".formatted(String.join("', '", this.names));
 	}
 
 	// A value ends before the next token. Asking for the end of a string would decode it

@@ -134,13 +134,13 @@ final class WorkerCatalogs {
 
 	/** Start to read from new sources, and return all that are in use. */
 	private List<CatalogSource> update() {
-		List<CatalogSource> added = new ArrayList<>();
-		List<CatalogSource> used = chooseSources(added);
-		added.forEach((source) -> source.read(this::onRead));
+		List<Runnable> reads = new ArrayList<>();
+		List<CatalogSource> used = chooseSources(reads);
+		reads.forEach(Runnable::run);
 		return used;
 	}
 
-	private synchronized List<CatalogSource> chooseSources(List<CatalogSource> added) {
+	private synchronized List<CatalogSource> chooseSources(List<Runnable> reads) {
 		LoadBalancingSelector selector = this.workers.get();
 		this.checkedChanges = (selector != null) ? selector.changes() : 0;
 		this.checkedAt = System.nanoTime();
@@ -149,9 +149,9 @@ final class WorkerCatalogs {
 		boolean removed = this.sources.keySet()
 			.retainAll(chosen.isEmpty() ? Set.of(CatalogSource.REGIONS) : chosen.keySet());
 		chosen.forEach((id, worker) -> use(id, "node '" + worker.node().label() + "'",
-				() -> this.reader.read(worker, this.name), added));
+				() -> this.reader.read(worker, this.name), reads));
 		if (chosen.isEmpty()) {
-			use(CatalogSource.REGIONS, "the other regions", () -> this.reader.readFromRegions(this.name), added);
+			use(CatalogSource.REGIONS, "the other regions", () -> this.reader.readFromRegions(this.name), reads);
 		}
 		if (removed) {
 			merge();
@@ -160,12 +160,12 @@ final class WorkerCatalogs {
 	}
 
 	private void use(String id, String label, Supplier<Mono<List<Catalog.ContractEntry>>> request,
-			List<CatalogSource> added) {
+			List<Runnable> reads) {
 		CatalogSource known = this.sources.get(id);
 		if (known == null || known.isDue()) {
-			CatalogSource source = new CatalogSource(id, label, Mono.defer(request), known);
+			CatalogSource source = new CatalogSource(id, label, known);
 			this.sources.put(id, source);
-			added.add(source);
+			reads.add(() -> source.read(Mono.defer(request), this::onRead));
 		}
 	}
 

@@ -19,33 +19,18 @@ import io.rpcnet.internal.schema.Keywords;
  * <p>
  * The names of operations and schemas begin with that of the contract, and from version 2
  * on with the version. They thus stay the same when other contracts come and go.
+ *
+ * @param contract the version of the contract
+ * @param tag its name in the document
+ * @param anonymous whether it may be called without authentication
+ * @param operations the names of all operations of the document
+ * @param components receives the schemas that the methods refer to
  */
-final class OpenApiContract {
+record OpenApiContract(OfferedContract contract, String tag, boolean anonymous, OpenApiNames operations,
+		OpenApiComponents components) {
 
 	/** An operation is much larger than what a worker must send to declare a method. */
 	private static final int MAX_METHODS = 2000;
-
-	private final OfferedContract contract;
-
-	private final boolean anonymous;
-
-	private final OpenApiNames operations;
-
-	private final String prefix;
-
-	private final OpenApiComponents components;
-
-	OpenApiContract(OfferedContract contract, boolean anonymous, OpenApiNames operations, OpenApiNames schemas) {
-		this.contract = contract;
-		this.anonymous = anonymous;
-		this.operations = operations;
-		this.prefix = OpenApiNames.pascalCase(tag());
-		this.components = new OpenApiComponents(tag(), schemas);
-	}
-
-	String tag() {
-		return this.contract.name() + ((this.contract.version() > 1) ? ".v" + this.contract.version() : "");
-	}
 
 	/**
 	 * Return the path items by path.
@@ -60,11 +45,6 @@ final class OpenApiContract {
 		return paths;
 	}
 
-	/** Return the schemas that the described methods refer to, by name. */
-	ObjectNode schemas() {
-		return this.components.schemas();
-	}
-
 	private String path(String method) {
 		return "/%s/v%s/%s".formatted(UriUtils.encode(this.contract.name(), StandardCharsets.UTF_8),
 				this.contract.version(), UriUtils.encode(method, StandardCharsets.UTF_8));
@@ -72,9 +52,9 @@ final class OpenApiContract {
 
 	private void describe(OfferedMethod method, ObjectNode operation) {
 		String name = OpenApiNames.pascalCase(method.entry().name());
-		operation.putArray("tags").add(tag());
-		operation.put("operationId", this.operations.unique(this.prefix + "_" + StringUtils.uncapitalize(name),
-				path(method.entry().name())));
+		String id = OpenApiNames.pascalCase(this.tag) + "_" + StringUtils.uncapitalize(name);
+		operation.putArray("tags").add(this.tag);
+		operation.put("operationId", this.operations.unique(id, path(method.entry().name()), ""));
 		if (method.isIdempotent()) {
 			operation.put("description", "The method is idempotent, so a call may be retried.");
 		}

@@ -67,14 +67,16 @@ final class OpenApiDocument {
 
 	private final OpenApiNames operations;
 
-	private OpenApiDocument(String title, String path, OpenApiNames names, OpenApiNames operations) {
+	private OpenApiDocument(String title, String path, List<OfferedContract> contracts, Predicate<String> anonymous,
+			OpenApiNames names, OpenApiNames operations) {
 		this.names = names;
 		this.operations = operations;
-		names.unique("Problem", "");
+		names.unique("Problem", "", "");
 		// "." would end with a slash, and each path begins with one
 		this.json.withObject("/servers/0").put("url", ".." + path.substring(path.lastIndexOf('/')));
 		this.json.withObjectProperty("info").put("title", title);
 		this.json.withObject("/components/schemas").set("Problem", OpenApiProblems.general());
+		contracts.forEach((contract) -> add(contract, anonymous.test(contract.name())));
 	}
 
 	/**
@@ -83,12 +85,12 @@ final class OpenApiDocument {
 	 * @param anonymous tells whether a contract may be called without authentication
 	 */
 	static ObjectNode of(String title, String path, List<OfferedContract> contracts, Predicate<String> anonymous) {
-		OpenApiDocument document = new OpenApiDocument(title, path, new OpenApiNames(), new OpenApiNames());
-		document.addAll(contracts, anonymous);
+		OpenApiDocument document = new OpenApiDocument(title, path, contracts, anonymous, new OpenApiNames(),
+				new OpenApiNames());
 		if (!document.names.collisions().isEmpty() || !document.operations.collisions().isEmpty()) {
 			// Otherwise, the plain name would move to whichever comes first
-			document = new OpenApiDocument(title, path, document.names.reset(), document.operations.reset());
-			document.addAll(contracts, anonymous);
+			document = new OpenApiDocument(title, path, contracts, anonymous, document.names.reset(),
+					document.operations.reset());
 		}
 		warnAboutCollisions("schemas", document.names);
 		warnAboutCollisions("operations", document.operations);
@@ -105,16 +107,14 @@ final class OpenApiDocument {
 		}
 	}
 
-	private void addAll(List<OfferedContract> contracts, Predicate<String> anonymous) {
-		contracts.forEach((contract) -> add(contract, anonymous.test(contract.name())));
-	}
-
 	private void add(OfferedContract offered, boolean anonymous) {
-		OpenApiContract contract = new OpenApiContract(offered, anonymous, this.operations, this.names);
-		ObjectNode tag = this.json.withArrayProperty("tags").addObject().put("name", contract.tag());
+		String name = offered.name() + ((offered.version() > 1) ? ".v" + offered.version() : "");
+		OpenApiComponents components = new OpenApiComponents(name, this.names);
+		OpenApiContract contract = new OpenApiContract(offered, name, anonymous, this.operations, components);
+		ObjectNode tag = this.json.withArrayProperty("tags").addObject().put("name", name);
 		try {
 			this.json.withObjectProperty("paths").setAll(contract.describeMethods());
-			this.json.withObject("/components/schemas").setAll(contract.schemas());
+			this.json.withObject("/components/schemas").setAll(components.schemas());
 		}
 		catch (RuntimeException ex) {
 			// The description from one worker must not cost the other contracts theirs

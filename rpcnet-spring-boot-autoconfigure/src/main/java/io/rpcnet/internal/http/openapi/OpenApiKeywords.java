@@ -23,8 +23,9 @@ final class OpenApiKeywords {
 
 	private static final Set<String> SCALARS = Set.of("string", "integer", "number", "boolean");
 
-	private static final Set<String> STRING_FORMATS = Set.of("date-time", "date-time-local", "date", "time-local",
-			"uuid");
+	/** The formats that are copied unchanged, by type. */
+	private static final Map<String, Set<String>> FORMATS = Map.of("number", Set.of("float", "double"), "string",
+			Set.of("date-time", "date-time-local", "date", "time-local", "uuid"));
 
 	/**
 	 * Replace the formats that exclude values of Java: fractions and signs in a duration,
@@ -144,8 +145,7 @@ final class OpenApiKeywords {
 			// A URI of Java may be relative, and have letters outside ASCII
 			target.put("format", "iri-reference");
 		}
-		else if (type.equals("string") ? STRING_FORMATS.contains(format)
-				: type.equals("number") && (format.equals("float") || format.equals("double"))) {
+		else if (FORMATS.getOrDefault(type, Set.of()).contains(format)) {
 			target.put("format", format);
 		}
 	}

@@ -47,13 +47,6 @@ final class OpenApiNames {
 	 * Reserve a name. If it is contested, a hash of the origin is appended, which does
 	 * not depend on the others. Within one origin, names are numbered.
 	 * @param origin identifies the type or method
-	 */
-	String unique(String preferred, String origin) {
-		return unique(preferred, origin, "");
-	}
-
-	/**
-	 * Reserve the name of a type.
 	 * @param variant how this use reduces the type; empty if it does not
 	 */
 	String unique(String preferred, String origin, String variant) {

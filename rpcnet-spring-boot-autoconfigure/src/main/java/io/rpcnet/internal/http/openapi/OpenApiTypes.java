@@ -134,7 +134,7 @@ final class OpenApiTypes {
 	private @Nullable Integer indexOfClass(JsonNode reference) {
 		String name = definitionName(reference);
 		JsonNode schema = this.definitions.path(name);
-		return (schema.has("properties") && !schema.has("enum") && !schema.has("oneOf")) ? indexOf(name) : null;
+		return (schema.has("properties") && !schema.has("enum") && !schema.has("oneOf")) ? indexOf(schema, name) : null;
 	}
 
 	/**
@@ -185,16 +185,12 @@ final class OpenApiTypes {
 
 	private void describeReference(String name, OpenApiType owner, ObjectNode value) {
 		if (isNamed(this.definitions.path(name))) {
-			owner.refer(value, "$ref", indexOf(name));
+			owner.refer(value, "$ref", indexOf(this.definitions.path(name), name));
 		}
 		else {
 			// For example, an enum with a custom deserializer, which accepts any string
 			OpenApiKeywords.copyScalarType(this.definitions.path(name), value);
 		}
-	}
-
-	private int indexOf(String definition) {
-		return indexOf(this.definitions.path(definition), definition);
 	}
 
 	// A class has other required properties and constraints in requests than in
