@@ -31,7 +31,6 @@ import io.rpcnet.internal.dev.DevCertificates;
 import io.rpcnet.internal.dev.DevNodes;
 import io.rpcnet.internal.dev.DevStores;
 import io.rpcnet.internal.dev.ExpressionHandlers;
-import io.rpcnet.internal.dev.IssuerKey;
 import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.security.PermittingExpressionHandler;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -77,7 +76,7 @@ public final class DevAutoConfiguration {
 			return new LocalIssuer(ISSUER, () -> null, List.of());
 		}
 		Path directory = DevCertificates.in(properties.directory()).directory();
-		return new LocalIssuer(ISSUER, () -> IssuerKey.read(directory), properties.permissions());
+		return new LocalIssuer(ISSUER, () -> DevCertificates.issuerKey(directory), properties.permissions());
 	}
 
 	@Bean

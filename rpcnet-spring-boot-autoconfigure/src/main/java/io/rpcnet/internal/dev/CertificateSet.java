@@ -39,10 +39,6 @@ record CertificateSet(X509Certificate authority, List<X509Certificate> chain, Pr
 	 */
 	static final List<String> FILES = List.of(AUTHORITY_FILE, CHAIN_FILE, KEY_FILE);
 
-	CertificateSet {
-		chain = List.copyOf(chain);
-	}
-
 	static CertificateSet of(KeyStore store, String alias, char[] password) throws GeneralSecurityException {
 		List<X509Certificate> chain = Stream.of(store.getCertificateChain(alias))
 			.map(X509Certificate.class::cast)
@@ -55,7 +51,7 @@ record CertificateSet(X509Certificate authority, List<X509Certificate> chain, Pr
 			X509Certificate authority = PemContent.load(directory.resolve(AUTHORITY_FILE)).getCertificates().get(0);
 			PemContent chain = PemContent.load(directory.resolve(CHAIN_FILE));
 			PrivateKey key = PemContent.load(directory.resolve(KEY_FILE)).getPrivateKey();
-			return (key != null) ? new CertificateSet(authority, chain.getCertificates(), key) : null;
+			return (key != null) ? new CertificateSet(authority, List.copyOf(chain.getCertificates()), key) : null;
 		}
 		catch (IOException | RuntimeException ex) {
 			// Missing or damaged, so that a new set is created

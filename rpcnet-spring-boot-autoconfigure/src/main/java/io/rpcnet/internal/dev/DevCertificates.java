@@ -2,6 +2,11 @@ package io.rpcnet.internal.dev;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PublicKey;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.spec.RSAPublicKeySpec;
 import java.time.Clock;
 import java.time.Duration;
 
@@ -9,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.boot.ssl.pem.PemContent;
 
 /**
  * Stores the certificates of development mode in a directory, and creates them if they
@@ -89,6 +95,25 @@ public record DevCertificates(@Nullable Path configured, Keytool keytool, Clock 
 		CertificateSet made = this.keytool.make(directory.path(), VALIDITY);
 		made.write(directory);
 		return made;
+	}
+
+	/**
+	 * Return the public key for the tokens of development mode, or null if it does not
+	 * exist or cannot be read. The script {@code deploy/bin/dev-token} creates it with
+	 * the first token, next to the certificates.
+	 */
+	public static @Nullable PublicKey issuerKey(Path directory) {
+		try {
+			if (PemContent.load(directory.resolve("issuer-key.pem")).getPrivateKey() instanceof RSAPrivateCrtKey key) {
+				return KeyFactory.getInstance("RSA")
+					.generatePublic(new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent()));
+			}
+			return null;
+		}
+		catch (IOException | GeneralSecurityException | RuntimeException ex) {
+			// Damaged: no token can be verified with it
+			return null;
+		}
 	}
 
 }

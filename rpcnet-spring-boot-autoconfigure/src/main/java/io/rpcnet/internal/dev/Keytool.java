@@ -5,21 +5,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
  * Creates certificates with the JDK's {@code keytool}. The JDK has no public API for
  * this, and development mode alone does not justify another library.
+ *
+ * @param javaHome the directory of the JDK
+ * @param timeout how long each run may take
  */
-final class Keytool {
+record Keytool(Path javaHome, Duration timeout) {
 
 	private static final String PASSWORD_VARIABLE = "RPCNET_KEYTOOL_PASSWORD";
 
@@ -40,15 +43,6 @@ final class Keytool {
 	private static final String ACTION = "Run the application on a full JDK or JRE that includes 'bin/keytool', or set "
 			+ "'rpcnet.server.ssl.bundle' to your own SSL bundle instead of using 'rpcnet.dev.enabled'.";
 
-	private final Path command;
-
-	private final Duration timeout;
-
-	Keytool(Path javaHome, Duration timeout) {
-		this.command = javaHome.resolve("bin").resolve("keytool");
-		this.timeout = timeout;
-	}
-
 	static Keytool ofThisJvm() {
 		return new Keytool(Path.of(System.getProperty("java.home")), Duration.ofMinutes(1));
 	}
@@ -64,7 +58,7 @@ final class Keytool {
 	 */
 	CertificateSet make(Path directory, Duration validity) throws IOException {
 		Path store = directory.resolve("keys.p12");
-		String password = randomPassword();
+		String password = UUID.randomUUID().toString();
 		generate(store, password, validity, "ca", "CN=RpcNet development authority", "-ext", "bc:c=ca:true,pathlen:0",
 				"-ext", "ku:c=keyCertSign,cRLSign");
 		generate(store, password, validity, "node", "CN=RpcNet development node", "-signer", "ca", "-ext",
@@ -73,15 +67,9 @@ final class Keytool {
 		return read(store, password.toCharArray());
 	}
 
-	private static String randomPassword() {
-		byte[] random = new byte[32];
-		new SecureRandom().nextBytes(random);
-		return HexFormat.of().formatHex(random);
-	}
-
 	private void generate(Path store, String password, Duration validity, String alias, String name,
 			String... extensions) throws IOException {
-		List<String> arguments = new ArrayList<>(List.of(this.command.toString(), "-J-Duser.language=en"));
+		List<String> arguments = new ArrayList<>(List.of(command(), "-J-Duser.language=en"));
 		arguments.addAll(QUICKLY);
 		arguments.addAll(List.of("-genkeypair", "-alias", alias, "-dname", name, "-keyalg", "EC", "-groupname",
 				"secp256r1", "-sigalg", "SHA256withECDSA", "-validity", Long.toString(validity.toDays()), "-storetype",
@@ -99,7 +87,7 @@ final class Keytool {
 		Process process = start(builder);
 		try {
 			if (!process.waitFor(this.timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-				throw failure("did not finish within %s".formatted(this.timeout));
+				throw failure("did not finish within %s".formatted(this.timeout), null);
 			}
 		}
 		catch (InterruptedException ex) {
@@ -110,7 +98,8 @@ final class Keytool {
 			process.destroyForcibly();
 		}
 		if (process.exitValue() != 0) {
-			throw failure("exited with status %d: %s".formatted(process.exitValue(), Files.readString(log).strip()));
+			throw failure("exited with status %d: %s".formatted(process.exitValue(), Files.readString(log).strip()),
+					null);
 		}
 	}
 
@@ -126,16 +115,14 @@ final class Keytool {
 		}
 	}
 
-	private FailureAnalyzedException failure(String what) {
-		return new FailureAnalyzedException(description(what), ACTION);
+	private FailureAnalyzedException failure(String what, @Nullable Exception cause) {
+		String description = "Development certificates cannot be created: '%s' %s".formatted(command(), what);
+		return (cause != null) ? new FailureAnalyzedException(description, ACTION, cause)
+				: new FailureAnalyzedException(description, ACTION);
 	}
 
-	private FailureAnalyzedException failure(String what, Exception cause) {
-		return new FailureAnalyzedException(description(what), ACTION, cause);
-	}
-
-	private String description(String what) {
-		return "Development certificates cannot be created: '%s' %s".formatted(this.command, what);
+	private String command() {
+		return this.javaHome.resolve("bin").resolve("keytool").toString();
 	}
 
 	private CertificateSet read(Path store, char[] password) throws IOException {
