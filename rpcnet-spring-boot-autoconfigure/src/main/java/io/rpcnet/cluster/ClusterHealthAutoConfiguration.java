@@ -48,8 +48,7 @@ public final class ClusterHealthAutoConfiguration {
 
 		@Override
 		public HealthEndpointGroups postProcessHealthEndpointGroups(HealthEndpointGroups groups) {
-			return new HealthGroupPostProcessor("readiness", "rpcnetCluster", this.health)
-				.postProcessHealthEndpointGroups(groups);
+			return new HealthGroupPostProcessor("readiness", "rpcnetCluster", this.health).apply(groups);
 		}
 
 	}

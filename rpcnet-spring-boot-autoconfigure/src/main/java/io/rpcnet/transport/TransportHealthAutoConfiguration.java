@@ -56,8 +56,7 @@ public final class TransportHealthAutoConfiguration {
 
 		@Override
 		public HealthEndpointGroups postProcessHealthEndpointGroups(HealthEndpointGroups groups) {
-			return new HealthGroupPostProcessor("liveness", "rpcnet", this.health)
-				.postProcessHealthEndpointGroups(groups);
+			return new HealthGroupPostProcessor("liveness", "rpcnet", this.health).apply(groups);
 		}
 
 	}

@@ -31,10 +31,7 @@ public record ClusterHealthIndicator(ClusterReadiness readiness,
 		Judgement now = this.readiness.judge();
 		Health.Builder health = now.ready() ? Health.up() : Health.outOfService();
 		health.withDetail("state", NodeViews.name(now.state()));
-		Map<String, Long> members = countByState();
-		if (!members.isEmpty()) {
-			health.withDetail("members", members);
-		}
+		TransportHealthIndicator.addIfAny(health, "members", countByState());
 		health.withDetail("workersAvailable", now.workersAvailable()).withDetail("minWorkers", now.minWorkers());
 		if (now.otherRegions() > 0) {
 			health.withDetail("otherRegions", now.otherRegions());
@@ -42,9 +39,7 @@ public record ClusterHealthIndicator(ClusterReadiness readiness,
 		if (!now.unreachable().isEmpty()) {
 			health.withDetail("unreachable", now.unreachable().size());
 		}
-		if (!now.requiredContracts().isEmpty()) {
-			health.withDetail("requiredContracts", now.requiredContracts());
-		}
+		TransportHealthIndicator.addIfAny(health, "requiredContracts", now.requiredContracts());
 		Minority minority = this.readiness.minority();
 		if (minority != null) {
 			health.withDetail("partition", partition(minority));

@@ -16,9 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
+import io.rpcnet.RpcException;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.observability.AbstractLifecycle;
 import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
 
@@ -52,7 +54,7 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 
 	private final Duration phaseTimeout;
 
-	private final ScheduledThreadPoolExecutor executor = executor();
+	private final ScheduledThreadPoolExecutor executor;
 
 	private @Nullable Run run;
 
@@ -66,13 +68,9 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 		this.node = node;
 		this.times = times;
 		this.phaseTimeout = phaseTimeout;
-	}
-
-	private static ScheduledThreadPoolExecutor executor() {
-		ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("rpcnet-drain"));
-		executor.setKeepAliveTime(1, TimeUnit.SECONDS);
-		executor.allowCoreThreadTimeOut(true);
-		return executor;
+		this.executor = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("rpcnet-drain"));
+		this.executor.setKeepAliveTime(1, TimeUnit.SECONDS);
+		this.executor.allowCoreThreadTimeOut(true);
 	}
 
 	@Override
@@ -174,6 +172,12 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 		return Collections.max(List.of(this.times.drainTimeout(), this.times.streamDrainTimeout()));
 	}
 
+	private static RpcException cut(String key) {
+		return new InterruptedCallException(
+				"The node is draining and has cut off the call, because it took longer than 'rpcnet.lifecycle.%s'. The call may have been executed."
+					.formatted(key));
+	}
+
 	/**
 	 * One drain, until the node is drained or resumed. Its steps run one after the other
 	 * on the drain's thread.
@@ -218,8 +222,7 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 		}
 
 		private Duration left() {
-			Duration most = this.hearingTime.plus(longest());
-			return most.minusNanos(System.nanoTime() - this.begun);
+			return this.hearingTime.plus(longest()).minusNanos(System.nanoTime() - this.begun);
 		}
 
 		private void rejectNew() {
@@ -240,10 +243,10 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 			}
 			boolean idle = CoordinatedDrain.this.node.isIdle();
 			if (!idle && streamsLate) {
-				this.streams += CoordinatedDrain.this.node.cutStreams();
+				this.streams += CoordinatedDrain.this.node.calls().cutStreams(cut("stream-drain-timeout"));
 			}
 			if (!idle && requestsLate) {
-				this.requests += CoordinatedDrain.this.node.cutRequests();
+				this.requests += CoordinatedDrain.this.node.calls().cutRequests(cut("drain-timeout"));
 			}
 			if ((idle || (streamsLate && requestsLate)) && !awaitsHandlers()) {
 				end();

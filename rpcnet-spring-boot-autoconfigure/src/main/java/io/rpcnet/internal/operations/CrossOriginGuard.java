@@ -121,8 +121,7 @@ public record CrossOriginGuard(@Nullable CorsConfiguration cors) {
 	}
 
 	private boolean isAllowed(@Nullable String origin) {
-		return this.cors != null && this.cors.checkOrigin(origin) != null
-				&& this.cors.checkHttpMethod(HttpMethod.POST) != null;
+		return this.cors != null && isKnown(origin) && this.cors.checkHttpMethod(HttpMethod.POST) != null;
 	}
 
 	// The Cloud Foundry console is a page of another origin. Boot verifies a token with

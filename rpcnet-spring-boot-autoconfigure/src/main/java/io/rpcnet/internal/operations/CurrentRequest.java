@@ -40,7 +40,7 @@ public record CurrentRequest(CrossOriginGuard guard) {
 		ServerHttpRequest request = servletRequest();
 		return (request != null)
 				? requester((user != null) ? user : request.getPrincipal(), request, request.getRemoteAddress())
-				: new Requester(user, null, null);
+				: new Requester(user, null);
 	}
 
 	// The servlet API is not a dependency, so its types must not be named here
@@ -61,7 +61,7 @@ public record CurrentRequest(CrossOriginGuard guard) {
 			.map((user) -> ServerWebExchangeContextFilter.getExchange(context)
 				.map(ServerWebExchange::getRequest)
 				.map((request) -> requester(user.orElse(null), request, request.getRemoteAddress()))
-				.orElseGet(() -> new Requester(user.orElse(null), null, null))));
+				.orElseGet(() -> new Requester(user.orElse(null), null))));
 	}
 
 	private Requester requester(@Nullable Principal user, HttpRequest request, @Nullable SocketAddress address) {

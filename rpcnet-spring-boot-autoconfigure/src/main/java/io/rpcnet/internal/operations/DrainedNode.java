@@ -9,12 +9,10 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.RpcException;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.connection.DrainNotices;
 import io.rpcnet.internal.server.limit.InFlightCalls;
-import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -73,20 +71,6 @@ public record DrainedNode(@Nullable OwnNode member, @Nullable RpcServer server, 
 		// Check this first: a request becomes a call before it stops being received
 		boolean receiving = this.server != null && this.server.isReceiving();
 		return !receiving && this.calls.requests() == 0 && this.calls.streams() == 0;
-	}
-
-	int cutRequests() {
-		return this.calls.cutRequests(cut("drain-timeout"));
-	}
-
-	int cutStreams() {
-		return this.calls.cutStreams(cut("stream-drain-timeout"));
-	}
-
-	private static RpcException cut(String key) {
-		return new InterruptedCallException(
-				"The node is draining and has cut off the call, because it took longer than 'rpcnet.lifecycle.%s'. The call may have been executed."
-					.formatted(key));
 	}
 
 }

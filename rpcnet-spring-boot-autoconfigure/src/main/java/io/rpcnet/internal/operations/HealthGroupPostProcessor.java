@@ -12,7 +12,6 @@ import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 import org.springframework.boot.health.actuate.endpoint.AdditionalHealthEndpointPath;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
-import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPostProcessor;
 import org.springframework.boot.health.actuate.endpoint.HttpCodeStatusMapper;
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointProperties;
@@ -31,10 +30,9 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndp
  * @param properties the application's configuration of groups
  */
 public record HealthGroupPostProcessor(String group, String component,
-		ObjectProvider<HealthEndpointProperties> properties) implements HealthEndpointGroupsPostProcessor {
+		ObjectProvider<HealthEndpointProperties> properties) {
 
-	@Override
-	public HealthEndpointGroups postProcessHealthEndpointGroups(HealthEndpointGroups groups) {
+	public HealthEndpointGroups apply(HealthEndpointGroups groups) {
 		HealthEndpointGroup found = groups.get(this.group);
 		if (found == null || isExplicit(this.properties.getIfAvailable())) {
 			return groups;

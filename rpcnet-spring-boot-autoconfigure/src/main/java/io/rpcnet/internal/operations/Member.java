@@ -41,14 +41,17 @@ public record Member(@Nullable String id, String label, String role, @Nullable N
 	 * @return the member
 	 */
 	public static Member of(Node node) {
-		return of(node, node.state(), node.contracts());
+		return identity(node).with(node.state(), node.contracts());
 	}
 
 	/**
 	 * Return a node without its state and contracts.
 	 */
 	static Member identity(Node node) {
-		return of(node, null, null);
+		return new Member(node.id(), node.label(), NodeViews.name(node.role()), null, node.zone(), node.region(),
+				node.application(), node.applicationVersion(), node.rpcAddress(),
+				node.gossipAddress().isEmpty() ? null : node.gossipAddress(), node.weight(), new TreeMap<>(node.tags()),
+				null);
 	}
 
 	/**
@@ -57,13 +60,6 @@ public record Member(@Nullable String id, String label, String role, @Nullable N
 	Member with(NodeState state, List<NodeContract> contracts) {
 		return new Member(this.id, this.label, this.role, state, this.zone, this.region, this.application,
 				this.applicationVersion, this.rpcAddress, this.gossipAddress, this.weight, this.tags, contracts);
-	}
-
-	private static Member of(Node node, @Nullable NodeState state, @Nullable List<NodeContract> contracts) {
-		return new Member(node.id(), node.label(), NodeViews.name(node.role()), state, node.zone(), node.region(),
-				node.application(), node.applicationVersion(), node.rpcAddress(),
-				node.gossipAddress().isEmpty() ? null : node.gossipAddress(), node.weight(), new TreeMap<>(node.tags()),
-				contracts);
 	}
 
 }

@@ -148,7 +148,8 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 		boolean refusing = !isReady() && this.readiness != null && this.readiness.isRefusing();
 		return new Overview(node(), state(), isReady(), refusing ? true : null, drainState(), drainSince(), started,
 				Duration.between(started, Instant.now()).truncatedTo(ChronoUnit.SECONDS),
-				new Connections((this.server != null) ? this.server.connections() : 0, this.traffic.openConnections()),
+				new Connections((this.server != null) ? this.server.connections() : 0,
+						ClientRuntime.openConnections(this.traffic.beans())),
 				this.traffic.inFlight());
 	}
 

@@ -24,8 +24,10 @@ import io.rpcnet.internal.thread.RpcScheduler;
 /**
  * Serves the requests of operators, for this node or for the whole cluster. Uses separate
  * threads, so that it also responds while all handler threads are busy.
+ *
+ * @param management looks up the bean late, because it depends on the routes
  */
-public final class NodeService implements NodeOperations {
+public record NodeService(Supplier<NodeManagement> management) implements NodeOperations {
 
 	/** The rules of the methods, by name. */
 	public static final Map<String, AccessRule> RULES = Map.of("view", OperatorRule.READ.rule(), "views",
@@ -40,13 +42,6 @@ public final class NodeService implements NodeOperations {
 	private static final String VIEWS = "rpcnet.Node.views";
 
 	private static final String CHANGE = "rpcnet.Node.change";
-
-	private final Supplier<NodeManagement> management;
-
-	/** Create the service. It looks up the bean late, which depends on the routes. */
-	public NodeService(Supplier<NodeManagement> management) {
-		this.management = management;
-	}
 
 	@Override
 	public Mono<Object> view(String view, RpcContext context) {
@@ -115,13 +110,12 @@ public final class NodeService implements NodeOperations {
 
 	/** Return the other node with a name, or null if this one is meant. */
 	private @Nullable Node other(@Nullable String name) {
-		Member self = this.management.get().report().self();
+		NodeReport report = this.management.get().report();
+		Member self = report.self();
 		if (name == null || name.equals(self.id())) {
 			return null;
 		}
-		List<Node> named = this.management.get()
-			.report()
-			.cluster()
+		List<Node> named = report.cluster()
 			.others()
 			.stream()
 			.filter((node) -> node.id().equals(name) || node.label().equals(name))
@@ -137,12 +131,10 @@ public final class NodeService implements NodeOperations {
 	}
 
 	private Object run(Change change, RpcContext context) {
+		Requester who = new Requester(context.principal(), context.peer());
 		Object result;
 		try {
-			result = this.management.get()
-				.control()
-				.change(change.action(), change.weight(), change.tags(),
-						new Requester(context.principal(), context.peer(), null));
+			result = this.management.get().control().change(change.action(), change.weight(), change.tags(), who);
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT, String.valueOf(ex.getMessage()));

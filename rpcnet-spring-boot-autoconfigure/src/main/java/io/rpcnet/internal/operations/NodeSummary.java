@@ -2,7 +2,6 @@ package io.rpcnet.internal.operations;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -94,9 +93,7 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 		private static Received of(List<CountedCalls.Received> contracts) {
 			SortedMap<Long, Long> within = new TreeMap<>();
 			for (CountedCalls.Received contract : contracts) {
-				for (Map.Entry<Long, Long> bucket : contract.within().entrySet()) {
-					within.merge(bucket.getKey(), bucket.getValue(), Long::sum);
-				}
+				contract.within().forEach((millis, count) -> within.merge(millis, count, Long::sum));
 			}
 			return new Received(contracts.stream().mapToLong(CountedCalls.Received::requests).sum(),
 					contracts.stream().mapToLong(CountedCalls.Received::failures).sum(),

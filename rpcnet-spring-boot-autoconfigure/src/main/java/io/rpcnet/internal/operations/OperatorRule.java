@@ -1,7 +1,5 @@
 package io.rpcnet.internal.operations;
 
-import org.jspecify.annotations.Nullable;
-
 import io.rpcnet.CallIdentity;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
@@ -58,8 +56,7 @@ public enum OperatorRule {
 	 * @throws RpcException if it does not have the permission
 	 */
 	Caller require(RpcContext call, String route) {
-		@Nullable CallIdentity identity = CallIdentity.of(call);
-		if (!(identity instanceof Caller caller)) {
+		if (!(CallIdentity.of(call) instanceof Caller caller)) {
 			throw new RpcException(RpcStatus.PERMISSION_DENIED, "This node cannot identify callers. Add "
 					+ "org.springframework.security:spring-security-oauth2-jose to its " + "dependencies.");
 		}

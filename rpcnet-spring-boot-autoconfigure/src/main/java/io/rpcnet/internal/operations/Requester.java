@@ -18,13 +18,13 @@ public record Requester(@Nullable Principal user, @Nullable SocketAddress addres
 		@Nullable String concealment, boolean isHere) {
 
 	/** A request over JMX. */
-	public static final Requester UNKNOWN = new Requester(null, null, null);
+	public static final Requester UNKNOWN = new Requester(null, null);
 
 	/**
 	 * Create a requester that uses no browser.
 	 */
-	Requester(@Nullable Principal user, @Nullable SocketAddress address, @Nullable String rejection) {
-		this(user, address, rejection, "Pages are served only by Spring MVC and Spring WebFlux.", false);
+	Requester(@Nullable Principal user, @Nullable SocketAddress address) {
+		this(user, address, null, "Pages are served only by Spring MVC and Spring WebFlux.", false);
 	}
 
 }

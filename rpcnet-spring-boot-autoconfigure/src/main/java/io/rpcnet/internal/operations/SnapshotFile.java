@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -55,17 +56,12 @@ record SnapshotFile(Path path) {
 	 * @throws IllegalArgumentException if the file is damaged, or no snapshot
 	 */
 	Map<String, Instant> read(String namespace) throws IOException {
-		if (Files.size(this.path) > LARGEST) {
-			throw new IllegalArgumentException("it is larger than %d bytes".formatted(LARGEST));
-		}
+		Assert.isTrue(Files.size(this.path) <= LARGEST, "it is larger than %d bytes".formatted(LARGEST));
 		try {
 			JsonNode file = json.readTree(Files.readAllBytes(this.path));
-			if (!file.path("nodes").isArray()) {
-				throw new IllegalArgumentException("it has no list of nodes");
-			}
-			if (file.path("version").asInt(ClusterSnapshot.VERSION) != ClusterSnapshot.VERSION) {
-				throw new IllegalArgumentException("its version is %s".formatted(file.path("version")));
-			}
+			Assert.isTrue(file.path("nodes").isArray(), "it has no list of nodes");
+			Assert.isTrue(file.path("version").asInt(ClusterSnapshot.VERSION) == ClusterSnapshot.VERSION,
+					"its version is %s".formatted(file.path("version")));
 			boolean foreign = !namespace.equals(file.path("namespace").asString(namespace));
 			return foreign ? Map.of() : members(file);
 		}
@@ -79,7 +75,7 @@ record SnapshotFile(Path path) {
 
 	private static Map<String, Instant> members(JsonNode file) {
 		Map<String, Instant> seen = new HashMap<>();
-		file.path("earlier").propertyStream().forEach((entry) -> add(seen, entry.getKey(), entry.getValue()));
+		file.path("earlier").forEachEntry((address, time) -> add(seen, address, time));
 		file.path("nodes")
 			.forEach((node) -> add(seen, node.path("gossipAddress").asString(null), file.path("timestamp")));
 		return seen;

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
 
 import io.rpcnet.internal.log.Printable;
 
@@ -29,10 +30,8 @@ final class TagChange {
 		Map<String, @Nullable String> read = new LinkedHashMap<>();
 		for (String tag : tags.split(",")) {
 			int equals = tag.indexOf('=');
-			if (equals < 1) {
-				throw new IllegalArgumentException("'%s' is not a tag: write 'name=value', or 'name=' to remove one."
-					.formatted(Printable.text(tag)));
-			}
+			Assert.isTrue(equals > 0, () -> "'%s' is not a tag: write 'name=value', or 'name=' to remove one."
+				.formatted(Printable.text(tag)));
 			String value = tag.substring(equals + 1);
 			read.put(tag.substring(0, equals).strip(), value.isBlank() ? null : value.strip());
 		}

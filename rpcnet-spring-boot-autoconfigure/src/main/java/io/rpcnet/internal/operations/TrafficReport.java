@@ -12,7 +12,6 @@ import io.rpcnet.internal.diagnosis.RecentCalls;
 import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.NodeViews.InFlight;
-import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.ServerRuntime;
 import io.rpcnet.internal.server.limit.InFlightCalls;
@@ -24,10 +23,6 @@ import io.rpcnet.internal.server.limit.RequestLimits;
  * @param beans provides the counters and connections, each of which may be missing
  */
 public record TrafficReport(ConfigurableListableBeanFactory beans) {
-
-	int openConnections() {
-		return ClientRuntime.openConnections(this.beans);
-	}
 
 	// Reading a view must not create the connections: the first client does
 	Stream<ClientConnections.Connection> connections() {

@@ -119,7 +119,7 @@ public final class TransportHealthIndicator extends AbstractLifecycle implements
 		addIfAny(health, "refusedCertificates", rejected);
 	}
 
-	private static void addIfAny(Health.Builder health, String name, Object details) {
+	static void addIfAny(Health.Builder health, String name, Object details) {
 		if (!ObjectUtils.isEmpty(details)) {
 			health.withDetail(name, details);
 		}
