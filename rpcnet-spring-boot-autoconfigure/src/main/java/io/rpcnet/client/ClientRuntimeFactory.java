@@ -1,12 +1,14 @@
 package io.rpcnet.client;
 
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.balancer.OpenConnections;
@@ -25,12 +27,15 @@ import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.operations.MembershipLookup;
 import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.transport.ServerProperties;
 
 /**
@@ -89,10 +94,22 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 
 	private RpcConnectionFactory sockets(ClientPropertiesReader reader, ClientSettings settings) {
 		EventLoops loops = loops();
-		return reader.connectionFactory(settings, () -> loops,
-				(isEncrypted() && !loops.areInMemory())
-						? reader.tls("The RPC client", beans().getBean(TlsContexts.class)) : null,
-				new CallerIntroductions(this.properties, beans()));
+		return reader.connectionFactory(settings, () -> loops, (isEncrypted() && !loops.areInMemory())
+				? reader.tls("The RPC client", beans().getBean(TlsContexts.class)) : null, introductions());
+	}
+
+	/** Determine how this node introduces itself on each new connection. */
+	private Supplier<CallerIntroduction> introductions() {
+		MembershipLookup membership = new MembershipLookup(beans());
+		// Only nodes of the same cluster can query this one, and only through a listener
+		if (this.properties.discovery() == RpcClientProperties.Discovery.GOSSIP && this.properties.directors().isEmpty()
+				&& membership.isDefined() && beans().getBeanNamesForType(RouteTable.class, true, false).length > 0) {
+			return () -> CallerIntroduction.COUNTING_MEMBER;
+		}
+		return () -> {
+			ClusterMembership member = membership.find();
+			return (member != null) ? new CallerIntroduction(false, member.self().id()) : CallerIntroduction.EXTERNAL;
+		};
 	}
 
 	private boolean isEncrypted() {

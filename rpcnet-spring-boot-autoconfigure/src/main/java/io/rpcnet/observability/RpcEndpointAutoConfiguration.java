@@ -84,9 +84,8 @@ public final class RpcEndpointAutoConfiguration {
 		@Bean
 		WebUiResponses rpcPageAnswers(NodeManagement node, ObjectProvider<WebEndpointsSupplier> endpoints,
 				Environment environment, ObjectProvider<ClientRuntime> client) {
-			boolean development = DevelopmentMode.isEnabled(environment);
-			return new WebUiResponses(node.allNodes(), new WebControl(endpoints, node::control), development,
-					() -> client.getObject().servers());
+			return new WebUiResponses(node.allNodes(), new WebControl(endpoints, node::control),
+					DevelopmentMode.isEnabled(environment), () -> client.getObject().servers());
 		}
 
 		@Bean

@@ -13,7 +13,6 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
-import io.rpcnet.internal.server.HandlerScope;
 import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.server.route.HandlerSettings;
 import io.rpcnet.internal.server.route.InterruptPolicy;
@@ -39,11 +38,6 @@ record RoutePolicies(HandlerProperties handlers, Environment environment, Config
 		HandlerSettings settings = HandlerSettings.read(this.environment, routes);
 		routes.apply(InterruptPolicy.read(this.handlers, settings, this.beans, routes,
 				HandlerSchedulers.isVirtual(scheduler)), settings, this.handlers.earlyRejection());
-	}
-
-	/** Return the scope of blocking handlers, or null if they have none. */
-	@Nullable HandlerScope scope(RouteTable routes) {
-		return new HandlerScopeReader(this.beans).read(this.handlers, routes.contracts());
 	}
 
 	/**

@@ -100,7 +100,8 @@ public final class RpcServiceAutoConfiguration {
 				new FailureMapper(mappers.orderedStream().toList(), application), CallObservers.tracer(beans),
 				policies.gate(), CallerContexts.in(beans), rejections.orderedStream().toList(),
 				beans.getBeanProvider(RouteForwarder.class).getIfAvailable(), label(node, beans), new Callers(),
-				new DroppedOneWayCalls(Side.SERVER, routes.monitor()), policies.scope(routes));
+				new DroppedOneWayCalls(Side.SERVER, routes.monitor()),
+				new HandlerScopeReader(beans).read(handlers, routes.contracts()));
 	}
 
 	// Membership is looked up on first use, because it depends on the listener, and only

@@ -32,6 +32,8 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 
 	private final List<String> injectedByType;
 
+	private final ContractProtocols protocols;
+
 	private final ProtocolSwitch protocolSwitch;
 
 	/**
@@ -42,7 +44,8 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 	public CompetingBeans(List<String> injectedByType, ConfigurableListableBeanFactory beans) {
 		this.injectedByType = injectedByType;
 		this.beans = beans;
-		this.protocolSwitch = new ProtocolSwitch(beans);
+		this.protocols = ContractProtocols.read(beans);
+		this.protocolSwitch = new ProtocolSwitch(beans, this.protocols);
 	}
 
 	/** Return the names of the beans that compete with the client bean of a contract. */
@@ -66,11 +69,10 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		ContractProtocols protocols = ContractProtocols.read(this.beans);
 		for (String name : this.injectedByType) {
 			Class<?> contract = ClassUtils.resolveClassName(name, this.beans.getBeanClassLoader());
 			List<String> others = of(contract, this.beans);
-			if (protocols.of(contract) != Protocol.HTTP) {
+			if (this.protocols.of(contract) != Protocol.HTTP) {
 				warnIfHidden(contract, others);
 			}
 			else if (others.isEmpty()) {

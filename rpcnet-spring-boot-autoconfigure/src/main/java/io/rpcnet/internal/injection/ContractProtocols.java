@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -41,12 +42,11 @@ record ContractProtocols(Map<String, Protocol> contracts) {
 				.flatMap(IterableConfigurationPropertySource::stream)
 				.filter((name) -> parent.isParentOf(name.getParent())
 						&& name.getLastElement(Form.UNIFORM).equals("protocol"))
-				.forEach(
-						(name) -> Binder.get(environment)
-							.bind(name, Bindable.of(Protocol.class))
-							.ifBound((protocol) -> contracts.putIfAbsent(
-									RelaxedName.of(name.getParent().getLastElement(Form.ORIGINAL)).letters(),
-									protocol)));
+				.forEach((name) -> {
+					String contract = RelaxedName.of(name.getParent().getLastElement(Form.ORIGINAL)).letters();
+					BindResult<Protocol> bound = Binder.get(environment).bind(name, Bindable.of(Protocol.class));
+					bound.ifBound((protocol) -> contracts.putIfAbsent(contract, protocol));
+				});
 		}
 		return new ContractProtocols(contracts);
 	}

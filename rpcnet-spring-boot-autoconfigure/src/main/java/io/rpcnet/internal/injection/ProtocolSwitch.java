@@ -41,10 +41,10 @@ final class ProtocolSwitch implements BeanPostProcessor {
 
 	private final Set<String> switched = ConcurrentHashMap.newKeySet();
 
-	ProtocolSwitch(ConfigurableListableBeanFactory beans) {
+	ProtocolSwitch(ConfigurableListableBeanFactory beans, ContractProtocols protocols) {
 		this.beans = beans;
 		this.features = new HttpClientFeatures(beans);
-		this.protocols = ContractProtocols.read(beans);
+		this.protocols = protocols;
 	}
 
 	/** Return whether a bean calls over RPC instead of HTTP. */

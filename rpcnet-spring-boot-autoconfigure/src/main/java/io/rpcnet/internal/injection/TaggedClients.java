@@ -30,6 +30,7 @@ public final class TaggedClients {
 	private final Map<Key, Object> clients = new ConcurrentHashMap<>();
 
 	// Not computeIfAbsent: post-processors create aspects, which may inject clients
+	@SuppressWarnings("deprecation")
 	Object get(ProxyRpcClientFactory factory, Class<?> contract, Map<String, String> tags,
 			AutowireCapableBeanFactory beans) {
 		Key key = new Key(contract, Map.copyOf(tags));
@@ -37,7 +38,10 @@ public final class TaggedClients {
 		if (known != null) {
 			return known;
 		}
-		Object created = postProcess(factory.create(contract, tags), ImportedContract.clientBeanName(contract), beans);
+		// As Spring does for the object of a FactoryBean. initializeBean would also
+		// invoke lifecycle methods, which are remote calls on a client
+		Object created = beans.applyBeanPostProcessorsAfterInitialization(factory.create(contract, tags),
+				ImportedContract.clientBeanName(contract));
 		return Objects.requireNonNullElse(this.clients.putIfAbsent(key, created), created);
 	}
 
@@ -55,13 +59,6 @@ public final class TaggedClients {
 			}
 		}
 		return client;
-	}
-
-	// As Spring does for the object of a FactoryBean. initializeBean would also invoke
-	// lifecycle methods, which are remote calls on a client
-	@SuppressWarnings("deprecation")
-	private static Object postProcess(Object client, String name, AutowireCapableBeanFactory beans) {
-		return beans.applyBeanPostProcessorsAfterInitialization(client, name);
 	}
 
 	private record Key(Class<?> contract, Map<String, String> tags) {

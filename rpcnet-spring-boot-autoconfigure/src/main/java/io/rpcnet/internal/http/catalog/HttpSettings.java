@@ -54,11 +54,11 @@ public record HttpSettings(HttpProperties properties, String path, int maxPayloa
 
 	private static String path(String configured) {
 		String path = StringUtils.trimTrailingCharacter(configured, '/');
-		if (!path.startsWith("/") || !Stream.of(path.substring(1).split("/")).allMatch(SEGMENT.asMatchPredicate())) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.http.path", configured,
-					"It must be a path such as '/rpc' or '/api/rpc', whose segments contain only letters, digits "
-							+ "and '._~-'. It cannot be '/', because RpcNet handles all requests under it.");
-		}
+		PropertyChecks.require(
+				path.startsWith("/") && Stream.of(path.substring(1).split("/")).allMatch(SEGMENT.asMatchPredicate()),
+				"rpcnet.http.path", configured,
+				"It must be a path such as '/rpc' or '/api/rpc', whose segments contain only letters, digits "
+						+ "and '._~-'. It cannot be '/', because RpcNet handles all requests under it.");
 		return path;
 	}
 
