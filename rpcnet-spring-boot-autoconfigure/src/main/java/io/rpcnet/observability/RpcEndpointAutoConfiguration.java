@@ -84,7 +84,7 @@ public final class RpcEndpointAutoConfiguration {
 		@Bean
 		WebUiResponses rpcPageAnswers(NodeManagement node, ObjectProvider<WebEndpointsSupplier> endpoints,
 				Environment environment, ObjectProvider<ClientRuntime> client) {
-			return new WebUiResponses(node.allNodes(), new WebControl(endpoints, node::control),
+			return new WebUiResponses(node, new WebControl(endpoints, node::control),
 					DevelopmentMode.isEnabled(environment), () -> client.getObject().servers());
 		}
 

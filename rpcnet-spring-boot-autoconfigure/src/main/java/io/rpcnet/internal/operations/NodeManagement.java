@@ -23,6 +23,7 @@ import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.cluster.Suspects;
 import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.policy.ClientRuntime;
@@ -38,7 +39,7 @@ import io.rpcnet.transport.RpcServer;
 public final class NodeManagement implements SmartInitializingSingleton {
 
 	/** Reads and writes views. */
-	static final Supplier<ObjectMapper> JSON = SingletonSupplier.of(PayloadCodecs::jsonMapper);
+	public static final Supplier<ObjectMapper> JSON = SingletonSupplier.of(PayloadCodecs::jsonMapper);
 
 	private final ConfigurableApplicationContext application;
 
@@ -97,11 +98,8 @@ public final class NodeManagement implements SmartInitializingSingleton {
 	private RemoteNodeClient createClient() {
 		BeanFactory beans = this.application.getBeanFactory();
 		boolean gossip = new NodeDirectory(this.membership, null).isGossip();
-		return new RemoteNodeClient(
-				(target) -> beans.getBean(ClientRuntime.class)
-					.sockets()
-					.get()
-					.connect(target.address(), gossip ? target.id() : null),
+		Supplier<RpcConnectionFactory> sockets = () -> beans.getBean(ClientRuntime.class).sockets().get();
+		return new RemoteNodeClient((target) -> sockets.get().connect(target.address(), gossip ? target.id() : null),
 				(id) -> Mono.defer(() -> beans.getBean(AttachedWorkers.class).borrow(id)));
 	}
 

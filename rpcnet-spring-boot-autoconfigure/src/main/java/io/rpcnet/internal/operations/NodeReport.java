@@ -78,7 +78,7 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 	@Nullable Object view(String name) {
 		return switch (name) {
 			case "node" -> overview();
-			case "services" -> services();
+			case "services" -> new Services(services());
 			case "cluster" -> this.cluster.view();
 			case "workers" -> new Workers(this.traffic.connections().map(Worker::of).toList(),
 					this.cluster.reachability().regions().all());
@@ -131,8 +131,7 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 		ClusterMembership membership = this.cluster.membership();
 		return (membership != null) ? Member.of(membership.self())
 				: node().with(state(),
-						services().contracts()
-							.stream()
+						services().stream()
 							.filter((contract) -> !Contract.isBuiltIn(contract.name()))
 							.map((contract) -> new NodeContract(contract.name(), contract.version()))
 							.toList());
@@ -202,8 +201,8 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 		return (this.drain != null) ? this.drain.since() : null;
 	}
 
-	private Services services() {
-		return new Services((this.exported != null) ? this.exported.all() : List.of());
+	private List<RpcServices.Service> services() {
+		return (this.exported != null) ? this.exported.all() : List.of();
 	}
 
 }

@@ -75,17 +75,15 @@ public record NodeService(Supplier<NodeManagement> management) implements NodeOp
 		Caller caller = (CallIdentity.of(context) instanceof Caller known) ? known : Caller.NOBODY;
 		byte[] name = NodeManagement.JSON.get().writeValueAsBytes(contract);
 		ClusterReport cluster = this.management.get().report().cluster();
+		RegionCatalogs regions = new RegionCatalogs(cluster.reachability().regions(), NodeManagement.JSON.get());
 		return Flux.fromIterable(cluster.others())
-			.filter((node) -> node.isCallable()
-					&& node.contracts().stream().anyMatch((exported) -> exported.name().equals(contract)))
+			.filter((node) -> node.isCallable() && node.exports(contract))
 			// The next one is asked if a node does not respond
 			.concatMapDelayError((node) -> new CatalogRequests(
 					(route, data) -> this.management.get().others().ask(node, route, data, caller))
 				.contract(name, CATALOG_TIMEOUT))
 			.next()
-			.switchIfEmpty(
-					Mono.defer(() -> new RegionCatalogs(cluster.reachability().regions(), NodeManagement.JSON.get())
-						.describe(contract, caller, context)))
+			.switchIfEmpty(Mono.defer(() -> regions.describe(contract, caller, context)))
 			.block();
 	}
 

@@ -97,8 +97,7 @@ public final class RemoteNodeClient {
 			return Mono.error(
 					new RpcException(RpcStatus.UNAVAILABLE, "Node '%s' has no RPC listener.".formatted(node.label())));
 		}
-		String requestId = CallMetadata.newRequestId();
-		InternalRequest request = request(node, route, argument, requestId, caller, patience);
+		InternalRequest request = request(node, route, argument, caller, patience);
 		Mono<byte[]> response = send(node.id(), node.label(), address, request::send).singleOrEmpty();
 		// The connection may be one that the node has just closed
 		return response.onErrorResume(WireErrors::isInterrupted, (lost) -> response)
@@ -106,7 +105,8 @@ public final class RemoteNodeClient {
 			.onErrorMap(TimeoutException.class,
 					(ex) -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 							"Node '%s' did not respond within one second.".formatted(node.label())))
-			.onErrorMap((ex) -> !(ex instanceof RpcException), (ex) -> WireErrors.decode(ex, requestId, true));
+			.onErrorMap((ex) -> !(ex instanceof RpcException),
+					(ex) -> WireErrors.decode(ex, request.requestId(), true));
 	}
 
 	/**
@@ -151,8 +151,8 @@ public final class RemoteNodeClient {
 				Printable.text(address), Printable.text(cause.getMessage())), cause);
 	}
 
-	private static InternalRequest request(Node node, String route, byte[] argument, String requestId,
-			@Nullable Caller caller, Duration patience) {
+	private static InternalRequest request(Node node, String route, byte[] argument, @Nullable Caller caller,
+			Duration patience) {
 		String names = (caller != null) ? caller.certificateNames() : null;
 		// Without a token, the identity of the connection would apply
 		BearerToken token = (caller != null) ? Objects.requireNonNullElse(caller.token(), BearerToken.NOBODY) : null;
@@ -163,8 +163,8 @@ public final class RemoteNodeClient {
 			token = BearerToken.NOBODY;
 			entries = (voucher != null) ? Map.of(Voucher.MIME_TYPE, voucher) : Map.of();
 		}
-		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument, requestId, patience,
-				entries, token);
+		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument,
+				CallMetadata.newRequestId(), patience, entries, token);
 	}
 
 	/**

@@ -22,8 +22,8 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.NoticeReader;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
+import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.NodeReadiness;
@@ -36,7 +36,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param catalog describes their methods
  * @param servers decides which nodes may serve a contract
  */
-record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPolicy> servers) {
+record MethodForm(NodeManagement nodes, PageCatalog catalog, Supplier<PeerIdentityPolicy> servers) {
 
 	private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
@@ -82,7 +82,6 @@ record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPoli
 	private List<Member> find(MethodCall call) {
 		NodeContract contract = new NodeContract(call.contract(), call.version());
 		return this.nodes.report()
-			.get()
 			.members()
 			.stream()
 			.filter((node) -> node.state() == NodeState.UP && node.rpcAddress() != null && !"client".equals(node.role())
@@ -93,11 +92,10 @@ record MethodForm(AllNodes nodes, PageCatalog catalog, Supplier<PeerIdentityPoli
 	/** Return the signals until the call ends or reaches a limit. */
 	private List<Signal<byte[]>> send(Member node, MethodCall call, NodeReadiness required) {
 		byte[] payload = (call.arguments() != null) ? call.arguments().getBytes(StandardCharsets.UTF_8) : new byte[0];
+		RouteMetadata route = new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON, false,
+				ArgumentForm.DESCRIBED);
 		Flux<byte[]> items = this.nodes.others()
-			.get()
-			.call(node,
-					new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON, false, ArgumentForm.DESCRIBED),
-					payload, call.stream(),
+			.call(node, route, payload, call.stream(),
 					(connection) -> requireAllowed(node, call.contract(), connection, required));
 		return items.materialize()
 			.take(CallResult.MAX_ITEMS + 1)

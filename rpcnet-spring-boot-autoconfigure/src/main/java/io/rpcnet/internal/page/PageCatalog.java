@@ -9,8 +9,8 @@ import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.ClusterCatalog;
 import io.rpcnet.internal.cluster.CatalogRequests;
-import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
+import io.rpcnet.internal.operations.NodeManagement;
 
 /**
  * Describes the contracts of the cluster. Every description is requested over RPC with
@@ -22,11 +22,11 @@ final class PageCatalog {
 	/** A node creates its schemas on the first request. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-	private final AllNodes nodes;
+	private final NodeManagement nodes;
 
 	private final ClusterCatalog cache = new ClusterCatalog(this::request);
 
-	PageCatalog(AllNodes nodes) {
+	PageCatalog(NodeManagement nodes) {
 		this.nodes = nodes;
 	}
 
@@ -34,7 +34,7 @@ final class PageCatalog {
 	 * Return the contracts, as in {@link ClusterCatalog#describe}.
 	 */
 	Json describe() {
-		String members = this.nodes.json().get().writeValueAsString(this.nodes.report().get().members());
+		String members = NodeManagement.JSON.get().writeValueAsString(this.nodes.report().members());
 		return this.cache.describe(JsonReader.read(members).items());
 	}
 
@@ -55,7 +55,6 @@ final class PageCatalog {
 	private Json request(Json node, String contract) {
 		byte[] name = Json.of(contract).toString().getBytes(StandardCharsets.UTF_8);
 		return new CatalogRequests((route, data) -> this.nodes.others()
-			.get()
 			.call(member(node), CatalogRequests.metadata(route), data, false, (names) -> {
 			})
 			.next()).contract(name, TIMEOUT)
@@ -66,7 +65,7 @@ final class PageCatalog {
 	}
 
 	private Member member(Json node) {
-		return this.nodes.json().get().readValue(node.toString(), Member.class);
+		return NodeManagement.JSON.get().readValue(node.toString(), Member.class);
 	}
 
 }

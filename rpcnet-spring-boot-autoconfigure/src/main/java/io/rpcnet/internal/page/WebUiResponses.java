@@ -20,9 +20,9 @@ import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cli.diagnosis.Diagnosis;
-import io.rpcnet.internal.operations.AllNodes;
 import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.operations.NodeControl;
+import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.Requester;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -61,10 +61,10 @@ public final class WebUiResponses {
 	 * over HTTP
 	 * @param development whether browsers on this machine may call methods
 	 */
-	public WebUiResponses(AllNodes nodes, Supplier<@Nullable NodeControl> control, boolean development,
+	public WebUiResponses(NodeManagement nodes, Supplier<@Nullable NodeControl> control, boolean development,
 			Supplier<PeerIdentityPolicy> servers) {
-		this.report = nodes.report();
-		this.nodes = nodes.summaries().cache(FRESH, RpcScheduler.TIMERS.get());
+		this.report = nodes::report;
+		this.nodes = nodes.allNodes().summaries().cache(FRESH, RpcScheduler.TIMERS.get());
 		this.control = control;
 		this.catalog = new PageCatalog(nodes);
 		this.form = development ? new MethodForm(nodes, this.catalog, servers) : null;
