@@ -100,12 +100,11 @@ final class PeerIdentityPolicyReader {
 	PeerIdentityPolicyReader warnIfEmpty(Environment environment) {
 		for (String parent : List.of(ContractSettingsReader.CONTRACTS, DIRECTOR)) {
 			RelaxedNameSource.keys(environment, parent).forEach((name, set) -> {
+				RelaxedName suffix = RelaxedName.of(SUFFIX);
 				if (set instanceof Map<?, ?> properties && !this.identities.containsKey(RelaxedName.of(name).letters())
 						&& properties.keySet()
 							.stream()
-							.map(String::valueOf)
-							.map(RelaxedName::of)
-							.anyMatch(RelaxedName.of(SUFFIX)::equals)) {
+							.anyMatch((key) -> suffix.equals(RelaxedName.of(key.toString())))) {
 					StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, logger,
 							"'{}' is empty, so any node may serve the contract",
 							ConfigurableNames.key(parent, name) + SUFFIX);

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.http;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Function;
 
@@ -107,12 +108,10 @@ final class HttpResponder {
 	Mono<Void> sendEvents(Flux<byte[]> items, boolean patient, boolean forwarded,
 			Function<Throwable, RpcException> decoder) {
 		this.exchange.expectEvents();
-		return this.gateway.streams()
-			.track(this.exchange,
-					new EventStream(this.unread, decoder, forwarded).send(items,
-							this.gateway.settings().properties().heartbeatInterval(), patient,
-							(failure) -> this.gateway.problems().json(failure, target()), this::send,
-							this.exchange.defersBody()));
+		Duration heartbeat = this.gateway.settings().properties().heartbeatInterval();
+		Mono<Void> response = new EventStream(this.unread, decoder, forwarded).send(items, heartbeat, patient,
+				(failure) -> this.gateway.problems().json(failure, target()), this::send, this.exchange.defersBody());
+		return this.gateway.streams().track(this.exchange, response);
 	}
 
 	private Mono<Void> sendProblem(Throwable thrown) {

@@ -101,9 +101,8 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 	}
 
 	private void warnAboutAuthentication() {
-		boolean forwarded = this.contracts.forwards() && this.settings.properties()
-			.contracts()
-			.stream()
+		List<String> patterns = this.settings.properties().contracts();
+		boolean forwarded = this.contracts.forwards() && patterns.stream()
 			.anyMatch((pattern) -> !this.settings.isAnonymous(pattern) && !this.contracts.ownNames().contains(pattern));
 		if (forwarded) {
 			StartupWarning.HTTP_AUTHENTICATION.report(logger,

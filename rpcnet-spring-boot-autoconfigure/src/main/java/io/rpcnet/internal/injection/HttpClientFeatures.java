@@ -1,11 +1,12 @@
 package io.rpcnet.internal.injection;
 
-import java.lang.reflect.Method;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -102,7 +103,7 @@ public final class HttpClientFeatures {
 					"RPC calls to '{}' ignore these options of its HTTP client: {}", name, String.join("; ", lost));
 		}
 		if (feign.isPresent()) {
-			checkFeignBeans(feign, contract);
+			checkFeignBeans(feign, own, contract);
 		}
 	}
 
@@ -123,7 +124,7 @@ public final class HttpClientFeatures {
 		if (set.test("read-timeout") && own.timeout() == null && !isSet("rpcnet.client.timeout")) {
 			lost.add("'read-timeout' (set 'rpcnet.client.timeout')");
 		}
-		if (Stream.of("default-header", "default-request-headers").anyMatch(set) && !replacesHeaders(contract, 1)) {
+		if (Stream.of("default-header", "default-request-headers").anyMatch(set) && !replacesHeaders(own, 1)) {
 			lost.add("default headers (declare an RpcClientInterceptor)");
 		}
 		if (Stream.of(contract.getMethods())
@@ -140,7 +141,7 @@ public final class HttpClientFeatures {
 			.anyMatch((source) -> source.stream().anyMatch((each) -> name.equals(each) || name.isAncestorOf(each)));
 	}
 
-	private void checkFeignBeans(MergedAnnotation<?> feign, Class<?> contract) {
+	private void checkFeignBeans(MergedAnnotation<?> feign, ContractSettings own, Class<?> contract) {
 		if (ClientFallback.find(contract, this.beans) == null) {
 			Stream.of("fallback", "fallbackFactory")
 				.filter(feign::hasNonDefaultValue)
@@ -150,15 +151,12 @@ public final class HttpClientFeatures {
 		}
 		Class<?> interceptor = ClassUtils.resolveClassName("feign.RequestInterceptor",
 				feign.getType().getClassLoader());
-		List<String> interceptors = Stream
-			.concat(namesOf(interceptor).stream(),
-					Stream.of(feign.getClassArray("configuration"))
-						.flatMap((configuration) -> Stream.of(configuration.getDeclaredMethods()))
-						.filter((method) -> interceptor.isAssignableFrom(method.getReturnType()))
-						.map(Method::getName))
-			.distinct()
-			.toList();
-		if (!replacesHeaders(contract, interceptors.size())) {
+		Set<String> interceptors = new LinkedHashSet<>(namesOf(interceptor));
+		Stream.of(feign.getClassArray("configuration"))
+			.flatMap((configuration) -> Stream.of(configuration.getDeclaredMethods()))
+			.filter((method) -> interceptor.isAssignableFrom(method.getReturnType()))
+			.forEach((method) -> interceptors.add(method.getName()));
+		if (!replacesHeaders(own, interceptors.size())) {
 			StartupWarning.FEIGN_INTERCEPTOR.report(logger,
 					"Feign's request interceptors {} do not apply to RPC calls, so their headers are not sent. "
 							+ "Set 'rpcnet.client.token.relay' for the user's JWT, and declare an RpcCallLocal or RpcClientInterceptor bean for other values",
@@ -167,13 +165,9 @@ public final class HttpClientFeatures {
 	}
 
 	// A token or a call-local replaces one source of headers, an interceptor all
-	private boolean replacesHeaders(Class<?> contract, int sources) {
+	private boolean replacesHeaders(ContractSettings own, int sources) {
 		boolean token = !namesOf(RpcTokenProvider.class).isEmpty()
-				|| this.beans.getBean(RpcClientProperties.class).token() != null
-				|| this.beans.getBean(ClientRuntime.class)
-					.settings()
-					.contract(Contract.nameOf(contract))
-					.token() != null;
+				|| this.beans.getBean(RpcClientProperties.class).token() != null || own.token() != null;
 		return !namesOf(RpcClientInterceptor.class).isEmpty()
 				|| namesOf(RpcCallLocal.class).size() + (token ? 1 : 0) >= sources;
 	}

@@ -96,12 +96,10 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 		if (protocols.areSet() || ClientDefinitions.registered(registry)
 			.anyMatch((contract) -> !CompetingBeans.of(contract, beans).isEmpty())) {
 
-			registerIfMissing("rpcCompetingBeans",
-					BeanDefinitionBuilder.rootBeanDefinition(CompetingBeans.class)
-						.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR)
-						.addConstructorArgValue(byType.stream().map(Class::getName).toList())
-						.getBeanDefinition(),
-					registry);
+			BeanDefinitionBuilder competing = BeanDefinitionBuilder.rootBeanDefinition(CompetingBeans.class)
+				.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR)
+				.addConstructorArgValue(byType.stream().map(Class::getName).toList());
+			registerIfMissing("rpcCompetingBeans", competing.getBeanDefinition(), registry);
 		}
 	}
 

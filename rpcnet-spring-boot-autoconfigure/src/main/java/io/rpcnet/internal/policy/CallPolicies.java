@@ -1,6 +1,7 @@
 package io.rpcnet.internal.policy;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -217,12 +218,9 @@ public final class CallPolicies {
 	 */
 	public synchronized PoliciesView view(int attached) {
 		State now = state();
-		return new PoliciesView(now.appliedAt(), rejection(),
-				now.seen()
-					.changed(now.startup())
-					.stream()
-					.filter((key) -> !PropertySnapshot.isRefreshable(key) && PropertySnapshot.correction(key) == null)
-					.toList(),
+		List<String> needRestart = new ArrayList<>(now.seen().changed(now.startup()));
+		needRestart.removeIf((key) -> PropertySnapshot.isRefreshable(key) || PropertySnapshot.correction(key) != null);
+		return new PoliciesView(now.appliedAt(), rejection(), needRestart,
 				new EffectiveValues(this.client.current(), now.applied()).of(this.called.get(), this.application),
 				attached);
 	}

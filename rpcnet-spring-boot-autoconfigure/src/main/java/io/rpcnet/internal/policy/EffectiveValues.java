@@ -3,16 +3,15 @@ package io.rpcnet.internal.policy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
-import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.client.CallSettings;
@@ -44,21 +43,19 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 
 	private static final String LIMIT = "max-concurrent-requests";
 
+	private static final Comparator<Value> BY_METHOD = Comparator.comparing(Value::method);
+
 	List<Value> of(Stream<ContractMethod> called, ApplicationContext beans) {
-		return Stream
-			.of(called.flatMap(this::called), overHttp(beans.getEnvironment()),
-					beans.getBeanProvider(RouteForwarder.class)
-						.stream()
-						.flatMap((forwarder) -> forwarder.contracts().stream())
-						.flatMap((contract) -> forwarded(contract, beans.getBean(RequestLimits.class))),
-					beans.getBeanProvider(RouteTable.class)
-						.stream()
-						.flatMap(RouteTable::applicationMethods)
-						.flatMap((method) -> served(method, beans.getBean(RequestLimits.class))))
-			.flatMap(Function.identity())
-			.distinct()
-			.sorted(Comparator.comparing(Value::method))
-			.toList();
+		List<Stream<Value>> values = new ArrayList<>(List.of(called.flatMap(this::called)));
+		values.add(BoundProperties.list("rpcnet.http.contracts", beans.getEnvironment()).stream().map(this::overHttp));
+		ObjectProvider<RequestLimits> limits = beans.getBeanProvider(RequestLimits.class);
+		for (RouteForwarder forwarder : beans.getBeanProvider(RouteForwarder.class)) {
+			forwarder.contracts().forEach((contract) -> values.add(forwarded(contract, limits.getObject())));
+		}
+		for (RouteTable routes : beans.getBeanProvider(RouteTable.class)) {
+			routes.applicationMethods().forEach((method) -> values.add(served(method, limits.getObject())));
+		}
+		return values.stream().flatMap(Function.identity()).distinct().sorted(BY_METHOD).toList();
 	}
 
 	private Stream<Value> called(ContractMethod method) {
@@ -78,11 +75,9 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 								oneWay ? "one-way method" : "not idempotent")));
 	}
 
-	private Stream<Value> overHttp(Environment environment) {
-		return BoundProperties.list("rpcnet.http.contracts", environment)
-			.stream()
-			.map((contracts) -> new Value("http", contracts.replaceFirst("(?<!\\*)$", ".*"), "timeout over HTTP",
-					text(this.settings.timeout()), source("", "", "timeout")));
+	private Value overHttp(String contracts) {
+		return new Value("http", contracts.replaceFirst("(?<!\\*)$", ".*"), "timeout over HTTP",
+				text(this.settings.timeout()), source("", "", "timeout"));
 	}
 
 	private static Stream<Value> limit(String side, String route, RequestLimits node) {
@@ -99,15 +94,13 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 	}
 
 	private static Stream<Value> retries(String side, String route, RetryPolicy retry, UnaryOperator<String> source) {
-		Map<String, Object> values = new LinkedHashMap<>(Map.of(ATTEMPTS, retry.maxAttempts()));
-		values.put("retry.backoff", text(retry.backoff()));
-		values.put("retry.budget-percent", retry.budgetPercent());
-		Optional.ofNullable(retry.attemptTimeout())
-			.ifPresent((timeout) -> values.put("attempt-timeout", text(timeout)));
-		return values.entrySet()
-			.stream()
-			.map((value) -> new Value(side, route, value.getKey(), value.getValue().toString(),
-					source.apply(value.getKey())));
+		BiFunction<String, Object, Value> value = (policy, setting) -> new Value(side, route, policy,
+				setting.toString(), source.apply(policy));
+		Stream<Value> always = Stream.of(value.apply(ATTEMPTS, retry.maxAttempts()),
+				value.apply("retry.backoff", text(retry.backoff())),
+				value.apply("retry.budget-percent", retry.budgetPercent()));
+		return Stream.concat(always,
+				Stream.ofNullable(retry.attemptTimeout()).map((time) -> value.apply("attempt-timeout", text(time))));
 	}
 
 	private String source(String contract, String method, String policy) {
