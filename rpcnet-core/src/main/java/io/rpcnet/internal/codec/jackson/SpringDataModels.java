@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonView;
@@ -142,9 +143,9 @@ final class SpringDataModels {
 	}
 
 	@JsonView(Object.class)
-	record PageParameters(int page, @Nullable Integer size, @Nullable List<SortOrder> sort, boolean unpaged,
-			@Derived @Nullable Integer pageNumber, @Derived @Nullable Integer pageSize, @Derived @Nullable Long offset,
-			@Derived @Nullable Boolean paged) {
+	record PageParameters(@JsonAlias("number") int page, @Nullable Integer size, @Nullable List<SortOrder> sort,
+			boolean unpaged, @Derived @Nullable Integer pageNumber, @Derived @Nullable Integer pageSize,
+			@Derived @Nullable Long offset, @Derived @Nullable Boolean paged) {
 
 		static PageParameters of(Pageable request) {
 			if (request.isUnpaged()) {

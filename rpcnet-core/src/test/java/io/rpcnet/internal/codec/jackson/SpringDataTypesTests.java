@@ -65,6 +65,13 @@ class SpringDataTypesTests {
 	}
 
 	@Test
+	void requestMayNameItsPageAsAResponseDoes() {
+		assertThat(this.format.value(Pageable.class)
+			.decode(this.format.value(Object.class).encode(Map.of("number", 2, "size", 5))))
+			.isEqualTo(PageRequest.of(2, 5));
+	}
+
+	@Test
 	void invalidValuesAreRejected() {
 		Map.of(Map.of("page", -1), Pageable.class, Map.of("size", 0), Pageable.class,
 				Map.of("content", List.of(), "totalElements", 7), Page.class, List.of(Map.of()), Sort.class)
