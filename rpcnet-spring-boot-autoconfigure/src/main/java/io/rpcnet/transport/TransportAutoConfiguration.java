@@ -19,7 +19,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -98,15 +97,15 @@ public final class TransportAutoConfiguration {
 	@Lazy
 	TlsContexts rpcTlsContexts(SslBundles bundles, Environment environment, ObjectProvider<SslProperties> ssl,
 			ObjectProvider<CertificateFollower> followers, ObjectProvider<RejectedPeerListener> rejected,
-			ObjectProvider<CertificateProperties> certificates, ApplicationEventPublisher publisher) {
+			ObjectProvider<CertificateProperties> certificates, ConfigurableApplicationContext application) {
 		String bundle = environment.getProperty("rpcnet.server.ssl.bundle");
 		TlsContexts contexts = new TlsContexts(bundles, StringUtils.hasText(bundle) ? bundle : null,
 				DevelopmentMode.isEnabled(environment), environment, ApplicationResourceLoader.get(),
 				(name) -> read(ssl.getIfAvailable(), name))
 			.reject(() -> revoked(environment), ApplicationResourceLoader.get())
 			.reportTo(() -> rejected.orderedStream().toList());
-		certificates.ifAvailable((properties) -> contexts
-			.watch(new ExpiryWatch(properties, InstantSource.system(), publisher::publishEvent)));
+		certificates.ifAvailable((properties) -> contexts.watch(new ExpiryWatch(properties, InstantSource.system(),
+				application::publishEvent, application::isRunning)));
 		contexts.onUse((name) -> followers.forEach((follower) -> follower.follow(contexts)));
 		return contexts;
 	}

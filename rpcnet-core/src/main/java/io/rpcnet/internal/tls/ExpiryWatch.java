@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ import io.rpcnet.tls.RpcCertificates;
  * Warns once a day of each certificate in use that expires soon, and ends connections
  * whose peers' certificates have expired.
  */
-public final class ExpiryWatch implements CertificateFollower, AutoCloseable {
+public final class ExpiryWatch implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcCertificates.class);
 
@@ -42,17 +43,21 @@ public final class ExpiryWatch implements CertificateFollower, AutoCloseable {
 
 	private final Consumer<CertificateExpiry> publisher;
 
+	private final BooleanSupplier listening;
+
 	private final Map<ChainCertificate, Instant> warned = new HashMap<>();
 
-	private @Nullable Disposable looking;
+	private volatile @Nullable Disposable looking;
 
 	/**
 	 * Create the watch, which does not check anything yet.
 	 * @param properties say how long before its expiry to warn of a certificate, and how
 	 * often to check
 	 * @param publisher publishes each warning, and may block
+	 * @param listening whether the application has registered its event listeners
 	 */
-	public ExpiryWatch(CertificateProperties properties, InstantSource clock, Consumer<CertificateExpiry> publisher) {
+	public ExpiryWatch(CertificateProperties properties, InstantSource clock, Consumer<CertificateExpiry> publisher,
+			BooleanSupplier listening) {
 		PropertyChecks.require(!properties.warnBefore().isNegative(), "rpcnet.certificates.warn-before",
 				properties.warnBefore(),
 				"It must be zero or longer. With zero, the warning is logged only once a certificate has expired.");
@@ -60,10 +65,11 @@ public final class ExpiryWatch implements CertificateFollower, AutoCloseable {
 		this.properties = properties;
 		this.clock = clock;
 		this.publisher = publisher;
+		this.listening = listening;
 	}
 
-	@Override
-	public synchronized void follow(TlsContexts contexts) {
+	/** Start to check the certificates, unless that has begun. */
+	synchronized void follow(TlsContexts contexts) {
 		if (this.looking == null) {
 			long interval = this.properties.checkInterval().toNanos();
 			this.looking = RpcScheduler.BACKGROUND.get().schedulePeriodically(() -> {
@@ -98,9 +104,19 @@ public final class ExpiryWatch implements CertificateFollower, AutoCloseable {
 		logger.warn("Renew the certificate '{}' of chain '{}' in SSL bundle '{}': it {} {}", certificate.displayName(),
 				certificate.chain(), certificate.bundle(),
 				now.isAfter(certificate.notAfter()) ? "expired at" : "expires at", certificate.notAfter());
+		publish(new CertificateExpiry(certificate.bundle(), certificate.chain(), certificate.subject(),
+				certificate.notAfter()));
+	}
+
+	// The next event for the certificate follows only after a day
+	private void publish(CertificateExpiry event) {
 		try {
-			this.publisher.accept(new CertificateExpiry(certificate.bundle(), certificate.chain(),
-					certificate.subject(), certificate.notAfter()));
+			if (this.listening.getAsBoolean()) {
+				this.publisher.accept(event);
+			}
+			else if (this.looking != null && !this.looking.isDisposed()) {
+				RpcScheduler.BACKGROUND.get().schedule(() -> publish(event), 1, TimeUnit.SECONDS);
+			}
 		}
 		catch (RuntimeException ex) {
 			logger.warn("A listener for expiring certificates failed", ex);

@@ -29,7 +29,7 @@ class EmptySubjectTests {
 	void expiryWarningUsesTheAlternativeName(CapturedOutput output) throws Exception {
 		List<CertificateExpiry> events = new ArrayList<>();
 		new ExpiryWatch(new CertificateProperties(List.of(), Duration.ofDays(30), Duration.ofHours(1)),
-				InstantSource.system(), events::add)
+				InstantSource.system(), events::add, () -> true)
 			.look(ChainCertificate.of("node", material(expired().addSanDnsName("rpcnet-node"))));
 		assertThat(output).contains("Renew the certificate 'DNS:rpcnet-node'");
 		assertThat(events).extracting(CertificateExpiry::subject).containsExactly("");

@@ -23,6 +23,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.EventListener;
 
 import io.rpcnet.TestCertificates;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
@@ -32,6 +33,7 @@ import io.rpcnet.tls.CertificatesAutoConfiguration;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link ExpiryWatch}.
@@ -57,8 +59,8 @@ class ExpiryWatchTests {
 
 	private Instant now = EXPIRY.minus(Duration.ofDays(31));
 
-	private final ExpiryWatch watch = new ExpiryWatch(properties(Duration.ofDays(30)), () -> this.now,
-			this.events::add);
+	private final ExpiryWatch watch = new ExpiryWatch(properties(Duration.ofDays(30)), () -> this.now, this.events::add,
+			() -> true);
 
 	@BeforeAll
 	static void writeCertificate() throws Exception {
@@ -114,7 +116,7 @@ class ExpiryWatchTests {
 	void whenAListenerFailsThenTheNextCertificateIsWarnedOf(CapturedOutput output) {
 		ExpiryWatch unheard = new ExpiryWatch(properties(Duration.ZERO), () -> EXPIRY, (event) -> {
 			throw new IllegalStateException("cannot renew");
-		});
+		}, () -> true);
 		unheard.look(List.of(of("one"), of("two")));
 		assertThat(output).contains("SSL bundle 'one'", "cannot renew", "SSL bundle 'two'");
 	}
@@ -127,6 +129,19 @@ class ExpiryWatchTests {
 			.withPropertyValues("rpcnet.certificates.check-interval=50ms")
 			.run((context) -> assertThat(this.events.poll(10, TimeUnit.SECONDS)).extracting(CertificateExpiry::bundle)
 				.isEqualTo("node"));
+	}
+
+	@Test
+	void whenStartupIsSlowThenAnAnnotatedListenerGetsTheFirstEvent(CapturedOutput output) {
+		this.contextRunner.withBean(Renewal.class, () -> {
+			await().until(() -> output.toString().contains("Renew the certificate"));
+			return new Renewal(this.events);
+		}, (definition) -> definition.setDependsOn("rpcServer"))
+			.withPropertyValues("rpcnet.certificates.check-interval=50ms")
+			.run((context) -> {
+				assertThat(context).hasNotFailed();
+				assertThat(this.events.poll(10, TimeUnit.SECONDS)).isNotNull();
+			});
 	}
 
 	@ParameterizedTest
@@ -150,6 +165,15 @@ class ExpiryWatchTests {
 
 	private static CertificateProperties properties(Duration warnBefore) {
 		return new CertificateProperties(List.of(), warnBefore, Duration.ofHours(1));
+	}
+
+	record Renewal(BlockingQueue<CertificateExpiry> events) {
+
+		@EventListener
+		void renew(CertificateExpiry event) {
+			this.events.add(event);
+		}
+
 	}
 
 }
