@@ -12,6 +12,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -178,11 +180,17 @@ public final class RpcClientAutoConfiguration {
 	 * @param relay checks the methods that relay tokens
 	 */
 	private record Readiness(ProxyRpcClientFactory factory,
-			RelayCheck relay) implements ApplicationListener<ApplicationReadyEvent> {
+			RelayCheck relay) implements ApplicationListener<SpringApplicationEvent> {
 
 		@Override
-		public void onApplicationEvent(ApplicationReadyEvent ready) {
-			run();
+		public void onApplicationEvent(SpringApplicationEvent event) {
+			// An application whose runner never returns does not become ready
+			if (event instanceof ApplicationStartedEvent) {
+				this.factory.check(this.relay);
+			}
+			else if (event instanceof ApplicationReadyEvent) {
+				run();
+			}
 		}
 
 		private void run() {

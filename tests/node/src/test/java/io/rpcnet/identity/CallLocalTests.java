@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -278,6 +279,17 @@ class CallLocalTests {
 	void startupWarnsIfReactiveHandlersMayTakeValuesFromThreads(CapturedOutput output) {
 		nodes.start(Application.class, (builder) -> builder.sources(MiddleService.class)).close();
 		assertThat(output).containsOnlyOnce("'local.Last.whoLater' take relayed tokens and RpcCallLocal values");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void warningAboutThreadsDoesNotWaitForRunners(CapturedOutput output) {
+		ApplicationRunner runner = (arguments) -> assertThat(output).contains("take relayed tokens");
+		nodes
+			.start(Application.class,
+					(builder) -> builder.sources(MiddleService.class)
+						.initializers((context) -> context.getBeanFactory().registerSingleton("runner", runner)))
+			.close();
 	}
 
 	@Test
