@@ -1,5 +1,6 @@
 package io.rpcnet.internal.injection;
 
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,12 +12,14 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.client.RpcClientProperties.Protocol;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.Supertypes;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
@@ -99,16 +102,36 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 
 	// A local service, a mock, a switched client, or a decorator of a client
 	private boolean isIntended(String name, Class<?> contract) {
-		// A lazy bean has no dependencies yet. getBean() switches a Feign client
-		return !this.beans.containsSingleton(name) || InjectedClient.isMock(this.beans.getBean(name))
-				|| this.protocolSwitch.hasSwitched(name)
+		if (InjectionPointScanner.injectedBy(name, this.beans).contains(contract)) {
+			return true;
+		}
+		if (!this.beans.containsSingleton(name)) {
+			return mayBeIntended(name, contract);
+		}
+		// getBean() switches a Feign client
+		return InjectedClient.isMock(this.beans.getBean(name)) || this.protocolSwitch.hasSwitched(name)
 				|| this.beans.findAnnotationOnBean(name, RpcService.class) != null
-
-				|| InjectionPointScanner.injectedBy(name, this.beans).contains(contract)
 				|| Stream.of(this.beans.getDependenciesForBean(name))
 					.filter(this.beans::containsBean)
 					.anyMatch((used) -> this.beans.isTypeMatch(used, contract)
 							|| this.beans.isTypeMatch(used, RpcClientFactory.class));
+	}
+
+	// A lazy bean has no dependencies yet, but a decorator needs a field for its client
+	private boolean mayBeIntended(String name, Class<?> contract) {
+		Class<?> type = this.beans.getType(name, false);
+		return type == null || Modifier.isAbstract(type.getModifiers())
+				|| this.beans.findAnnotationOnBean(name, RpcService.class, false) != null
+				|| Supertypes.classes(type)
+					.flatMap((owner) -> Stream.of(owner.getDeclaredFields()))
+					.anyMatch((field) -> mayHoldClient(ResolvableType.forField(field, type), contract));
+	}
+
+	private static boolean mayHoldClient(ResolvableType field, Class<?> contract) {
+		return Stream.concat(Stream.of(field), Stream.of(field.getGenerics()))
+			.map(ResolvableType::toClass)
+			.anyMatch((held) -> held == RpcClientFactory.class || held.isAssignableFrom(contract)
+					|| contract.isAssignableFrom(held));
 	}
 
 }

@@ -6,6 +6,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -32,6 +34,13 @@ class CompetingBeansTests {
 	void leftoverFallbackCausesAWarningThatNamesBoth(CapturedOutput output) {
 		assertThat(start(Leftover.class).getBean(Stock.class)).isInstanceOf(Leftover.class);
 		assertThat(output).contains("Leftover' is injected instead of the RPC client of " + Stock.class.getName());
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Leftover.class, Decorator.class })
+	void lazyBeanCausesAWarningUnlessItDecoratesTheClient(Class<?> bean, CapturedOutput output) {
+		this.nodes.start(Caller.class, (builder) -> builder.sources(bean), "--spring.main.lazy-initialization=true");
+		assertThat(output.toString().contains("[hidden-client")).isEqualTo(bean == Leftover.class);
 	}
 
 	@Test
