@@ -1,5 +1,5 @@
 /**
- * Records calls in meters, traces and logs. Open {@link MeteredCalls} first.
+ * Records calls in meters, traces and logs. Open {@link CallMetrics} first.
  * <p>
  * Passing unsampled traces on without a span saves two thirds of the CPU time of a small
  * call with a tracer.
