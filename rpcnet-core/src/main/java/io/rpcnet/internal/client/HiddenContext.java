@@ -23,7 +23,7 @@ public final class HiddenContext {
 	private static final Logger logger = LoggerFactory.getLogger(ClientCall.class);
 
 	/** The check adds an operator, so only this many calls of a method get it. */
-	private final AtomicInteger checksLeft = new AtomicInteger(200);
+	private final AtomicInteger checksLeft = new AtomicInteger(SharedResults.CHECKED_CALLS);
 
 	private final AtomicBoolean reported = new AtomicBoolean();
 

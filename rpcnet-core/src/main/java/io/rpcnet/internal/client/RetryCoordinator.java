@@ -167,7 +167,7 @@ final class RetryCoordinator {
 	}
 
 	// A call whose deadline is near still gets its short waits
-	private long memoryDelay() {
+	long memoryDelay() {
 		long longest = MEMORY_NANOS << Math.min(this.memoryWaits++, MEMORY_DOUBLINGS);
 		Duration remaining = this.call.deadline().remaining();
 		return ThreadLocalRandom.current()

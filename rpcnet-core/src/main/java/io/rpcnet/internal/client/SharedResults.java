@@ -28,7 +28,7 @@ public final class SharedResults {
 		.compile("io\\.rpcnet\\.internal\\.(server\\.|client\\.StageContext).*|reactor\\..*RestoringThreadLocals.*");
 
 	/** A stack walk takes microseconds, so only this many calls of a method get one. */
-	private static final int CHECKED_CALLS = 200;
+	static final int CHECKED_CALLS = 200;
 
 	private final AtomicInteger checksLeft = new AtomicInteger(CHECKED_CALLS);
 
