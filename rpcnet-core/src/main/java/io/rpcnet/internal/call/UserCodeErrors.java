@@ -179,6 +179,16 @@ public final class UserCodeErrors {
 	}
 
 	/**
+	 * Logs the exceptions of one call.
+	 */
+	public interface Log {
+
+		/** Log an exception that no subscriber can receive. Never throws. */
+		void logThrown(Throwable thrown);
+
+	}
+
+	/**
 	 * A call that any thread can end.
 	 */
 	public interface Abortable {

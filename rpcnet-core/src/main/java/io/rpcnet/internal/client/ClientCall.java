@@ -46,9 +46,6 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	private final CallDeadline deadline;
 
-	/** The context of the incoming call whose handler makes this call. */
-	private final @Nullable RpcContext handled;
-
 	private final @Nullable CallToken tokens;
 
 	private final @Nullable FileArguments files;
@@ -62,14 +59,13 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	private ClientCall(ClientMethod method, ClientMethod.Policy policy, @Nullable Object[] arguments, String requestId,
 			Map<String, String> tags, Map<String, String> metadata, @Nullable String affinity, CallDeadline deadline,
 			@Nullable ClientCall original, @Nullable RpcContext handled, @Nullable CallToken tokens) {
-		super(method, requestId, original);
+		super(method, requestId, original, handled);
 		this.arguments = arguments;
 		this.tags = tags;
 		this.metadata = metadata;
 		this.affinity = affinity;
 		this.policy = policy;
 		this.deadline = deadline;
-		this.handled = handled;
 		this.tokens = tokens;
 		this.files = (original != null) ? original.files
 				: method.codec().hasFileArguments() ? new FileArguments(method.codec(), arguments) : null;
@@ -157,11 +153,6 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	@Override
 	public @Nullable CallFailure classify(RpcStatus status, @Nullable Throwable cause) {
 		return ClientFailures.classify(this, status, cause);
-	}
-
-	@Override
-	@Nullable RpcContext handled() {
-		return this.handled;
 	}
 
 	// The trace and its baggage follow a named caller, as its token does

@@ -92,7 +92,7 @@ final class ClientPayloads {
 	 * @return the value, or null when the method has no result
 	 */
 	static @Nullable Object decode(ClientCall call, Payload response) {
-		call.recordResponse(response.data().readableBytes());
+		call.recordResponse(response.data());
 		ValueCodec codec = call.clientMethod().codec().result();
 		try {
 			return (codec != null) ? codec.decode(response.data()) : null;

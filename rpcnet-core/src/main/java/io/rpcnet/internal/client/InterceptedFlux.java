@@ -34,9 +34,7 @@ final class InterceptedFlux extends CallFlux<Object, Object> {
 		RpcException known = Causes.find(failure, RpcException.class);
 		// The failures of calls that have passed the interceptors have a request id
 		if (this.call.node() == null && (known == null || known.requestId() == null)) {
-			this.call.clientMethod()
-				.monitor()
-				.failed(this.call, (known != null) ? known.status() : RpcStatus.INTERNAL, failure);
+			this.call.monitor().failed(this.call, (known != null) ? known.status() : RpcStatus.INTERNAL, failure);
 		}
 		return failure;
 	}

@@ -3,7 +3,6 @@ package io.rpcnet.internal.client;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.Supplier;
 
-import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
@@ -15,13 +14,11 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.call.AbstractMonitoredCall;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
-import io.rpcnet.internal.call.MonitoredCall;
-import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.RetryReason;
-import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.EventLoops;
@@ -31,7 +28,7 @@ import io.rpcnet.internal.wire.TraceParent;
  * The part of a {@link ClientCall} that reports its progress to metrics, the access log,
  * its span and the load balancer. A superclass, so that a call stays one allocation.
  */
-public abstract class MonitoredClientCall implements MonitoredCall {
+public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 
 	private static final AtomicIntegerFieldUpdater<MonitoredClientCall> PROGRESS = AtomicIntegerFieldUpdater
 		.newUpdater(MonitoredClientCall.class, "progress");
@@ -42,6 +39,9 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 
 	private static final int ENDED = 2;
 
+	/** The context of the incoming call whose handler makes this call. */
+	final @Nullable RpcContext handled;
+
 	private final ClientMethod method;
 
 	private final String requestId;
@@ -49,21 +49,8 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	/** The call whose context an interceptor replaced to create this call. */
 	private final @Nullable MonitoredClientCall original;
 
-	/** In nanoseconds of {@code System.nanoTime()}. */
-	private long startedAt;
-
-	private long requestBytes;
-
-	private long responseBytes;
-
-	private volatile boolean hasItems;
-
 	/** Also changed by cancellation, which may happen on any thread. */
 	private volatile int progress;
-
-	private volatile @Nullable CallSpan span;
-
-	private boolean callersFault;
 
 	/** The node that the call was last sent to. */
 	private volatile @Nullable Node node;
@@ -77,14 +64,13 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	/** Tells the handler that makes this call that it has ended. */
 	private @Nullable Runnable endWait;
 
-	MonitoredClientCall(ClientMethod method, String requestId, @Nullable MonitoredClientCall original) {
+	MonitoredClientCall(ClientMethod method, String requestId, @Nullable MonitoredClientCall original,
+			@Nullable RpcContext handled) {
 		this.method = method;
 		this.requestId = requestId;
 		this.original = original;
+		this.handled = handled;
 	}
-
-	/** Return the context of the incoming call whose handler makes this call. */
-	abstract @Nullable RpcContext handled();
 
 	/** Return the Reactor context that has the parent of the span. */
 	abstract ContextView traced(CallTracer tracer, ContextView reactor);
@@ -93,13 +79,14 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		return this.method;
 	}
 
-	public final String route() {
-		return this.method.contractMethod().route();
+	@Override
+	public final MethodMonitor monitor() {
+		return this.method.monitor();
 	}
 
 	@Override
-	public final long started() {
-		return this.startedAt;
+	public final String route() {
+		return this.method.contractMethod().route();
 	}
 
 	@Override
@@ -121,20 +108,6 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 				(target != null) ? Printable.text(target.label()) : null);
 	}
 
-	@Override
-	public final long requestBytes() {
-		return this.requestBytes;
-	}
-
-	@Override
-	public final long responseBytes() {
-		return this.responseBytes;
-	}
-
-	final boolean hasItems() {
-		return this.hasItems;
-	}
-
 	/** Return the trace header of requests, or null if the call is not traced. */
 	final @Nullable TraceParent traceHeader() {
 		CallSpan current = this.span;
@@ -153,21 +126,19 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	 * @param now the time in nanoseconds of {@code System.nanoTime()}
 	 */
 	final void begin(ContextView reactor, long now) {
-		this.startedAt = now;
+		this.started = now;
 		CallTracer tracer = this.method.tracer();
-		CallSpan started = (tracer != null)
+		this.span = (tracer != null)
 				? tracer.client(this.method.contractMethod(), this.requestId, traced(tracer, reactor)) : null;
-		this.span = started;
-		RpcContext handled = handled();
-		IncomingCall incoming = (handled != null) ? InternalRpcContext.call(handled) : null;
+		IncomingCall incoming = (this.handled != null) ? InternalRpcContext.call(this.handled) : null;
 		this.endWait = (incoming != null) ? incoming.beginWait() : null;
 		if (PROGRESS.compareAndSet(this, NEW, BEGUN)) {
-			this.method.monitor().begun();
+			monitor().begun();
 			this.method.budget().count(now);
 		}
 		else {
 			// Another thread cancelled the call before it could see the span
-			endSpan(RpcStatus.CANCELLED, null);
+			recordOutcome(RpcStatus.CANCELLED, null);
 			endWait();
 		}
 	}
@@ -182,7 +153,7 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 		recordNode(connection.node());
 		String region = connection.region();
 		if (region != null) {
-			this.method.monitor().overflowed(region);
+			monitor().overflowed(region);
 		}
 	}
 
@@ -207,36 +178,20 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 
 	final void recordRetry(RetryReason reason) {
 		this.requestBytes = 0;
-		this.method.monitor().repeated(reason);
+		monitor().repeated(reason);
 		CallSpan current = this.span;
 		if (current != null) {
 			current.repeated(reason);
 		}
 	}
 
-	/** Add data to the size of the request, and return the data. */
-	final ByteBuf recordRequest(ByteBuf data) {
-		this.requestBytes += data.readableBytes();
-		return data;
-	}
-
-	final void recordResponse(int bytes) {
-		this.responseBytes += bytes;
-	}
-
-	/** Record that an item of the response stream has arrived. */
-	final void recordItem() {
-		MethodMonitor monitor = this.method.monitor();
-		if (!this.hasItems) {
-			this.hasItems = true;
-			long now = System.nanoTime();
-			monitor.firstItem(now - this.startedAt);
-			Attempt last = lastAttempt();
-			if (last != null) {
-				last.responded(this.method.latency(), null, now);
-			}
+	@Override
+	protected final void recordFirstItem(long now) {
+		super.recordFirstItem(now);
+		Attempt last = lastAttempt();
+		if (last != null) {
+			last.responded(this.method.latency(), null, now);
 		}
-		monitor.item();
 	}
 
 	/**
@@ -247,50 +202,32 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	final void end(@Nullable RpcStatus failure, @Nullable Throwable cause) {
 		int before = PROGRESS.getAndSet(this, ENDED);
 		if (before == BEGUN) {
-			endSpan(failure, cause);
+			recordOutcome(failure, cause);
 			endWait();
 		}
 		try {
 			if (before == BEGUN) {
-				this.callersFault = ResponseStatuses.isMapped(cause);
 				long now = EventLoops.arrival();
 				// An event loop's clock is the time of its last read, and a call that
 				// fails immediately may have begun after that read
-				this.method.monitor().ended(this, failure, Math.max(0, now - this.startedAt));
-				endAtNode(this.callersFault ? RpcStatus.INVALID_ARGUMENT : failure, now);
+				monitor().ended(this, failure, Math.max(0, now - this.started));
+				endAtNode(isCallersFault() ? RpcStatus.INVALID_ARGUMENT : failure, now);
 			}
 			else if (before == NEW && failure != null) {
-				this.method.monitor().rejected(this, failure);
+				monitor().rejected(this, failure);
 			}
 			if (before != ENDED && failure != null) {
-				this.method.monitor().failed(this, failure, cause);
+				monitor().failed(this, failure, cause);
 			}
 		}
 		catch (Throwable ex) {
-			UserCodeErrors.log(this, ex);
+			logThrown(ex);
 		}
-	}
-
-	@Override
-	public final boolean isCallersFault() {
-		return this.callersFault;
 	}
 
 	private void endWait() {
 		if (this.endWait != null) {
 			this.endWait.run();
-		}
-	}
-
-	private void endSpan(@Nullable RpcStatus failure, @Nullable Throwable cause) {
-		CallSpan current = this.span;
-		try {
-			if (current != null) {
-				current.end(failure, cause);
-			}
-		}
-		catch (Throwable ex) {
-			UserCodeErrors.log(this, ex);
 		}
 	}
 
@@ -306,11 +243,6 @@ public abstract class MonitoredClientCall implements MonitoredCall {
 	private @Nullable Attempt lastAttempt() {
 		Supplier<Attempt> decisive = this.decisiveAttempt;
 		return (decisive != null) ? decisive.get() : (this.node != null) ? this.sent : null;
-	}
-
-	@Override
-	public final String toString() {
-		return "Call to '%s', request id %s".formatted(route(), this.requestId);
 	}
 
 }

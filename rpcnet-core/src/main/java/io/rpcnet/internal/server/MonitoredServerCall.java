@@ -10,36 +10,20 @@ import reactor.util.context.ContextView;
 import io.rpcnet.IncomingCall;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.AbstractMonitoredCall;
 import io.rpcnet.internal.call.CallSpan;
-import io.rpcnet.internal.call.MethodMonitor;
-import io.rpcnet.internal.call.MonitoredCall;
-import io.rpcnet.internal.call.ResponseStatuses;
-import io.rpcnet.internal.call.UserCodeErrors;
-import io.rpcnet.internal.net.EventLoops;
 
 /**
  * The part of a {@link ServerCall} that tracks its progress, and reports it to metrics,
  * the access log and its span. A superclass, so that a call stays one allocation.
  */
-abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
+abstract class MonitoredServerCall extends AbstractMonitoredCall implements IncomingCall {
 
 	private static final AtomicReferenceFieldUpdater<MonitoredServerCall, @Nullable Progress> PROGRESS = AtomicReferenceFieldUpdater
 		.newUpdater(MonitoredServerCall.class, Progress.class, "progress");
 
 	private static final AtomicIntegerFieldUpdater<MonitoredServerCall> ENDED = AtomicIntegerFieldUpdater
 		.newUpdater(MonitoredServerCall.class, "ended");
-
-	private final long started = EventLoops.arrival();
-
-	private @Nullable CallSpan span;
-
-	private boolean callersFault;
-
-	private long requestBytes;
-
-	private long responseBytes;
-
-	private boolean hasItems;
 
 	private boolean argumentsRead;
 
@@ -49,12 +33,6 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 	private volatile @Nullable Progress progress;
 
 	private volatile int ended;
-
-	/** Return the route, or an empty string if the request's metadata is unknown. */
-	abstract String route();
-
-	/** Return the monitor of the called method, or the monitor of unknown routes. */
-	abstract MethodMonitor monitor();
 
 	/** Called once when the call ends, before its end is reported. */
 	abstract void onEnd();
@@ -69,11 +47,6 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 		monitor().slow(loop, true);
 	}
 
-	@Override
-	public final long started() {
-		return this.started;
-	}
-
 	final @Nullable CallSpan span() {
 		return this.span;
 	}
@@ -82,16 +55,6 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 	public final ContextView trace() {
 		CallSpan current = span();
 		return (current != null) ? current.putInto(Context.empty()) : Context.empty();
-	}
-
-	@Override
-	public final long requestBytes() {
-		return this.requestBytes;
-	}
-
-	@Override
-	public final long responseBytes() {
-		return this.responseBytes;
 	}
 
 	/** Return whether the call was accepted, so that application code may have run. */
@@ -114,16 +77,8 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 		return this.progress == Progress.HANDLER_STARTED || this.argumentsRead;
 	}
 
-	final boolean hasItems() {
-		return this.hasItems;
-	}
-
 	final boolean hasReadArguments() {
 		return this.argumentsRead;
-	}
-
-	final void recordSpan(@Nullable CallSpan span) {
-		this.span = span;
 	}
 
 	/** Record that the call is accepted. */
@@ -158,24 +113,6 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 		this.argumentsRead = true;
 	}
 
-	final void recordRequest(int bytes) {
-		this.requestBytes += bytes;
-	}
-
-	final void recordResponse(int bytes) {
-		this.responseBytes += bytes;
-	}
-
-	/** Record that an item of the response stream is sent. */
-	final void recordItem() {
-		MethodMonitor monitor = monitor();
-		if (!this.hasItems) {
-			this.hasItems = true;
-			monitor.firstItem(System.nanoTime() - this.started);
-		}
-		monitor.item();
-	}
-
 	final void recordSuccess() {
 		end(null, null);
 	}
@@ -194,15 +131,7 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 			return false;
 		}
 		onEnd();
-		try {
-			this.callersFault = ResponseStatuses.isMapped(cause);
-			if (this.span != null) {
-				this.span.end(failure, cause);
-			}
-		}
-		catch (Throwable ex) {
-			logThrown(ex);
-		}
+		recordOutcome(failure, cause);
 		try {
 			if (hasBegun()) {
 				monitor().ended(this, failure, System.nanoTime() - this.started);
@@ -221,23 +150,11 @@ abstract class MonitoredServerCall implements MonitoredCall, IncomingCall {
 	}
 
 	@Override
-	public final boolean isCallersFault() {
-		return this.callersFault;
-	}
-
-	/**
-	 * Log an exception of application code that no subscriber can receive. Never throws.
-	 */
 	@SuppressWarnings("try")
-	final void logThrown(Throwable thrown) {
+	public final void logThrown(Throwable thrown) {
 		try (RpcContext.Scope scope = enterQuietly()) {
-			UserCodeErrors.log(this, thrown);
+			super.logThrown(thrown);
 		}
-	}
-
-	@Override
-	public final String toString() {
-		return "Call to '%s', request id %s".formatted(route(), requestId());
 	}
 
 	/**

@@ -99,6 +99,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	ServerCall(ServerRuntime runtime, RpcPeer peer, ConnectionLabels connection, CallAdmission admission,
 			RequestLimits.Connection limits) {
 		super(limits);
+		this.started = EventLoops.arrival();
 		this.runtime = runtime;
 		this.peer = peer;
 		this.connection = connection;
@@ -135,13 +136,13 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		this.context = context(named, read);
 		CallTracer tracer = this.runtime.tracer();
 		if (tracer != null) {
-			recordSpan(tracer.server(found.contractMethod(), read.requestId(), this.peer.address(), read.trace(),
-					read.baggage()));
+			this.span = tracer.server(found.contractMethod(), read.requestId(), this.peer.address(), read.trace(),
+					read.baggage());
 		}
 		if (read.remainingMillis() == 0) {
 			throw deadlineExceeded();
 		}
-		recordRequest(payload.data().readableBytes());
+		recordRequest(payload.data());
 		begin();
 		return this.admitted;
 	}
@@ -276,7 +277,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	}
 
 	@Override
-	MethodMonitor monitor() {
+	public MethodMonitor monitor() {
 		return (this.method != null) ? this.method.monitor() : this.runtime.routes().unknownRoute();
 	}
 
@@ -478,8 +479,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	private Payload encode(ValueCodec codec, Object value) {
 		ByteBuf data = (value instanceof ScopedHandler.Encoded encoded) ? encoded.data() : encodeValue(codec, value);
-		recordResponse(data.readableBytes());
-		return OwnedPayload.of(data);
+		return OwnedPayload.of(recordResponse(data));
 	}
 
 	@SuppressWarnings("try")

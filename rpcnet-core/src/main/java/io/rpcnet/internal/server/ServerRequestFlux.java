@@ -27,7 +27,7 @@ final class ServerRequestFlux extends CallFlux<Payload, Object> {
 	@Override
 	protected Object item(Payload payload) {
 		try {
-			this.call.recordRequest(payload.data().readableBytes());
+			this.call.recordRequest(payload.data());
 			Object item = this.codec.decode(payload.data());
 			if (item == null) {
 				throw new RpcException(RpcStatus.INVALID_ARGUMENT, "An item of a stream cannot be null.");
