@@ -10,6 +10,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
+import io.rpcnet.RpcStatus;
+
 /**
  * A call with any number of results. Converts each item of its source, and ends once: by
  * completion, failure or cancellation. An exception thrown by the source or by the
@@ -18,10 +20,14 @@ import reactor.util.context.Context;
  * Publisher and subscriber in one object, to allocate little per call. Can be subscribed
  * to once.
  *
+ * @param <C> the type of the call
  * @param <I> the type of the source's items
  * @param <O> the type of the converted items
  */
-public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I>, UserCodeErrors.Call {
+public abstract class CallFlux<C extends UserCodeErrors.Log, I, O> extends Flux<O>
+		implements CoreSubscriber<I>, UserCodeErrors.Call {
+
+	protected final C call;
 
 	private final Publisher<I> source;
 
@@ -42,7 +48,8 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 	 * Create a call.
 	 * @param source the source of the items
 	 */
-	protected CallFlux(Publisher<I> source) {
+	protected CallFlux(C call, Publisher<I> source) {
+		this.call = call;
 		this.source = source;
 	}
 
@@ -66,15 +73,16 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 	}
 
 	/**
-	 * Called when the source has completed. Does nothing by default.
+	 * Record an end that has neither a result nor a failure. Does nothing by default.
+	 * @param status null if the source has completed, or CANCELLED if the subscriber has
+	 * cancelled
 	 */
-	protected void completed() {
+	protected void recordEnd(@Nullable RpcStatus status) {
 	}
 
-	/**
-	 * Called when the subscriber has cancelled. Does nothing by default.
-	 */
-	protected void cancelled() {
+	@Override
+	public final void logThrown(Throwable thrown) {
+		this.call.logThrown(thrown);
 	}
 
 	/**
@@ -139,7 +147,7 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 		this.cancelled = true;
 		UserCodeErrors.cancel(this.upstream, this);
 		if (wanted) {
-			cancelled();
+			recordEnd(RpcStatus.CANCELLED);
 		}
 	}
 
@@ -211,7 +219,7 @@ public abstract class CallFlux<I, O> extends Flux<O> implements CoreSubscriber<I
 	@Override
 	public final void onComplete() {
 		if (!isOver() && finish()) {
-			completed();
+			recordEnd(null);
 			UserCodeErrors.complete(actual(), this);
 		}
 	}

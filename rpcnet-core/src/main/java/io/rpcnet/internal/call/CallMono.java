@@ -11,6 +11,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -21,10 +22,12 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * Publisher and subscriber in one object, to allocate little per call. Can be subscribed
  * to once. Begins when the subscriber requests the result.
  *
+ * @param <C> the type of the call
  * @param <I> the type of the source's item
  * @param <O> the type of the result
  */
-public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I>, UserCodeErrors.Call {
+public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<O>
+		implements CoreSubscriber<I>, UserCodeErrors.Call {
 
 	@SuppressWarnings("rawtypes")
 	private static final AtomicIntegerFieldUpdater<CallMono> STATE = AtomicIntegerFieldUpdater
@@ -38,6 +41,8 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 
 	private static final int OVER = 2;
 
+	protected final C call;
+
 	private volatile int state;
 
 	private volatile @Nullable Subscription upstream;
@@ -48,6 +53,10 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 
 	/** Null unless the call lasts. */
 	private volatile DeadlineWatch.@Nullable Watched watched;
+
+	protected CallMono(C call) {
+		this.call = call;
+	}
 
 	/**
 	 * Subscribe this call to its source.
@@ -142,9 +151,16 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	}
 
 	/**
-	 * Called when the source has completed without a result. Does nothing by default.
+	 * Record an end that has neither a result nor a failure. Does nothing by default.
+	 * @param status null if the source has completed, or CANCELLED if the subscriber has
+	 * cancelled
 	 */
-	protected void completed() {
+	protected void recordEnd(@Nullable RpcStatus status) {
+	}
+
+	@Override
+	public final void logThrown(Throwable thrown) {
+		this.call.logThrown(thrown);
 	}
 
 	/**
@@ -153,12 +169,6 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	 */
 	protected void cancelSource(@Nullable Subscription source) {
 		UserCodeErrors.cancel(source, this);
-	}
-
-	/**
-	 * Called when the subscriber has cancelled. Does nothing by default.
-	 */
-	protected void cancelled() {
 	}
 
 	/**
@@ -290,7 +300,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	public final void cancel() {
 		if (end(false)) {
 			cancelSource(this.upstream);
-			cancelled();
+			recordEnd(RpcStatus.CANCELLED);
 		}
 	}
 
@@ -355,7 +365,7 @@ public abstract class CallMono<I, O> extends Mono<O> implements CoreSubscriber<I
 	@Override
 	public final void onComplete() {
 		if (end(true)) {
-			completed();
+			recordEnd(null);
 			UserCodeErrors.complete(actual(), this);
 		}
 	}

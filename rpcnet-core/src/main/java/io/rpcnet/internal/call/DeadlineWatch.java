@@ -38,7 +38,7 @@ final class DeadlineWatch {
 
 	private static final long NONE = Long.MIN_VALUE;
 
-	private final Queue<CallMono<?, ?>> begun = PlatformDependent.newMpscQueue();
+	private final Queue<CallMono<?, ?, ?>> begun = PlatformDependent.newMpscQueue();
 
 	private final AtomicLong nextRound = new AtomicLong(NONE);
 
@@ -51,7 +51,7 @@ final class DeadlineWatch {
 	/**
 	 * End a call at its deadline, which it must have. Thread-safe.
 	 */
-	void add(CallMono<?, ?> call, long now) {
+	void add(CallMono<?, ?, ?> call, long now) {
 		long remaining = call.deadline() - now;
 		if (remaining < 2 * PERIOD) {
 			schedule(() -> look(new Watched(call), PERIOD), remaining);
@@ -80,7 +80,7 @@ final class DeadlineWatch {
 
 	private synchronized void round() {
 		int looked = 0;
-		for (CallMono<?, ?> call = this.begun.poll(); call != null; call = this.begun.poll()) {
+		for (CallMono<?, ?, ?> call = this.begun.poll(); call != null; call = this.begun.poll()) {
 			// Nearly all have ended by now
 			if (!call.isOver()) {
 				remind(call);
@@ -95,17 +95,17 @@ final class DeadlineWatch {
 		}
 	}
 
-	private static void remind(CallMono<?, ?> call) {
+	private static void remind(CallMono<?, ?, ?> call) {
 		try {
 			call.onLongRunning();
 		}
 		catch (Throwable ex) {
-			call.log(ex);
+			call.logThrown(ex);
 		}
 	}
 
 	private void look(Watched watched, long age) {
-		CallMono<?, ?> call = watched.call;
+		CallMono<?, ?, ?> call = watched.call;
 		if (call == null || call.isOver()) {
 			return;
 		}
@@ -126,9 +126,9 @@ final class DeadlineWatch {
 	 */
 	static final class Watched {
 
-		private volatile @Nullable CallMono<?, ?> call;
+		private volatile @Nullable CallMono<?, ?, ?> call;
 
-		private Watched(CallMono<?, ?> call) {
+		private Watched(CallMono<?, ?, ?> call) {
 			this.call = call;
 		}
 

@@ -32,7 +32,7 @@ public final class UserCodeErrors {
 		catch (Throwable ex) {
 			// A subscriber that throws counts as cancelled: Reactive Streams, rule 2.13
 			call.cancel();
-			call.log(ex);
+			call.logThrown(ex);
 		}
 	}
 
@@ -54,14 +54,14 @@ public final class UserCodeErrors {
 		}
 	}
 
-	static void cancel(@Nullable Subscription upstream, Call call) {
+	public static void cancel(@Nullable Subscription upstream, Log call) {
 		try {
 			if (upstream != null) {
 				upstream.cancel();
 			}
 		}
 		catch (Throwable ex) {
-			call.log(ex);
+			call.logThrown(ex);
 		}
 	}
 
@@ -80,7 +80,7 @@ public final class UserCodeErrors {
 	 */
 	static void tell(@Nullable Object subscriber, Throwable thrown, Call call) {
 		if (!(behindLastOver(subscriber) instanceof CoreSubscriber<?> waiting)) {
-			call.log(thrown);
+			call.logThrown(thrown);
 			return;
 		}
 		Throwable failure = call.thrown(thrown);
@@ -204,18 +204,13 @@ public final class UserCodeErrors {
 	/**
 	 * A call whose source or subscriber is the application's code.
 	 */
-	interface Call extends Subscription, Abortable {
+	interface Call extends Subscription, Abortable, Log {
 
 		/**
 		 * Convert an exception to the failure for the subscriber, or return null to
 		 * complete instead. Must not throw.
 		 */
 		@Nullable Throwable thrown(Throwable thrown);
-
-		/**
-		 * Log an exception that no subscriber can receive.
-		 */
-		void log(Throwable thrown);
 
 	}
 

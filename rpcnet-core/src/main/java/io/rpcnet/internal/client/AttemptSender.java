@@ -34,7 +34,7 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload> {
 
-	private final ClientCall call;
+	final ClientCall call;
 
 	private final Attempt attempt = new Attempt();
 
@@ -305,19 +305,8 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 			responses.request(n);
 		}
 		catch (Throwable ex) {
-			cancel(responses);
+			UserCodeErrors.cancel(responses, this.call);
 			UserCodeErrors.unwind(ex, () -> onError(ex));
-		}
-	}
-
-	final void cancel(@Nullable Subscription responses) {
-		try {
-			if (responses != null) {
-				responses.cancel();
-			}
-		}
-		catch (Throwable ex) {
-			UserCodeErrors.log(this.call, ex);
 		}
 	}
 

@@ -10,15 +10,12 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.call.CallFlux;
-import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
  * Encodes the caller's stream for one attempt of a channel.
  */
-final class ChannelRequest extends CallFlux<Object, ByteBuf> {
-
-	private final ClientCall call;
+final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 
 	private final Attempt attempt;
 
@@ -27,8 +24,7 @@ final class ChannelRequest extends CallFlux<Object, ByteBuf> {
 	private boolean opened;
 
 	private ChannelRequest(ClientCall call, Attempt attempt, ValueCodec codec, Flux<Object> items) {
-		super(items);
-		this.call = call;
+		super(call, items);
 		this.attempt = attempt;
 		this.codec = codec;
 	}
@@ -69,11 +65,6 @@ final class ChannelRequest extends CallFlux<Object, ByteBuf> {
 		this.call.stream().recordFailure(failure);
 		// The caller gets the failure itself, and the node needs no details
 		return new ApplicationErrorException("The caller's stream failed");
-	}
-
-	@Override
-	public void log(Throwable thrown) {
-		UserCodeErrors.log(this.call, thrown);
 	}
 
 }

@@ -11,20 +11,16 @@ import reactor.util.context.Context;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallFlux;
 import io.rpcnet.internal.call.Deadlines;
-import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The results of a call that has many: the {@link StreamResponses responses} to one of
  * its attempts. The call is sent when they are subscribed to.
  */
-public final class ClientCallFlux extends CallFlux<Payload, Object> {
-
-	private final ClientCall call;
+public final class ClientCallFlux extends CallFlux<ClientCall, Payload, Object> {
 
 	private ClientCallFlux(ClientCall call, Flux<Payload> responses) {
-		super(responses);
-		this.call = call;
+		super(call, responses);
 	}
 
 	/** Return the results of a call, which is sent when they are subscribed to. */
@@ -76,18 +72,8 @@ public final class ClientCallFlux extends CallFlux<Payload, Object> {
 	}
 
 	@Override
-	public void log(Throwable thrown) {
-		UserCodeErrors.log(this.call, thrown);
-	}
-
-	@Override
-	protected void completed() {
-		this.call.end(null, null);
-	}
-
-	@Override
-	protected void cancelled() {
-		this.call.end(RpcStatus.CANCELLED, null);
+	protected void recordEnd(@Nullable RpcStatus status) {
+		this.call.end(status, null);
 	}
 
 }

@@ -14,14 +14,12 @@ import io.rpcnet.internal.call.UserCodeErrors;
  * The result of a call that has at most one: the first response to any of its attempts.
  * The call is sent when the result is requested.
  */
-public final class ClientCallMono extends CallMono<Payload, Object> {
-
-	private final ClientCall call;
+public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> {
 
 	private final AttemptSender first;
 
 	public ClientCallMono(ClientCall call) {
-		this.call = call;
+		super(call);
 		this.first = new SingleSender(null);
 	}
 
@@ -49,13 +47,8 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 	}
 
 	@Override
-	protected void completed() {
-		this.call.end(null, null);
-	}
-
-	@Override
-	protected void cancelled() {
-		this.call.end(RpcStatus.CANCELLED, null);
+	protected void recordEnd(@Nullable RpcStatus status) {
+		this.call.end(status, null);
 	}
 
 	@Override
@@ -71,11 +64,6 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 	@Override
 	public Throwable thrown(Throwable thrown) {
 		return ClientFailures.failLocally(this.call, thrown);
-	}
-
-	@Override
-	public void log(Throwable thrown) {
-		UserCodeErrors.log(this.call, thrown);
 	}
 
 	@Override
@@ -136,7 +124,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 		void abandon() {
 			this.abandoned = true;
 			attempt().release();
-			cancel(this.upstream);
+			UserCodeErrors.cancel(this.upstream, this.call);
 		}
 
 		@Override
@@ -156,7 +144,7 @@ public final class ClientCallMono extends CallMono<Payload, Object> {
 			// abandon() writes and reads in the opposite order, so at least one thread
 			// cancels
 			if (this.abandoned || isOver()) {
-				cancel(subscription);
+				UserCodeErrors.cancel(subscription, this.call);
 			}
 			else {
 				request(subscription, Long.MAX_VALUE);

@@ -6,17 +6,13 @@ import reactor.util.context.Context;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallFlux;
-import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Causes;
 
 /** The results of a call, as its interceptors return them. */
-final class InterceptedFlux extends CallFlux<Object, Object> {
-
-	private final ClientCall call;
+final class InterceptedFlux extends CallFlux<ClientCall, Object, Object> {
 
 	InterceptedFlux(ClientCall call, Flux<Object> results) {
-		super(results);
-		this.call = call;
+		super(call, results);
 	}
 
 	@Override
@@ -42,11 +38,6 @@ final class InterceptedFlux extends CallFlux<Object, Object> {
 	@Override
 	public Throwable thrown(Throwable thrown) {
 		return ClientFailures.failLocally(this.call, thrown);
-	}
-
-	@Override
-	public void log(Throwable thrown) {
-		UserCodeErrors.log(this.call, thrown);
 	}
 
 }

@@ -12,6 +12,7 @@ import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
 import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.call.UserCodeErrors;
 
 /**
  * The responses to a call of a stream or channel. The call may be retried until the first
@@ -159,7 +160,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 				StreamResponses.this.open.remove(this);
 				known = this.upstream;
 			}
-			cancel(known);
+			UserCodeErrors.cancel(known, this.call);
 			attempt().release();
 		}
 

@@ -113,14 +113,6 @@ abstract class MonitoredServerCall extends AbstractMonitoredCall implements Inco
 		this.argumentsRead = true;
 	}
 
-	final void recordSuccess() {
-		end(null, null);
-	}
-
-	final void recordCancellation() {
-		end(RpcStatus.CANCELLED, null);
-	}
-
 	/**
 	 * Record the end of the call. Only the first end counts.
 	 * @param failure the status of the failure, or null for success

@@ -77,7 +77,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	@Override
 	public void drop(Payload payload, RpcException failure) {
-		ServerFailures.failOneWay(identify(payload).asOneWay(), failure);
+		ServerFailures.fail(identify(payload).asOneWay(), failure);
 	}
 
 	/** Create a call that is rejected, reading no more than its metadata. */
@@ -115,7 +115,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 					: ServerCallMono.fireAndForget(call, payload);
 		}
 		catch (Throwable ex) {
-			return Mono.error(reject(call, payload, Interaction.FIRE_AND_FORGET, ex));
+			return Mono.error(reject(call, payload, ex));
 		}
 	}
 
@@ -132,7 +132,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 					: ServerCallMono.requestResponse(call, payload);
 		}
 		catch (Throwable ex) {
-			return Mono.error(reject(call, payload, Interaction.REQUEST_RESPONSE, ex));
+			return Mono.error(reject(call, payload, ex));
 		}
 	}
 
@@ -149,7 +149,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 					: ServerCallFlux.requestStream(call, payload);
 		}
 		catch (Throwable ex) {
-			return Flux.error(reject(call, payload, Interaction.REQUEST_STREAM, ex));
+			return Flux.error(reject(call, payload, ex));
 		}
 	}
 
@@ -175,7 +175,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 					: ServerCallFlux.requestChannel(call, first, payloads);
 		}
 		catch (Throwable ex) {
-			return Flux.error(reject(call, first, Interaction.REQUEST_CHANNEL, ex));
+			return Flux.error(reject(call, first, ex));
 		}
 	}
 
@@ -208,13 +208,12 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 			// The payload is read later, when its buffer may hold another frame
 			BorrowedPayload.keep(payload);
 		}
-		return admitted ? null : call.verifyCaller().onErrorMap((ex) -> reject(call, payload, interaction, ex));
+		return admitted ? null : call.verifyCaller().onErrorMap((ex) -> reject(call, payload, ex));
 	}
 
-	private static Throwable reject(ServerCall call, Payload payload, Interaction interaction, Throwable failure) {
+	private static Throwable reject(ServerCall call, Payload payload, Throwable failure) {
 		payload.release();
-		return (interaction == Interaction.FIRE_AND_FORGET) ? ServerFailures.failOneWay(call, failure)
-				: ServerFailures.fail(call, failure);
+		return ServerFailures.fail(call, failure);
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.util.context.Context;
 
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallFlux;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -15,13 +16,10 @@ import io.rpcnet.internal.thread.RpcScheduler;
 /**
  * The response to a call with many results.
  */
-final class ServerCallFlux extends CallFlux<Object, Payload> {
-
-	private final ServerCall call;
+final class ServerCallFlux extends CallFlux<ServerCall, Object, Payload> {
 
 	private ServerCallFlux(ServerCall call, Flux<Object> results) {
-		super(call.hasFileResults() ? results.publishOn(RpcScheduler.PAYLOADS.get(), 1) : results);
-		this.call = call;
+		super(call, call.hasFileResults() ? results.publishOn(RpcScheduler.PAYLOADS.get(), 1) : results);
 	}
 
 	static Flux<Payload> requestStream(ServerCall call, Payload payload) {
@@ -70,18 +68,8 @@ final class ServerCallFlux extends CallFlux<Object, Payload> {
 	}
 
 	@Override
-	public void log(Throwable thrown) {
-		this.call.logThrown(thrown);
-	}
-
-	@Override
-	protected void completed() {
-		this.call.recordSuccess();
-	}
-
-	@Override
-	protected void cancelled() {
-		this.call.recordCancellation();
+	protected void recordEnd(@Nullable RpcStatus status) {
+		this.call.end(status, null);
 	}
 
 }

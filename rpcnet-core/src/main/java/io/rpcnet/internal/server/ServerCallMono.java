@@ -19,14 +19,12 @@ import io.rpcnet.internal.thread.RpcScheduler;
  *
  * @param <O> the type that the result is converted to
  */
-abstract class ServerCallMono<O> extends CallMono<Object, O> {
+abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 
-	private final ServerCall call;
-
-	private final Payload payload;
+	final Payload payload;
 
 	private ServerCallMono(ServerCall call, Payload payload) {
-		this.call = call;
+		super(call);
 		this.payload = payload;
 	}
 
@@ -35,7 +33,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	 * @param payload the request's payload, released when it is read
 	 */
 	static ServerCallMono<Payload> requestResponse(ServerCall call, Payload payload) {
-		return new RequestResponse(call, payload);
+		return new WholeCall(call, payload);
 	}
 
 	/**
@@ -44,15 +42,7 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	 * @param payload the request's payload, released when it is read
 	 */
 	static Mono<Void> fireAndForget(ServerCall call, Payload payload) {
-		return new FireAndForget(call, payload).then();
-	}
-
-	final ServerCall call() {
-		return this.call;
-	}
-
-	final Payload payload() {
-		return this.payload;
+		return new WholeCall(call, payload).then();
 	}
 
 	@Override
@@ -125,28 +115,24 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 	}
 
 	@Override
-	public final void log(Throwable thrown) {
-		this.call.logThrown(thrown);
-	}
-
-	@Override
 	protected final Throwable tooLate() {
 		return failure(this.call.deadlineExceeded());
 	}
 
-	private static class RequestResponse extends ServerCallMono<Payload> {
+	/** Ends the call with the result of the handler or the outermost interceptor. */
+	private static final class WholeCall extends ServerCallMono<Payload> {
 
-		private RequestResponse(ServerCall call, Payload payload) {
+		private WholeCall(ServerCall call, Payload payload) {
 			super(call, payload);
 		}
 
 		@Override
 		protected void begin(long now) {
-			if (call().hasFileResults()) {
+			if (this.call.hasFileResults()) {
 				intercepted().flatMap((file) -> Mono.just(file).subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
 					.subscribe(this);
 			}
-			else if (call().isIntercepted()) {
+			else if (this.call.isIntercepted()) {
 				intercepted().subscribe(this);
 			}
 			else {
@@ -155,71 +141,45 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 		}
 
 		private Mono<Object> intercepted() {
-			return call().isIntercepted()
-					? ServerInterceptors.apply(call(), () -> new InterceptedHandler(call(), payload()).flux())
+			return this.call.isIntercepted()
+					? ServerInterceptors.apply(this.call, () -> new InterceptedHandler(this.call, this.payload).flux())
 						.singleOrEmpty()
-					: new InterceptedHandler(call(), payload());
+					: new InterceptedHandler(this.call, this.payload);
 		}
 
 		@Override
 		protected long deadline() {
-			return call().isIntercepted() ? super.deadline() + ServerInterceptors.GRACE.toNanos() : super.deadline();
+			return this.call.isIntercepted() ? super.deadline() + ServerInterceptors.GRACE.toNanos() : super.deadline();
 		}
 
 		@Override
 		protected Context context(Context context) {
-			return call().respondWith(this, context);
+			return this.call.respondWith(this, context);
 		}
 
 		@Override
 		protected @Nullable Payload result(Object item) {
-			Payload response = call().encodeResult(item);
-			call().recordSuccess();
+			Payload response = this.call.isOneWay() ? null : this.call.encodeResult(item);
+			this.call.end(null, null);
 			return response;
 		}
 
 		@Override
-		protected void completed() {
-			call().recordSuccess();
-		}
-
-		@Override
-		protected void cancelled() {
-			call().recordCancellation();
+		protected void recordEnd(@Nullable RpcStatus status) {
+			this.call.end(status, null);
+			if (status != null && this.call.isOneWay()) {
+				ServerFailures.reportCutOff(this.call);
+			}
 		}
 
 		@Override
 		protected long now() {
-			return call().started();
+			return this.call.started();
 		}
 
 		@Override
 		protected Throwable failure(Throwable failure) {
-			return ServerFailures.fail(call(), failure);
-		}
-
-	}
-
-	private static final class FireAndForget extends RequestResponse {
-
-		private FireAndForget(ServerCall call, Payload payload) {
-			super(call, payload);
-		}
-
-		@Override
-		protected @Nullable Payload result(Object item) {
-			call().recordSuccess();
-			return null;
-		}
-
-		@Override
-		protected Throwable failure(Throwable failure) {
-			return ServerFailures.failOneWay(call(), failure);
-		}
-
-		@Override
-		protected void cancelled() {
-			ServerFailures.cancelOneWay(call());
+			return ServerFailures.fail(this.call, failure);
 		}
 
 	}
@@ -240,13 +200,13 @@ abstract class ServerCallMono<O> extends CallMono<Object, O> {
 		protected Throwable failure(Throwable failure) {
 			// Another thread is aborting the call, and mapping the error would log it
 			// twice
-			if (call().hasFailedWith(failure)) {
+			if (this.call.hasFailedWith(failure)) {
 				return failure;
 			}
 			// The call cancels the handler's future before it cancels the interceptors
-			boolean cancelled = failure instanceof CancellationException && call().isAbandoned();
+			boolean cancelled = failure instanceof CancellationException && this.call.isAbandoned();
 			return cancelled ? new RpcException(RpcStatus.CANCELLED, "The call was cancelled.", failure)
-					: call().mapFailure(failure);
+					: this.call.mapFailure(failure);
 		}
 
 	}

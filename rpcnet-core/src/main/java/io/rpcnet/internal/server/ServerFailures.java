@@ -37,6 +37,9 @@ final class ServerFailures {
 
 	/** End a call with a failure, and return the error to send. */
 	static Throwable fail(ServerCall call, Throwable failure) {
+		if (call.isOneWay()) {
+			return failOneWay(call, failure);
+		}
 		RpcException mapped = end(call, failure);
 		return WireErrors.encode(mapped, call.requestId(), call.details(mapped), origin(call, mapped));
 	}
@@ -68,7 +71,7 @@ final class ServerFailures {
 	}
 
 	/** End a one-way call with a failure, which is logged instead of sent. */
-	static RpcException failOneWay(ServerCall call, Throwable failure) {
+	private static RpcException failOneWay(ServerCall call, Throwable failure) {
 		RpcException mapped = end(call, failure);
 		if (!call.hasReachedHandler() || isRejection(mapped)) {
 			reportDropped(call, mapped);
@@ -92,9 +95,8 @@ final class ServerFailures {
 				|| AccessFailures.isRejection(failure);
 	}
 
-	/** End a one-way call that a drain has cut off. */
-	static void cancelOneWay(ServerCall call) {
-		call.recordCancellation();
+	/** Report a one-way call that a drain has cut off. */
+	static void reportCutOff(ServerCall call) {
 		if (!call.hasReachedHandler()) {
 			reportDropped(call, DroppedOneWayCalls.cutOff());
 		}

@@ -12,15 +12,12 @@ import io.rpcnet.internal.call.CallFlux;
  * Decodes the items of the caller's stream. They arrive on the thread that reads frames,
  * so each signal enters the scope of the call.
  */
-final class ServerRequestFlux extends CallFlux<Payload, Object> {
-
-	private final ServerCall call;
+final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 
 	private final ValueCodec codec;
 
 	ServerRequestFlux(ServerCall call, ValueCodec codec, Flux<Payload> payloads) {
-		super(ScopedFlux.of(call, payloads.onErrorMap(call::recordCallerFailure)));
-		this.call = call;
+		super(call, ScopedFlux.of(call, payloads.onErrorMap(call::recordCallerFailure)));
 		this.codec = codec;
 	}
 
@@ -47,11 +44,6 @@ final class ServerRequestFlux extends CallFlux<Payload, Object> {
 		// Mapping the error again would log it twice
 		return this.call.hasFailedWith(failure) ? new RpcException(RpcStatus.CANCELLED, "The call has failed.", failure)
 				: this.call.mapFailure(failure);
-	}
-
-	@Override
-	public void log(Throwable thrown) {
-		this.call.logThrown(thrown);
 	}
 
 }

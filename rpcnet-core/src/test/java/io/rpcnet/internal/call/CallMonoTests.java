@@ -317,7 +317,7 @@ class CallMonoTests {
 
 	}
 
-	private final class Call extends CallMono<Object, String> {
+	private final class Call extends CallMono<UserCodeErrors.Log, Object, String> {
 
 		private final Publisher<?> source;
 
@@ -326,6 +326,7 @@ class CallMonoTests {
 		private final long deadline;
 
 		private Call(Publisher<?> source, Duration remaining) {
+			super(CallMonoTests.this.thrown::add);
 			this.source = source;
 			this.limited = remaining != null;
 			this.deadline = System.nanoTime() + (this.limited ? remaining.toNanos() : 0);
@@ -372,11 +373,6 @@ class CallMonoTests {
 		@Override
 		protected void ended(boolean answered) {
 			CallMonoTests.this.ends.add(answered);
-		}
-
-		@Override
-		public void log(Throwable thrown) {
-			CallMonoTests.this.thrown.add(thrown);
 		}
 
 	}
