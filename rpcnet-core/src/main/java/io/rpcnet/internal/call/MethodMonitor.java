@@ -119,7 +119,12 @@ public interface MethodMonitor {
 	 * @return a single monitor, which does nothing if the list is empty
 	 */
 	static MethodMonitor of(List<MethodMonitor> monitors) {
-		return (monitors.size() == 1) ? monitors.get(0) : new MethodMonitors(monitors);
+		MethodMonitor all = null;
+		for (MethodMonitor monitor : monitors) {
+			all = (all != null) ? new MethodMonitors(all, monitor) : monitor;
+		}
+		return (all != null) ? all : (call, failure, nanos) -> {
+		};
 	}
 
 }

@@ -1,111 +1,93 @@
 package io.rpcnet.internal.call;
 
-import java.util.List;
-
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcStatus;
 
 /**
- * Calls several monitors in order.
+ * Calls two monitors in order.
+ *
+ * @param first the monitor that is called first
+ * @param second the monitor that is called next
  */
-final class MethodMonitors implements MethodMonitor {
-
-	private final MethodMonitor[] monitors;
-
-	MethodMonitors(List<MethodMonitor> monitors) {
-		this.monitors = monitors.toArray(MethodMonitor[]::new);
-	}
+record MethodMonitors(MethodMonitor first, MethodMonitor second) implements MethodMonitor {
 
 	@Override
 	public void begun() {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.begun();
-		}
+		this.first.begun();
+		this.second.begun();
 	}
 
 	@Override
 	public void item() {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.item();
-		}
+		this.first.item();
+		this.second.item();
 	}
 
 	@Override
 	public void firstItem(long nanos) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.firstItem(nanos);
-		}
+		this.first.firstItem(nanos);
+		this.second.firstItem(nanos);
 	}
 
 	@Override
 	public void repeated(RetryReason reason) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.repeated(reason);
-		}
+		this.first.repeated(reason);
+		this.second.repeated(reason);
 	}
 
 	@Override
 	public void overflowed(String region) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.overflowed(region);
-		}
+		this.first.overflowed(region);
+		this.second.overflowed(region);
 	}
 
 	@Override
 	public void fellBack(String reason) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.fellBack(reason);
-		}
+		this.first.fellBack(reason);
+		this.second.fellBack(reason);
 	}
 
 	@Override
 	public void dropped(RpcStatus reason) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.dropped(reason);
-		}
+		this.first.dropped(reason);
+		this.second.dropped(reason);
 	}
 
 	@Override
 	public void failed(MonitoredCall call, RpcStatus status, @Nullable Throwable cause) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.failed(call, status, cause);
-		}
+		this.first.failed(call, status, cause);
+		this.second.failed(call, status, cause);
 	}
 
 	@Override
 	public void slow(Thread thread, boolean eventLoop) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.slow(thread, eventLoop);
-		}
+		this.first.slow(thread, eventLoop);
+		this.second.slow(thread, eventLoop);
 	}
 
 	@Override
 	public void mismatched(String description) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.mismatched(description);
-		}
+		this.first.mismatched(description);
+		this.second.mismatched(description);
 	}
 
 	@Override
 	public void ended(MonitoredCall call, @Nullable RpcStatus failure, long nanos) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.ended(call, failure, nanos);
-		}
+		this.first.ended(call, failure, nanos);
+		this.second.ended(call, failure, nanos);
 	}
 
 	@Override
 	public void rejected(MonitoredCall call, RpcStatus failure) {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.rejected(call, failure);
-		}
+		this.first.rejected(call, failure);
+		this.second.rejected(call, failure);
 	}
 
 	@Override
 	public void forget() {
-		for (MethodMonitor monitor : this.monitors) {
-			monitor.forget();
-		}
+		this.first.forget();
+		this.second.forget();
 	}
 
 }
