@@ -4,12 +4,16 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import io.rsocket.exceptions.ApplicationErrorException;
+import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.call.CallFlux;
+import io.rpcnet.internal.call.FatalErrors;
+import io.rpcnet.internal.codec.MethodCodec;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
@@ -35,7 +39,7 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 	 */
 	static Flux<Payload> payloads(ClientCall call, Attempt attempt) {
 		ClientMethod method = call.clientMethod();
-		ChannelRequest items = new ChannelRequest(call, attempt, method.codec().item(), call.stream().nextAttempt());
+		ChannelRequest items = new ChannelRequest(call, attempt, method.codec().item(), call.stream().attempt());
 		if (!method.contractMethod().values().isEmpty()) {
 			return Flux.concat(Mono.fromCallable(() -> ClientPayloads.request(call, attempt, System.nanoTime())),
 					items.map(OwnedPayload::of));
@@ -43,6 +47,13 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 		return items.map(items::payload)
 			.switchIfEmpty(Mono
 				.fromCallable(() -> ClientPayloads.request(call, attempt, Unpooled.EMPTY_BUFFER, System.nanoTime())));
+	}
+
+	/** Return the items of a stream argument, which all attempts share. */
+	static SentStream stream(Publisher<Object> items, ValueCodec codec) {
+		return new SentStream(FatalErrors.signalling(MethodCodec.readsFiles(codec) ? Flux.from(items)
+			.publishOn(RpcScheduler.PAYLOADS.get(), 1)
+			.<Object>map((item) -> new EncodedItem(codec.encode(item))) : items));
 	}
 
 	private Payload payload(ByteBuf item) {
@@ -56,8 +67,8 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 	@Override
 	protected ByteBuf item(Object item) {
 		this.call.deadline().recordProgress();
-		return this.call.recordRequest((item instanceof StreamArgument.EncodedItem file)
-				? file.data().retainedDuplicate() : this.codec.encode(item));
+		return this.call.recordRequest(
+				(item instanceof EncodedItem file) ? file.data().retainedDuplicate() : this.codec.encode(item));
 	}
 
 	@Override
@@ -65,6 +76,10 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 		this.call.stream().recordFailure(failure);
 		// The caller gets the failure itself, and the node needs no details
 		return new ApplicationErrorException("The caller's stream failed");
+	}
+
+	/** An item with files, encoded early for the reasons at {@link FileArguments}. */
+	private record EncodedItem(ByteBuf data) {
 	}
 
 }

@@ -5,10 +5,13 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Flux;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
@@ -21,7 +24,9 @@ import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.ForwardedRequest;
+import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.TokenSource;
@@ -54,7 +59,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	private @Nullable ForwardedRequest forwarded;
 
 	/** Null until the call sends a stream. */
-	private volatile @Nullable StreamArgument stream;
+	private volatile @Nullable SentStream stream;
 
 	private ClientCall(ClientMethod method, ClientMethod.Policy policy, @Nullable Object[] arguments, String requestId,
 			Map<String, String> tags, Map<String, String> metadata, @Nullable String affinity, CallDeadline deadline,
@@ -257,17 +262,29 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	/**
 	 * Return the stream that the caller sends. Only for {@link #isChannel() channels}.
 	 */
-	StreamArgument stream() {
-		StreamArgument existing = this.stream;
-		StreamArgument used = (existing != null) ? existing
-				: new StreamArgument(clientMethod().contractMethod(), clientMethod().codec().item(), this.arguments);
-		this.stream = used;
-		return used;
+	SentStream stream() {
+		SentStream existing = this.stream;
+		if (existing != null) {
+			return existing;
+		}
+		ContractMethod.Stream parameter = Objects.requireNonNull(clientMethod().contractMethod().stream(),
+				"The method has no stream parameter");
+		Object argument = this.arguments[parameter.position()];
+		Publisher<Object> items = (argument != null) ? Publishers.of(parameter.adapter(), argument) : Flux.empty();
+		SentStream created = ChannelRequest.stream(items, clientMethod().codec().item());
+		this.stream = created;
+		if (argument == null) {
+			IllegalArgumentException missing = new IllegalArgumentException(
+					"The stream passed to '%s' must not be null: use Flux.empty()".formatted(route()));
+			created.recordFailure(missing);
+			throw missing;
+		}
+		return created;
 	}
 
 	/** Return whether a node has accepted the stream that the caller sends. */
 	boolean isSettled() {
-		StreamArgument sent = this.stream;
+		SentStream sent = this.stream;
 		return sent != null && sent.isSettled();
 	}
 
@@ -275,7 +292,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	 * Rule out further attempts, because a node has accepted the call or it has ended.
 	 */
 	void settle() {
-		StreamArgument sent = this.stream;
+		SentStream sent = this.stream;
 		if (sent != null) {
 			sent.settle();
 		}
@@ -283,7 +300,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	/** Return and clear the failure of the caller's stream, or null if it has none. */
 	@Nullable Throwable takeStreamFailure() {
-		StreamArgument sent = this.stream;
+		SentStream sent = this.stream;
 		return (sent != null) ? sent.takeFailure() : null;
 	}
 

@@ -66,6 +66,8 @@ final class SentStream implements CoreSubscriber<Object> {
 	/** How the source ended, or null. */
 	private volatile @Nullable Signal<Object> end;
 
+	private volatile @Nullable Throwable failure;
+
 	SentStream(Publisher<?> source) {
 		this.source = source;
 	}
@@ -94,6 +96,20 @@ final class SentStream implements CoreSubscriber<Object> {
 		}
 		endUnused();
 		proceed();
+	}
+
+	/** Keep the failure of the stream, so that the call fails with it. */
+	void recordFailure(Throwable failure) {
+		this.failure = failure;
+	}
+
+	/** Return and clear the failure of the stream, or null if it has none. */
+	@Nullable Throwable takeFailure() {
+		Throwable taken = this.failure;
+		if (taken != null) {
+			this.failure = null;
+		}
+		return taken;
 	}
 
 	private synchronized boolean settleFor(ItemsOfAttempt attempt) {

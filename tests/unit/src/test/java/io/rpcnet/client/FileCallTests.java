@@ -100,6 +100,12 @@ class FileCallTests {
 	}
 
 	@Test
+	void nullInsteadOfAStreamIsRejected() {
+		assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> archive.copy(null).blockLast())
+			.withMessageContaining("use Flux.empty()");
+	}
+
+	@Test
 	void schemaDescribesTheContent() {
 		assertThat(
 				new ContractSchemas(PayloadCodecs.jsonMapper(), node).describe(Contract.of(Archive.class), Shop.class)
