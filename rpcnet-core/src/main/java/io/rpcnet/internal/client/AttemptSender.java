@@ -1,7 +1,6 @@
 package io.rpcnet.internal.client;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -19,12 +18,7 @@ import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.node.PendingResponse;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
-import io.rpcnet.internal.cluster.AttachedMembers;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
-import io.rpcnet.internal.credentials.CallToken;
-import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.thread.RpcScheduler;
-import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -104,84 +98,15 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	 * @param now the time in nanoseconds of {@code System.nanoTime()}
 	 */
 	void send(@Nullable NodeConnection given, long now) {
-		NodeConnection picked = !tryAuthenticate() ? null : (given != null) ? given : pickNode();
-		CorePublisher<Payload> responses = (picked != null && tryAddToken(picked) && tryWithholdToken(picked))
-				? sendTo(picked, now)
-				: ((picked != null) ? Mono.just(picked) : awaitTokenAndNode()).flatMap(this::addToken)
-					.flatMap(this::withholdToken)
-					.flatMapMany(this::sendAfterWaiting);
-		responses.subscribe(this);
-	}
-
-	/**
-	 * Set the attempt's token. Return false if it needs one that is not available yet.
-	 */
-	private boolean tryAuthenticate() {
-		CallToken tokens = this.call.tokens();
-		if (tokens != null) {
-			this.attempt.authenticate(tokens.now());
+		NodeConnection picked = !AttemptTokens.tryAuthenticate(this.call, this.attempt) ? null
+				: (given != null) ? given : pickNode();
+		if (picked != null && AttemptTokens.tryAdapt(this.call, this.attempt, picked)) {
+			sendTo(picked, now).subscribe(this);
+			return;
 		}
-		return tokens == null || this.attempt.token() != null;
-	}
-
-	/**
-	 * Add the application's token if the connection lacks it, or remove a token that the
-	 * node must not get. Return false if it is not available yet.
-	 */
-	private boolean tryAddToken(NodeConnection connection) {
-		if (this.call.clientMethod().withholdsToken(connection.serverNames())) {
-			// Without any token, a relayed call would get this application's identity
-			this.attempt.authenticate((this.call.tokens() != null) ? BearerToken.NOBODY : null);
-			return true;
-		}
-		CallToken own = missingToken();
-		if (own == null || !connection.lacksToken()) {
-			return true;
-		}
-		this.attempt.authenticate(own.now());
-		return this.attempt.token() != null;
-	}
-
-	private Mono<NodeConnection> addToken(NodeConnection connection) {
-		return tryAddToken(connection) ? Mono.just(connection)
-				: Objects.requireNonNull(missingToken())
-					.get()
-					.doOnNext(this.attempt::authenticate)
-					.thenReturn(connection);
-	}
-
-	/** Return the application's token, if the attempt relies on that of a connection. */
-	private @Nullable CallToken missingToken() {
-		return (this.attempt.token() == null) ? this.call.clientMethod().ownToken() : null;
-	}
-
-	/**
-	 * Replace the attempt's token by a voucher if the node must not get the token. Return
-	 * false if the token has to be verified first.
-	 */
-	private boolean tryWithholdToken(NodeConnection connection) {
-		VoucherSource vouchers = this.call.clientMethod().vouchers();
-		BearerToken token = this.attempt.token();
-		if (vouchers == null || token == null || token.length() == 0
-				|| !AttachedMembers.isAttached(connection.node())) {
-			return true;
-		}
-		String voucher = vouchers.now(token);
-		if (voucher != null) {
-			this.attempt.vouch(voucher);
-		}
-		return voucher != null;
-	}
-
-	private Mono<NodeConnection> withholdToken(NodeConnection connection) {
-		if (tryWithholdToken(connection)) {
-			return Mono.just(connection);
-		}
-		return Objects.requireNonNull(this.call.clientMethod().vouchers())
-			.get(Objects.requireNonNull(this.attempt.token()))
-			.single()
-			.doOnNext(this.attempt::vouch)
-			.thenReturn(connection);
+		Mono<NodeConnection> node = (picked != null) ? Mono.just(picked)
+				: AttemptTokens.authenticate(this.call, this.attempt, this::awaitNode);
+		AttemptTokens.adapt(this.call, this.attempt, node).flatMapMany(this::sendAfterWaiting).subscribe(this);
 	}
 
 	private @Nullable NodeConnection pickNode() {
@@ -190,17 +115,6 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		return (coordinator != null)
 				? selector.pick(this.call.tags(), coordinator.rejecting(), coordinator.failing(), this.call.affinity())
 				: selector.pick(this.call.tags(), Set.of(), this.call.affinity());
-	}
-
-	private Mono<NodeConnection> awaitTokenAndNode() {
-		CallToken tokens = this.call.tokens();
-		if (tokens == null || this.attempt.token() != null) {
-			return awaitNode();
-		}
-		return tokens.get().flatMap((token) -> {
-			this.attempt.authenticate(token);
-			return awaitNode();
-		});
 	}
 
 	private Mono<NodeConnection> awaitNode() {
@@ -227,7 +141,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 			this.attempt.hold(connection);
 		}
 		if (socket == null || !this.call.clientMethod().selector().permits(connection, socket)
-				|| !hasTokenFor(socket)) {
+				|| !AttemptTokens.hasTokenFor(this.call, this.attempt, socket)) {
 			this.attempt.release();
 			if (request != null) {
 				request.release();
@@ -242,14 +156,6 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		startAttemptTimeout();
 		return (request != null) ? exchange(connection, socket, request)
 				: socket.requestChannel(ChannelRequest.payloads(this.call, this.attempt));
-	}
-
-	// The node may have reconnected with another certificate since it was chosen
-	private boolean hasTokenFor(RSocket socket) {
-		if (this.call.clientMethod().withholdsToken(RpcConnectionFactory.serverNames(socket))) {
-			return this.attempt.token() == null || this.attempt.token() == BearerToken.NOBODY;
-		}
-		return missingToken() == null || !RpcConnectionFactory.lacksToken(socket);
 	}
 
 	private CorePublisher<Payload> exchange(NodeConnection connection, RSocket socket, Payload request) {
