@@ -32,6 +32,7 @@ import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.TraceParent;
 
 /**
  * One outgoing call: its arguments, context and deadline. {@link ClientCallMono} or
@@ -173,6 +174,16 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		}
 		IncomingCall incoming = (this.handled != null) ? InternalRpcContext.call(this.handled) : null;
 		return tracer.parentOf((incoming != null) ? incoming.trace() : InternalRpcContext.values(named), reactor);
+	}
+
+	/** Return the trace header of requests, or null if the call is not traced. */
+	@Nullable TraceParent traceHeader() {
+		if (this.forwarded != null && clientMethod().tracer() == null) {
+			// The called node continues the trace of the original caller
+			return this.forwarded.metadata().trace();
+		}
+		CallSpan current = this.span;
+		return (current != null) ? current.header() : null;
 	}
 
 	@Override

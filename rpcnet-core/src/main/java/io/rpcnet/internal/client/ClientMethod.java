@@ -56,8 +56,8 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	 * Create the method of a director, which has neither interceptors nor its own tokens.
 	 */
 	public static ClientMethod forwarded(ContractMethod method, int version, MethodCodec codec, NodeSelector selector,
-			Supplier<Policy> policy, MethodMonitor monitor, CallTracer tracer, @Nullable VoucherSource vouchers,
-			RetryBudget budget) {
+			Supplier<Policy> policy, MethodMonitor monitor, @Nullable CallTracer tracer,
+			@Nullable VoucherSource vouchers, RetryBudget budget) {
 		return new ClientMethod(method, version, codec, selector, policy, List.of(), monitor, tracer, null,
 				CallerSource.THREAD, null, vouchers, budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new SharedResults(),

@@ -22,7 +22,6 @@ import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.EventLoops;
-import io.rpcnet.internal.wire.TraceParent;
 
 /**
  * The part of a {@link ClientCall} that reports its progress to metrics, the access log,
@@ -106,12 +105,6 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 		return new CallLabels(called.service(), called.name(),
 				(target != null) ? Printable.text(target.rpcAddress()) : null,
 				(target != null) ? Printable.text(target.label()) : null);
-	}
-
-	/** Return the trace header of requests, or null if the call is not traced. */
-	final @Nullable TraceParent traceHeader() {
-		CallSpan current = this.span;
-		return (current != null) ? current.header() : null;
 	}
 
 	/** Return the baggage entry of requests, or null if there is none. */

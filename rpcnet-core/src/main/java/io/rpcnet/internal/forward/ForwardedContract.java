@@ -39,7 +39,7 @@ final class ForwardedContract {
 
 	private final Refreshable<ClientSettings> settings;
 
-	private final CallTracer tracer;
+	private final @Nullable CallTracer tracer;
 
 	private final @Nullable VoucherSource vouchers;
 
@@ -57,12 +57,12 @@ final class ForwardedContract {
 	 * @param selector finds the node for each call of this region's clients
 	 * @param settings determine when repeatable calls are retried. Others are retried
 	 * only if they were not executed
-	 * @param tracer creates the spans of its calls
+	 * @param tracer creates the spans of its calls, or null without tracing
 	 * @param vouchers supplies what attached workers get instead of a token, or null if
 	 * they get the token
 	 */
 	ForwardedContract(String name, NodeSelector selector, Refreshable<ClientSettings> settings, CallMonitor monitor,
-			CallTracer tracer, @Nullable VoucherSource vouchers) {
+			@Nullable CallTracer tracer, @Nullable VoucherSource vouchers) {
 		this.selector = selector;
 		this.immediateSelector = new ImmediateSelector(selector.workers());
 		this.settings = settings;

@@ -33,8 +33,8 @@ import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.internal.wire.ArgumentForm;
+import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.RouteMetadata;
-import io.rpcnet.internal.wire.TraceParent;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -242,21 +242,18 @@ public final class ForwardingClient {
 		this.connections.add(balancer);
 		NodeSelector selector = (this.regions != null && contract.name().equals(UNKNOWN))
 				? new OverflowSelector(balancer, this.regions) : OverflowSelector.of(balancer, this.regions);
-		return new ForwardedContract(contract.name(), selector, this.settings, this.monitor,
-				(this.tracer != null) ? this.tracer : PropagatedSpan.TRACER, this.withholding.of(contract.name()));
+		return new ForwardedContract(contract.name(), selector, this.settings, this.monitor, this.tracer,
+				this.withholding.of(contract.name()));
 	}
 
 	/**
 	 * Return the span of a request, to be the parent of the span that its receiver gets.
-	 * Null if the request is not traced.
+	 * Null if this node does not trace it.
 	 */
 	@Nullable CallSpan span(ClientMethod method, ForwardedRequest request) {
-		TraceParent trace = request.metadata().trace();
-		if (this.tracer != null) {
-			return this.tracer.server(method.contractMethod(), request.metadata().requestId(), request.peer().address(),
-					trace, request.metadata().baggage());
-		}
-		return (trace != null) ? new PropagatedSpan(trace) : null;
+		CallMetadata received = request.metadata();
+		return (this.tracer != null) ? this.tracer.server(method.contractMethod(), received.requestId(),
+				request.peer().address(), received.trace(), received.baggage()) : null;
 	}
 
 	/**
