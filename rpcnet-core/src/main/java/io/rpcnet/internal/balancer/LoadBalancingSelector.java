@@ -359,7 +359,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return !isFixed() && !this.directory.settled().isDone();
 	}
 
-	static Set<String> union(Set<String> ids, Set<String> others) {
+	/** Return the ids of both sets, as a new mutable set. */
+	public static Set<String> union(Set<String> ids, Set<String> others) {
 		Set<String> all = new HashSet<>(ids);
 		all.addAll(others);
 		return all;

@@ -34,7 +34,8 @@ public record MemberConnector(RpcConnectionFactory factory, @Nullable CachedToke
 	}
 
 	private static void replaceWith(CachedToken.Version version, RSocket opened) {
-		version.replaced()
+		version.successor()
+			.asMono()
 			.takeUntilOther(opened.onClose().onErrorComplete())
 			.subscribe((next) -> RpcConnectionFactory.expire(opened));
 	}

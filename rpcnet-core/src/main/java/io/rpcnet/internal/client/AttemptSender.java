@@ -19,6 +19,7 @@ import io.rpcnet.internal.balancer.node.PendingResponse;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -146,7 +147,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 			if (request != null) {
 				request.release();
 			}
-			throw ClientFailures.notSent(this.call);
+			throw new NotExecutedException("The connection was lost before the call was sent.", this.call.requestId());
 		}
 		// Check after hold(): if the call ends concurrently, at least one of the two
 		// threads releases the connection

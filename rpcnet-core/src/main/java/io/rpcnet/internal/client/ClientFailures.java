@@ -16,7 +16,6 @@ import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.log.Causes;
-import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -106,10 +105,6 @@ final class ClientFailures {
 						call.printableRoute(), call.deadline().describe(call.policy().settings()),
 						interceptor.getClass().getName()),
 				null);
-	}
-
-	static RpcException notSent(ClientCall call) {
-		return new NotExecutedException("The connection was lost before the call was sent.", call.requestId());
 	}
 
 	/**

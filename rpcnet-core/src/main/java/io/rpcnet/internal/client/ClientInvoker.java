@@ -72,9 +72,10 @@ public final class ClientInvoker {
 		String route = method.contractMethod().route();
 		boolean named = method.callers().isNamedBy(ClientCall.given(method, arguments));
 		if (method.contractMethod().result().many()) {
-			Flux<Object> remote = many(method, arguments);
-			Flux<Object> results = withDeclaredErrors(method,
-					(fallback != null) ? fallback.apply(method, arguments, remote) : remote);
+			Flux<Object> remote = ClientMethodFlux.of(method, arguments);
+			Flux<Object> items = (fallback != null) ? fallback.apply(method, arguments, remote) : remote;
+			Flux<Object> results = hasDeclaredErrors(method) ? items.onErrorMap(method.codec().errors()::decode)
+					: items;
 			return adapter.fromPublisher(named ? results : method.hiddenContext().check(route, results));
 		}
 		Mono<Object> result = single(method, arguments, fallback);
@@ -87,14 +88,6 @@ public final class ClientInvoker {
 	// context. Unlike block(), a future does not capture them itself
 	private static Mono<Object> withCallersContext(Mono<Object> result) {
 		return Hooks.isAutomaticContextPropagationEnabled() ? result.contextCapture() : result;
-	}
-
-	private static Mono<Object> withDeclaredErrors(ClientMethod method, Mono<Object> result) {
-		return hasDeclaredErrors(method) ? result.onErrorMap(method.codec().errors()::decode) : result;
-	}
-
-	private static Flux<Object> withDeclaredErrors(ClientMethod method, Flux<Object> results) {
-		return hasDeclaredErrors(method) ? results.onErrorMap(method.codec().errors()::decode) : results;
 	}
 
 	// The response of a node to a broadcast holds an RpcException
@@ -113,24 +106,15 @@ public final class ClientInvoker {
 	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments,
 			@Nullable ClientFallback fallback) {
 		Mono<Object> remote = single(method, arguments);
-		return withDeclaredErrors(method, (fallback != null) ? fallback.apply(method, arguments, remote) : remote);
+		Mono<Object> result = (fallback != null) ? fallback.apply(method, arguments, remote) : remote;
+		return hasDeclaredErrors(method) ? result.onErrorMap(method.codec().errors()::decode) : result;
 	}
 
 	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments) {
-		Mono<Object> result = one(method, arguments);
+		Mono<Object> result = (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL)
+				? ClientMethodFlux.of(method, arguments).next() : ClientMethodMono.of(method, arguments);
 		return method.contractMethod().result().optional()
 				? result.<Object>map(Optional::of).switchIfEmpty(Mono.fromSupplier(Optional::empty)) : result;
-	}
-
-	private static Mono<Object> one(ClientMethod method, @Nullable Object[] arguments) {
-		if (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL) {
-			return many(method, arguments).next();
-		}
-		return ClientMethodMono.of(method, arguments);
-	}
-
-	private static Flux<Object> many(ClientMethod method, @Nullable Object[] arguments) {
-		return ClientMethodFlux.of(method, arguments);
 	}
 
 	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments,

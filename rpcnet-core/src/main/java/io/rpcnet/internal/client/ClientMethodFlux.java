@@ -1,13 +1,9 @@
 package io.rpcnet.internal.client;
 
-import java.util.List;
-
 import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Operators;
-
-import io.rpcnet.client.RpcClientInterceptor;
 
 /**
  * The return value of a client method with many results. Each subscription makes a call.
@@ -33,19 +29,14 @@ final class ClientMethodFlux extends Flux<Object> {
 		Flux<Object> results;
 		try {
 			call = ClientCall.of(this.method, this.arguments, actual.currentContext());
-			results = results(call);
+			results = this.method.interceptors().isEmpty() ? send(call)
+					: new InterceptedCall(call, ClientMethodFlux::send).results();
 		}
 		catch (Throwable ex) {
 			Operators.error(actual, ex);
 			return;
 		}
 		results.subscribe(call.receiver(actual));
-	}
-
-	private Flux<Object> results(ClientCall call) {
-		List<RpcClientInterceptor> interceptors = this.method.interceptors();
-		return interceptors.isEmpty() ? send(call)
-				: new InterceptedCall(call, interceptors, ClientMethodFlux::send).results();
 	}
 
 	private static Flux<Object> send(ClientCall call) {

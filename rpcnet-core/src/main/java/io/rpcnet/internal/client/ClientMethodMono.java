@@ -1,14 +1,11 @@
 package io.rpcnet.internal.client;
 
-import java.util.List;
-
 import org.jspecify.annotations.Nullable;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
-import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.contract.ResultStyle;
 
 /**
@@ -45,9 +42,8 @@ final class ClientMethodMono extends Mono<Object> {
 	}
 
 	private CorePublisher<Object> result(ClientCall call) {
-		List<RpcClientInterceptor> interceptors = this.method.interceptors();
-		CorePublisher<Object> result = interceptors.isEmpty() ? send(call)
-				: new InterceptedCall(call, interceptors, (last) -> send(last).flux()).result();
+		CorePublisher<Object> result = this.method.interceptors().isEmpty() ? send(call)
+				: new InterceptedCall(call, (last) -> send(last).flux()).result();
 		return (this.method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? Mono.from(result).publishOn(FutureThreads.scheduler()) : result;
 	}

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,8 @@ public record ClientSettings(Duration timeout, @Nullable Duration waitForWorker,
 	/** Return the settings of a contract: its own, or else those of all contracts. */
 	public ContractSettings contract(String name) {
 		ContractSettings own = this.contracts.get(name);
-		return (own != null) ? own : ContractSettings.inheritedFrom(this);
+		return (own != null) ? own : new ContractSettings(this.timeout, null, this.waitForWorker, this.dataMimeType,
+				Map.of(), List.of(), Map.of(), null, null, 0, this.retry, List.of());
 	}
 
 	public boolean hasAddresses() {

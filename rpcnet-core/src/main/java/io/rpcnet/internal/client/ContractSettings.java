@@ -40,12 +40,6 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		methods = Map.copyOf(methods);
 	}
 
-	/** Return the settings of a contract without its own properties. */
-	static ContractSettings inheritedFrom(ClientSettings client) {
-		return new ContractSettings(client.timeout(), null, client.waitForWorker(), client.dataMimeType(), Map.of(),
-				List.of(), Map.of(), null, null, 0, client.retry(), List.of());
-	}
-
 	/**
 	 * Return the settings of a method. A time limit that is set for the method itself,
 	 * here or in its annotation, covers a whole stream.

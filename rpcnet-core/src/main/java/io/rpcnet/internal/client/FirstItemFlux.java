@@ -1,7 +1,6 @@
 package io.rpcnet.internal.client;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -60,7 +59,7 @@ final class FirstItemFlux extends FluxOperator<Payload, Payload> {
 
 		private final Disposable.Swap timer = Disposables.swap();
 
-		private @Nullable Subscription upstream;
+		private Subscription upstream = Operators.emptySubscription();
 
 		private Watched(CoreSubscriber<? super Payload> actual) {
 			super(actual);
@@ -97,7 +96,7 @@ final class FirstItemFlux extends FluxOperator<Payload, Payload> {
 
 		private void fail(Throwable failure) {
 			if (this.state.compareAndSet(WAITING, TOO_LATE)) {
-				upstream().cancel();
+				this.upstream.cancel();
 				actual().onError(failure);
 			}
 		}
@@ -142,18 +141,14 @@ final class FirstItemFlux extends FluxOperator<Payload, Payload> {
 
 		@Override
 		public void request(long n) {
-			upstream().request(n);
+			this.upstream.request(n);
 		}
 
 		@Override
 		public void cancel() {
 			if (stopTimer()) {
-				upstream().cancel();
+				this.upstream.cancel();
 			}
-		}
-
-		private Subscription upstream() {
-			return Objects.requireNonNull(this.upstream);
 		}
 
 	}

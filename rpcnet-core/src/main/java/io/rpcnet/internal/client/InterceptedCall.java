@@ -37,16 +37,15 @@ final class InterceptedCall {
 
 	/**
 	 * Create a call that is not sent yet.
-	 * @param interceptors the interceptors, at least one, outermost first
+	 * @param call a call whose method has at least one interceptor
 	 * @param sender sends the call that the last interceptor passes on
 	 */
-	InterceptedCall(ClientCall call, List<RpcClientInterceptor> interceptors,
-			Function<ClientCall, Flux<Object>> sender) {
+	InterceptedCall(ClientCall call, Function<ClientCall, Flux<Object>> sender) {
 		this.call = call;
-		this.interceptors = interceptors;
+		this.interceptors = call.clientMethod().interceptors();
 		this.sender = sender;
 		this.deadline = call.deadline();
-		this.holder = interceptors.get(0);
+		this.holder = this.interceptors.get(0);
 	}
 
 	Flux<Object> result() {

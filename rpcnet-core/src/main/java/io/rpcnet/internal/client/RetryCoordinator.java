@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.balancer.node.MethodLatency;
@@ -101,6 +102,10 @@ final class RetryCoordinator {
 		return Set.copyOf(this.failing);
 	}
 
+	private synchronized Set<String> avoided() {
+		return LoadBalancingSelector.union(this.rejecting, this.failing);
+	}
+
 	/**
 	 * Retry the call after an attempt has failed, if that is allowed.
 	 * @param reason the reason for a retry, or null if the call must not be retried
@@ -162,7 +167,7 @@ final class RetryCoordinator {
 		if (reason == RetryReason.LOST) {
 			return (++this.lost < MAX_LOST) ? 0 : -1;
 		}
-		long delay = inTime(this.policy.delay(this.sent, retryAfter(failure)));
+		long delay = inTime(this.policy.delay(this.sent, ClientFailures.decode(this.call, failure).retryAfter()));
 		return (delay >= 0 && this.budget.tryTake(this.policy.budgetPercent(), System.nanoTime())) ? delay : -1;
 	}
 
@@ -191,10 +196,6 @@ final class RetryCoordinator {
 				&& called != null && called.directors() == null);
 	}
 
-	private @Nullable Duration retryAfter(Throwable failure) {
-		return ClientFailures.decode(this.call, failure).retryAfter();
-	}
-
 	/**
 	 * Return whether a call that a node has rejected without executing it can go to
 	 * another node. Always true if the node drains, because a replacement may join.
@@ -208,11 +209,7 @@ final class RetryCoordinator {
 		if (called == null || !(lacking || isFull(failure))) {
 			return true;
 		}
-		Set<String> avoided = new HashSet<>();
-		synchronized (this) {
-			avoided.addAll(this.rejecting);
-			avoided.addAll(this.failing);
-		}
+		Set<String> avoided = avoided();
 		avoided.add(rejecting(called, failure));
 		NodeConnection other = selector().pick(this.call.tags(), avoided, Set.of(), this.call.affinity());
 		// Workers that are at capacity are no reason for failover to another region, or
@@ -295,9 +292,7 @@ final class RetryCoordinator {
 					|| !this.open.contains(unresponsive) || !this.failing.add(chosen.node().id())) {
 				return;
 			}
-			Set<String> avoided = new HashSet<>(this.rejecting);
-			avoided.addAll(this.failing);
-			other = selector().pickResponsive(this.call.tags(), avoided);
+			other = selector().pickResponsive(this.call.tags(), avoided());
 			if (other == null || !this.budget.tryTake(this.policy.budgetPercent(), System.nanoTime())) {
 				this.failing.remove(chosen.node().id());
 				return;

@@ -45,17 +45,15 @@ final class RetryPolicyReader {
 				"Expected 1 or more: the first attempt counts, so 1 disables retries.");
 		PropertyChecks.require(budgetPercent == null || (budgetPercent >= 0 && budgetPercent <= 100),
 				path + RETRY + ".budget-percent", budgetPercent, "Expected a percentage from 0 to 100.");
-		if (backoff != null) {
-			PropertyChecks.positive(backoff, path + RETRY + ".backoff");
-		}
-		if (attemptTimeout != null) {
-			PropertyChecks.positive(attemptTimeout, path + ATTEMPT_TIMEOUT);
-		}
 		return new RetryPolicy((maxAttempts != null) ? maxAttempts : common.maxAttempts(),
-				(backoff != null) ? CallSettings.capped(backoff) : common.backoff(),
+				(backoff != null) ? duration(backoff, path + RETRY + ".backoff") : common.backoff(),
 				(budgetPercent != null) ? budgetPercent : common.budgetPercent(),
-				(attemptTimeout != null) ? CallSettings.capped(attemptTimeout) : common.attemptTimeout(),
+				(attemptTimeout != null) ? duration(attemptTimeout, path + ATTEMPT_TIMEOUT) : common.attemptTimeout(),
 				(attemptTimeout != null) ? path + ATTEMPT_TIMEOUT : common.attemptTimeoutKey());
+	}
+
+	private static Duration duration(Duration value, String key) {
+		return CallSettings.capped(PropertyChecks.positive(value, key));
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.client;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 
@@ -339,11 +340,7 @@ final class SentStream implements CoreSubscriber<Object> {
 		}
 
 		private CoreSubscriber<? super Object> actual() {
-			CoreSubscriber<? super Object> subscriber = this.actual;
-			if (subscriber == null) {
-				throw new IllegalStateException("There is no subscriber yet");
-			}
-			return subscriber;
+			return Objects.requireNonNull(this.actual, "There is no subscriber yet");
 		}
 
 	}

@@ -2,6 +2,7 @@ package io.rpcnet.internal.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +56,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 	}
 
 	private CoreSubscriber<? super Payload> actual() {
-		CoreSubscriber<? super Payload> subscriber = this.actual;
-		if (subscriber == null) {
-			throw new IllegalStateException("There is no subscriber yet");
-		}
-		return subscriber;
+		return Objects.requireNonNull(this.actual, "There is no subscriber yet");
 	}
 
 	@Override

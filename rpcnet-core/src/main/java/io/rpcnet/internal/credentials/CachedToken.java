@@ -233,14 +233,6 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 			return this.end == null || Instant.now().isBefore(this.end);
 		}
 
-		/**
-		 * Return the token that replaces this one.
-		 * @return the next token, as soon as there is one
-		 */
-		public Mono<Version> replaced() {
-			return this.successor.asMono();
-		}
-
 	}
 
 }
