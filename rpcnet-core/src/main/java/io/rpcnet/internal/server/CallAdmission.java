@@ -1,13 +1,17 @@
 package io.rpcnet.internal.server;
 
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.CallIdentity;
+import io.rpcnet.CallLabels;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
@@ -32,6 +36,11 @@ final class CallAdmission {
 
 	private final LabelSource label;
 
+	/** The logging labels of the calls, created once per method. */
+	private final Map<ServiceMethod, CallLabels> labels = new IdentityHashMap<>();
+
+	private final String peer;
+
 	private final String mimeType;
 
 	private final CallGate.@Nullable Connection gate;
@@ -53,6 +62,7 @@ final class CallAdmission {
 		CallGate callers = runtime.gate();
 		this.routes = runtime.routes();
 		this.label = runtime.label();
+		this.peer = CallLabels.peer(peer.address());
 		this.mimeType = mimeType;
 		Caller known = origin.caller();
 		this.gate = (callers != null) ? ((known != null) ? callers.openFor(known, peer) : callers.open(peer, token))
@@ -97,6 +107,21 @@ final class CallAdmission {
 		return "Route '%s' does not exist%s on %s.%s".formatted(Printable.text(route),
 				(version == 0) ? "" : " in version " + version, (node != null) ? "node '" + node + "'" : "this node",
 				(similar != null) ? " The most similar route is '" + similar + "'." : "");
+	}
+
+	/**
+	 * Return the logging labels of calls to a method, or to an unknown route for null.
+	 */
+	CallLabels labels(@Nullable ServiceMethod method) {
+		if (method == null) {
+			return new CallLabels(CallMonitor.UNKNOWN, CallMonitor.UNKNOWN, this.peer, this.label.label());
+		}
+		CallLabels known = this.labels.get(method);
+		if (known == null) {
+			known = method.labels(this.peer, this.label.label());
+			this.labels.put(method, known);
+		}
+		return known;
 	}
 
 	/**

@@ -32,8 +32,6 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	private final RpcPeer peer;
 
-	private final ConnectionLabels labels;
-
 	private final CallAdmission admission;
 
 	private final RouteForwarder.@Nullable Connection forwarder;
@@ -53,7 +51,6 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 			Callers.@Nullable Connection caller, RequestLimits.Connection limits) {
 		this.runtime = runtime;
 		this.peer = peer;
-		this.labels = new ConnectionLabels(peer, runtime.label());
 		this.admission = new CallAdmission(runtime, peer, mimeType, token, origin);
 		this.forwarder = (runtime.forwarder() != null) ? runtime.forwarder()
 			.open(peer, mimeType, token, runtime.routes()::hasContractOf, this.admission::isOfDirector) : null;
@@ -67,7 +64,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 		if (this.admission.origin() == CallOrigin.RSOCKET) {
 			CallLabels.clearMdc();
 		}
-		return new ServerCall(this.runtime, this.peer, this.labels, this.admission, this.limits);
+		return new ServerCall(this.runtime, this.peer, this.admission, this.limits);
 	}
 
 	@Override

@@ -54,8 +54,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	private final RpcPeer peer;
 
-	private final ConnectionLabels connection;
-
 	private final CallAdmission admission;
 
 	private @Nullable CallMetadata metadata;
@@ -96,13 +94,11 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/** The Reactor context of the handler, or of the last interceptor that has begun. */
 	private volatile ContextView values = Context.empty();
 
-	ServerCall(ServerRuntime runtime, RpcPeer peer, ConnectionLabels connection, CallAdmission admission,
-			RequestLimits.Connection limits) {
+	ServerCall(ServerRuntime runtime, RpcPeer peer, CallAdmission admission, RequestLimits.Connection limits) {
 		super(limits);
 		this.started = EventLoops.arrival();
 		this.runtime = runtime;
 		this.peer = peer;
-		this.connection = connection;
 		this.admission = admission;
 
 	}
@@ -123,7 +119,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		else {
 			reserveLentThread(true);
 		}
-		CallLabels named = this.connection.of(found);
+		CallLabels named = this.admission.labels(found);
 		this.labels = named;
 		this.codec = this.admission.codec(found, read, interaction);
 		this.limited = read.remainingMillis() != RouteMetadata.ANY_TIME;
@@ -552,7 +548,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	public CallLabels labels() {
 		CallLabels known = this.labels;
 		if (known == null) {
-			known = (this.method != null) ? this.connection.of(this.method) : this.connection.unknown();
+			known = this.admission.labels(this.method);
 			this.labels = known;
 		}
 		return known;
