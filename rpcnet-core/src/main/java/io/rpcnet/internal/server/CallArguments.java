@@ -59,11 +59,15 @@ final class CallArguments {
 	}
 
 	/**
-	 * Read the arguments of a call whose caller sends a stream.
+	 * Read the arguments of a call whose caller may send a stream.
 	 * @param first the first payload, which holds the values if the method has any
-	 * @param payloads all payloads, the first included
+	 * @param payloads all payloads, the first included, or null if the caller sends no
+	 * stream
 	 */
-	static @Nullable Object[] read(ServerCall call, Payload first, Flux<Payload> payloads) {
+	static @Nullable Object[] read(ServerCall call, Payload first, @Nullable Flux<Payload> payloads) {
+		if (payloads == null) {
+			return read(call, first);
+		}
 		ContractMethod method = call.serviceMethod().contractMethod();
 		ArgumentForm sent = call.argumentForm();
 		boolean valuesFirst = sent == ArgumentForm.ARRAY || (sent != ArgumentForm.NONE && !method.values().isEmpty());

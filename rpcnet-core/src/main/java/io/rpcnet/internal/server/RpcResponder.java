@@ -135,19 +135,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	@Override
 	public Flux<Payload> requestStream(Payload payload) {
-		ServerCall call = newCall();
-		try {
-			RSocket other = otherReceiver(call, payload);
-			if (other != null) {
-				return other.requestStream(payload);
-			}
-			Mono<Void> pending = open(call, payload, Interaction.REQUEST_STREAM);
-			return (pending != null) ? pending.thenMany(Flux.defer(() -> ServerCallFlux.requestStream(call, payload)))
-					: ServerCallFlux.requestStream(call, payload);
-		}
-		catch (Throwable ex) {
-			return Flux.error(reject(call, payload, ex));
-		}
+		return respondWithStream(payload, null);
 	}
 
 	@Override
@@ -157,19 +145,24 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	private Publisher<Payload> respondToChannel(Signal<? extends Payload> signal, Flux<Payload> payloads) {
 		Payload first = signal.get();
-		if (first == null) {
-			return payloads;
-		}
+		return (first != null) ? respondWithStream(first, payloads) : payloads;
+	}
+
+	/**
+	 * Handle a call with many results.
+	 * @param channel all payloads of a channel, or null if the request has only the first
+	 */
+	private Flux<Payload> respondWithStream(Payload first, @Nullable Flux<Payload> channel) {
 		ServerCall call = newCall();
 		try {
 			RSocket other = otherReceiver(call, first);
 			if (other != null) {
-				return other.requestChannel(payloads);
+				return (channel != null) ? other.requestChannel(channel) : other.requestStream(first);
 			}
-			Mono<Void> pending = open(call, first, Interaction.REQUEST_CHANNEL);
-			return (pending != null)
-					? pending.thenMany(Flux.defer(() -> ServerCallFlux.requestChannel(call, first, payloads)))
-					: ServerCallFlux.requestChannel(call, first, payloads);
+			Mono<Void> pending = open(call, first,
+					(channel != null) ? Interaction.REQUEST_CHANNEL : Interaction.REQUEST_STREAM);
+			return (pending != null) ? pending.thenMany(Flux.defer(() -> ServerCallFlux.of(call, first, channel)))
+					: ServerCallFlux.of(call, first, channel);
 		}
 		catch (Throwable ex) {
 			return Flux.error(reject(call, first, ex));

@@ -22,19 +22,12 @@ final class ServerCallFlux extends CallFlux<ServerCall, Object, Payload> {
 		super(call, call.hasFileResults() ? results.publishOn(RpcScheduler.PAYLOADS.get(), 1) : results);
 	}
 
-	static Flux<Payload> requestStream(ServerCall call, Payload payload) {
-		return of(call, () -> CallArguments.read(call, payload));
-	}
-
 	/**
-	 * Create the response of a channel.
-	 * @param payloads all payloads of the request, including the first
+	 * Create the response of a stream or a channel.
+	 * @param channel all payloads of a channel, or null if the request has only the first
 	 */
-	static Flux<Payload> requestChannel(ServerCall call, Payload first, Flux<Payload> payloads) {
-		return of(call, () -> CallArguments.read(call, first, payloads));
-	}
-
-	private static Flux<Payload> of(ServerCall call, Supplier<@Nullable Object[]> arguments) {
+	static Flux<Payload> of(ServerCall call, Payload first, @Nullable Flux<Payload> channel) {
+		Supplier<@Nullable Object[]> arguments = () -> CallArguments.read(call, first, channel);
 		if (!call.isIntercepted()) {
 			return new ServerCallFlux(call, handlerResults(call, arguments));
 		}
