@@ -37,7 +37,7 @@ public record CallLocalReceiver(CallLocals locals, boolean mayBlock) implements 
 			return chain.proceed();
 		}
 		if (!this.mayBlock) {
-			Context values = receive(call);
+			Context values = this.locals.receive(call.context());
 			return chain.proceed().contextWrite(values);
 		}
 		return receiveOnHandlerThread((ServerCall) call)
@@ -47,13 +47,9 @@ public record CallLocalReceiver(CallLocals locals, boolean mayBlock) implements 
 	// Interceptors and reactive handlers continue on the event loop
 	private Mono<Object> receiveOnHandlerThread(ServerCall call) {
 		call.reserveLentThread(true);
-		return Mono.create((sink) -> HandlerTask.schedule(call, () -> receive(call), sink))
+		return Mono.create((sink) -> HandlerTask.schedule(call, () -> this.locals.receive(call.context()), sink))
 			.doOnTerminate(() -> call.reserveLentThread(call.serviceMethod().mayBlock()))
 			.publishOn(Schedulers.fromExecutor(call.peer().loop()));
-	}
-
-	private Context receive(Call call) {
-		return this.locals.receive(call.context());
 	}
 
 }

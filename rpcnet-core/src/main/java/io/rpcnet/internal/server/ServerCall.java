@@ -340,11 +340,16 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	}
 
 	/**
-	 * Encode the result. Return null if the method has none.
+	 * Encode the result or an item. Return null if the method has none.
 	 */
 	@Nullable Payload encodeResult(Object result) {
 		ValueCodec results = codec().result();
-		return (results != null) ? encode(results, result) : null;
+		if (results == null) {
+			return null;
+		}
+		ByteBuf data = (result instanceof ScopedHandler.Encoded encoded) ? encoded.data()
+				: encodeValue(results, result);
+		return OwnedPayload.of(recordResponse(data));
 	}
 
 	/** Record that the arguments are read, so that the handler is invoked next. */
@@ -427,19 +432,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return this.deadline;
 	}
 
-	/**
-	 * Encode an item of a stream, and record it. Return null if the method has no result.
-	 */
-	@Nullable Payload encodeItem(Object item) {
-		ValueCodec codec = codec().result();
-		if (codec == null) {
-			return null;
-		}
-		Payload payload = encode(codec, item);
-		recordItem();
-		return payload;
-	}
-
 	@Override
 	void abandon() {
 		InternalRpcContext.cancel(context());
@@ -471,11 +463,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/** Return whether serializing a result may read files, which event loops must not. */
 	boolean hasFileResults() {
 		return MethodCodec.readsFiles(codec().result());
-	}
-
-	private Payload encode(ValueCodec codec, Object value) {
-		ByteBuf data = (value instanceof ScopedHandler.Encoded encoded) ? encoded.data() : encodeValue(codec, value);
-		return OwnedPayload.of(recordResponse(data));
 	}
 
 	@SuppressWarnings("try")

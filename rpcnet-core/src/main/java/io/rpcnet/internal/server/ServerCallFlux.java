@@ -52,7 +52,11 @@ final class ServerCallFlux extends CallFlux<ServerCall, Object, Payload> {
 
 	@Override
 	protected @Nullable Payload item(Object item) {
-		return this.call.encodeItem(item);
+		Payload payload = this.call.encodeResult(item);
+		if (payload != null) {
+			this.call.recordItem();
+		}
+		return payload;
 	}
 
 	@Override
