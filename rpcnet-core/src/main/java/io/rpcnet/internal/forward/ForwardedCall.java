@@ -1,6 +1,5 @@
 package io.rpcnet.internal.forward;
 
-import io.netty.buffer.ByteBuf;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,7 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 
 			@Override
 			public void subscribe(CoreSubscriber<? super T> actual) {
-				call(interaction, data(payload), actual);
+				call(interaction, BorrowedPayload.keepData(payload), actual);
 			}
 
 		};
@@ -52,31 +51,24 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 
 	@Override
 	public Flux<Payload> requestStream(Payload payload) {
-		return new Flux<>() {
-
-			@Override
-			public void subscribe(CoreSubscriber<? super Payload> actual) {
-				call(Interaction.REQUEST_STREAM, data(payload), actual);
-			}
-
-		};
+		return many(Interaction.REQUEST_STREAM, BorrowedPayload.keepData(payload));
 	}
 
 	@Override
 	public Flux<Payload> requestChannel(Publisher<Payload> payloads) {
+		// An item is sent on another thread, and the first one perhaps to several nodes
+		return many(Interaction.REQUEST_CHANNEL, Flux.from(payloads).map(BorrowedPayload::keepData));
+	}
+
+	private Flux<Payload> many(Interaction interaction, Object argument) {
 		return new Flux<>() {
 
 			@Override
 			public void subscribe(CoreSubscriber<? super Payload> actual) {
-				call(Interaction.REQUEST_CHANNEL, Flux.from(payloads).map(ForwardedCall::data), actual);
+				call(interaction, argument, actual);
 			}
 
 		};
-	}
-
-	// An item is sent on another thread, and the first one perhaps to several nodes
-	private static ByteBuf data(Payload payload) {
-		return BorrowedPayload.keepData(payload);
 	}
 
 	private void call(Interaction interaction, Object argument, CoreSubscriber<?> actual) {

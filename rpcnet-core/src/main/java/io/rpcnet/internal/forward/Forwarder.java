@@ -136,27 +136,27 @@ public final class Forwarder implements RouteForwarder {
 		}
 		this.forwardsOwn = true;
 		this.followed.followForNow(request.contract());
-		return this.client.receiver(request);
+		return new ForwardedCall(this.client, request);
 	}
 
 	private @Nullable RSocket receiver(ForwardedRequest request, Predicate<String> own) {
 		// Routes are known only after the other checks, so most calls need none of them
 		CallMetadata metadata = request.metadata();
 		if (!this.forwardsOwn && this.client.knows(metadata.route())) {
-			return this.client.receiver(request);
+			return new ForwardedCall(this.client, request);
 		}
 		if (own.test(metadata.route())) {
 			return isForAttachedWorker(metadata) ? attachedReceiver(request) : null;
 		}
 		String contract = request.contract();
 		if (recall(contract)) {
-			return this.client.receiver(request);
+			return new ForwardedCall(this.client, request);
 		}
 		if (metadata.fromRegion()) {
 			throw NotExecutedException.withoutWorker(Printable.text(contract), metadata.requestId());
 		}
 		if (this.client.mayLeave(contract)) {
-			return this.client.receiver(request);
+			return new ForwardedCall(this.client, request);
 		}
 		if (PatternMatchUtils.simpleMatch(this.patterns, contract) && this.membership.nodes().all().size() < 2) {
 			throw new NotExecutedException("This director has not discovered other nodes yet: call another director.",

@@ -2,15 +2,14 @@ package io.rpcnet.internal.forward;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ObjectUtils;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -169,15 +168,6 @@ public final class ForwardingClient {
 		return this.routes.containsKey(route);
 	}
 
-	/**
-	 * Return the receiver of a request to a contract that is followed.
-	 * @param request the request
-	 * @return the receiver, to be called once with the payloads of the request
-	 */
-	public RSocket receiver(ForwardedRequest request) {
-		return new ForwardedCall(this, request);
-	}
-
 	ClientMethod method(ForwardedRequest request, Interaction interaction) {
 		Variant[] variants = this.routes.get(request.metadata().route());
 		if (variants != null) {
@@ -216,18 +206,10 @@ public final class ForwardingClient {
 		if (exported && (this.routes.size() < MAX_ROUTES || knows(route))) {
 			Variant added = new Variant(version, request.metadata().fromRegion(), request.metadata().repeatable(),
 					request.metadata().arguments(), dataMimeType, interaction, contract, prepared);
-			this.routes.merge(route, new Variant[] { added }, ForwardingClient::join);
+			this.routes.merge(route, new Variant[] { added }, (known, single) -> (known.length < MAX_VARIANTS)
+					? ObjectUtils.addObjectToArray(known, added) : known);
 		}
 		return prepared;
-	}
-
-	private static Variant[] join(Variant[] known, Variant[] added) {
-		if (known.length == MAX_VARIANTS) {
-			return known;
-		}
-		Variant[] all = Arrays.copyOf(known, known.length + 1);
-		all[known.length] = added[0];
-		return all;
 	}
 
 	private ForwardedContract contract(NodeContract contract) {
