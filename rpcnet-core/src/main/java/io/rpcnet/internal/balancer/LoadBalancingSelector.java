@@ -227,7 +227,12 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return exporting.stream().filter((node) -> !found.containsKey(node)).toList();
 	}
 
-	@Override
+	/**
+	 * Return whether the certificate of a socket may serve the contract. The node may
+	 * have reconnected with another certificate since it was chosen.
+	 * @param node the chosen node
+	 * @param socket the socket on which the call is about to be sent
+	 */
 	public boolean permits(NodeConnection node, RSocket socket) {
 		// The directors of another region apply their own rules
 		return this.rule == null || node.region() != null || permits(RpcConnectionFactory.serverNames(socket));

@@ -3,7 +3,6 @@ package io.rpcnet.internal.balancer;
 import java.util.Map;
 import java.util.Set;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -64,16 +63,6 @@ public interface NodeSelector {
 	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
 	 */
 	Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity);
-
-	/**
-	 * Return whether the certificate of a socket may serve the contract. The node may
-	 * have reconnected with another certificate since it was chosen.
-	 * @param node the chosen node
-	 * @param socket the socket on which the call is about to be sent
-	 */
-	default boolean permits(NodeConnection node, RSocket socket) {
-		return workers().permits(node, socket);
-	}
 
 	/**
 	 * Find out whether a call was not executed that a node has responded with

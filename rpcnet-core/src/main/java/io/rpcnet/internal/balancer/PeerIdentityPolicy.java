@@ -57,11 +57,6 @@ public final class PeerIdentityPolicy {
 		this.property = property;
 	}
 
-	/** Create rules that let any node serve any contract. */
-	static PeerIdentityPolicy unrestricted() {
-		return new PeerIdentityPolicy(Map.of(), CONTRACTS);
-	}
-
 	/** Return the rule of a contract, or null if any node may serve it. */
 	@Nullable Rule rule(String contract) {
 		if (this.identities.isEmpty()) {

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.balancer;
 
+import java.util.Map;
+
 import io.rpcnet.internal.balancer.strategy.Balancing;
 import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 
@@ -14,7 +16,8 @@ public record SelectionRules(Balancing balancing, NodeIdentities identities, Pee
 
 	/** Return rules that let any node serve any contract and have any identity. */
 	public static SelectionRules unrestricted(Balancing balancing) {
-		return new SelectionRules(balancing, NodeIdentities.UNRESERVED, PeerIdentityPolicy.unrestricted());
+		return new SelectionRules(balancing, NodeIdentities.UNRESERVED,
+				new PeerIdentityPolicy(Map.of(), PeerIdentityPolicy.CONTRACTS));
 	}
 
 }

@@ -141,7 +141,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		if (socket != null) {
 			this.attempt.hold(connection);
 		}
-		if (socket == null || !this.call.clientMethod().selector().permits(connection, socket)
+		if (socket == null || !this.call.clientMethod().selector().workers().permits(connection, socket)
 				|| !AttemptTokens.hasTokenFor(this.call, this.attempt, socket)) {
 			this.attempt.release();
 			if (request != null) {

@@ -1,9 +1,9 @@
 package io.rpcnet.internal.balancer.strategy;
 
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,24 +30,14 @@ final class Rendezvous {
 	Rendezvous(NodeConnection[] nodes) {
 		this.nodes = nodes;
 		this.hashes = new long[nodes.length];
-		Set<String> repeated = repeatedLabels(nodes);
+		Map<String, Long> counts = Arrays.stream(nodes)
+			.collect(Collectors.groupingBy((node) -> node.node().label(), Collectors.counting()));
 		for (int i = 0; i < nodes.length; i++) {
 			String label = nodes[i].node().label();
-			this.hashes[i] = hash(repeated.contains(label) ? nodes[i].node().id() : label);
+			this.hashes[i] = hash((counts.getOrDefault(label, 0L) > 1) ? nodes[i].node().id() : label);
 		}
 		double highest = Arrays.stream(nodes).mapToInt(NodeShares::weight).max().orElse(1);
 		this.weights = Arrays.stream(nodes).mapToDouble((node) -> NodeShares.weight(node) / highest).toArray();
-	}
-
-	private static Set<String> repeatedLabels(NodeConnection[] nodes) {
-		Set<String> labels = new HashSet<>();
-		Set<String> repeated = new HashSet<>();
-		for (NodeConnection node : nodes) {
-			if (!labels.add(node.node().label())) {
-				repeated.add(node.node().label());
-			}
-		}
-		return repeated;
 	}
 
 	/**
