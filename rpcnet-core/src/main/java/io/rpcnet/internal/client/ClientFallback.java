@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.LoggerFactory;
@@ -117,10 +118,16 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 	private static boolean isOfService(RpcException failure) {
 		return switch (failure.status()) {
 			case UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED, ABORTED -> true;
-			case RESOURCE_EXHAUSTED -> !FrameLimits.isExcess(failure, FrameLimits.SERVER);
+			case RESOURCE_EXHAUSTED ->
+				!FrameLimits.isExcess(failure, FrameLimits.SERVER) || isOversizedFileResult(failure);
 			case INTERNAL -> !Causes.include(failure, UnwritableValueException.class);
 			default -> false;
 		};
+	}
+
+	// The sender of oversized files names the limits of both sides
+	private static boolean isOversizedFileResult(RpcException failure) {
+		return FrameLimits.isExcess(failure, FrameLimits.CLIENT) && failure.getCause() instanceof RSocketErrorException;
 	}
 
 	/**
