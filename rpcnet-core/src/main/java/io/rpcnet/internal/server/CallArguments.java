@@ -77,7 +77,8 @@ final class CallArguments {
 		Flux<Payload> items = itemFirst ? payloads : withoutFirst(payloads, !valuesFirst && codec.readsEmpty());
 		ContractMethod.Stream stream = ServerCall.opened(method.stream());
 		Flux<Object> decoded = new ServerRequestFlux(call, codec, items);
-		arguments[stream.position()] = stream.adapter().fromPublisher(call.serviceMethod().validated(decoded));
+		arguments[stream.position()] = stream.adapter()
+			.fromPublisher(call.serviceMethod().validated(decoded, stream.position(), arguments));
 		return arguments;
 	}
 

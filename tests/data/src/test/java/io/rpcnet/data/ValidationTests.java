@@ -1,14 +1,22 @@
 package io.rpcnet.data;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import jakarta.validation.Constraint;
+import jakarta.validation.ConstraintValidator;
+import jakarta.validation.ConstraintValidatorContext;
+import jakarta.validation.Payload;
 import jakarta.validation.Valid;
 import jakarta.validation.Validation;
 import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraintvalidation.SupportedValidationTarget;
+import jakarta.validation.constraintvalidation.ValidationTarget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -73,6 +81,15 @@ class ValidationTests {
 	void whenMisplacedConstraintWouldFailEveryCallThenStartupFails() {
 		assertThatThrownBy(() -> start(MisplacedBySpring.class)).rootCause()
 			.hasMessageContainingAll("HV000151", "shelf");
+	}
+
+	@Test
+	void crossParameterValidatorGetsTheOtherArgumentsWithEachItem() {
+		Range range = this.nodes.start(Application.class, (builder) -> builder.sources(Counting.class))
+			.getBean(RpcClientFactory.class)
+			.create(Range.class);
+		assertThat(range.count(1, 2, Flux.just(1, 2)).block()).isEqualTo(2);
+		assertInvalid(() -> range.count(1, 2, Flux.just(-1)).block(), "numbers");
 	}
 
 	private Till start(Class<?> service, String... arguments) {
@@ -163,6 +180,46 @@ class ValidationTests {
 
 	@Validated
 	static class MisplacedBySpring extends Misplaced {
+
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@Constraint(validatedBy = AscendingValidator.class)
+	@interface Ascending {
+
+		String message() default "must be ascending";
+
+		Class<?>[] groups() default {};
+
+		Class<? extends Payload>[] payload() default {};
+
+	}
+
+	@SupportedValidationTarget(ValidationTarget.PARAMETERS)
+	public static class AscendingValidator implements ConstraintValidator<Ascending, Object[]> {
+
+		@Override
+		public boolean isValid(Object[] arguments, ConstraintValidatorContext context) {
+			return (int) arguments[0] <= (int) arguments[1];
+		}
+
+	}
+
+	@RpcContract(name = "shop.Range")
+	interface Range {
+
+		@Ascending
+		Mono<Long> count(int from, int to, Flux<@Positive Integer> numbers);
+
+	}
+
+	@RpcService
+	static class Counting implements Range {
+
+		@Override
+		public Mono<Long> count(int from, int to, Flux<Integer> numbers) {
+			return numbers.count();
+		}
 
 	}
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.StreamSupport;
 
@@ -61,7 +60,11 @@ final class ArgumentValidator {
 	/** The parameters that a controller validates during data binding, by position. */
 	private final Map<Integer, ItemValidator> bound = new LinkedHashMap<>();
 
-	private final List<Consumer<Object>> items = new ArrayList<>();
+	/** Null unless the stream parameter itself asks for validation. */
+	private final @Nullable ItemValidator items;
+
+	/** Null unless the type argument of the stream parameter has constraints. */
+	private final @Nullable MethodConstraints elements;
 
 	private ArgumentValidator(Validator validator, ContractMethod method, ValidatedMethod validated,
 			@Nullable MethodConstraints declared) {
@@ -69,14 +72,10 @@ final class ArgumentValidator {
 		this.groups = validated.groups();
 		this.constraints = (declared != null && declared.hasAny() && !validated.bySpring()) ? declared : null;
 		ContractMethod.Stream stream = method.stream();
-		if (stream != null && validated.itemGroups() != null) {
-			this.items
-				.add(new ItemValidator(validator, validated.handler().getParameters()[stream.position()].getName(),
-						validated.itemGroups())::validate);
-		}
-		if (stream != null && declared != null && declared.constrainsElements(stream.position())) {
-			this.items.add((item) -> validateItem(declared, stream.position(), item));
-		}
+		this.items = (stream != null && validated.itemGroups() != null) ? new ItemValidator(validator,
+				validated.handler().getParameters()[stream.position()].getName(), validated.itemGroups()) : null;
+		this.elements = (stream != null && declared != null && declared.constrainsElements(stream.position()))
+				? declared : null;
 	}
 
 	/**
@@ -118,7 +117,8 @@ final class ArgumentValidator {
 					.forEach((value) -> created.bind(found, parameters[value.position()],
 							declared != null && declared.cascades(value.position())));
 			}
-			if (created.constraints != null || !created.items.isEmpty() || !created.bound.isEmpty()) {
+			if (created.constraints != null || created.items != null || created.elements != null
+					|| !created.bound.isEmpty()) {
 				target.validate(created);
 			}
 		});
@@ -149,20 +149,33 @@ final class ArgumentValidator {
 	 */
 	void validate(@Nullable Object[] arguments) {
 		if (this.constraints != null) {
-			@Nullable Object[] sent = arguments.clone();
-			for (int i = 0; i < sent.length; i++) {
-				sent[i] = (sent[i] != KotlinDefaults.OMITTED) ? sent[i] : null;
-			}
-			validate(this.constraints, sent,
+			validate(this.constraints, sent(arguments),
 					(position) -> position < 0 || arguments[position] != KotlinDefaults.OMITTED);
 		}
 		this.bound.forEach((position, parameter) -> parameter.validate(arguments[position]));
 	}
 
-	private void validateItem(MethodConstraints declared, int stream, Object item) {
-		@Nullable Object[] arguments = new Object[declared.method().getParameterCount()];
-		arguments[stream] = new StreamItem<>(item);
-		validate(declared, arguments, (position) -> position == stream);
+	private static @Nullable Object[] sent(@Nullable Object[] arguments) {
+		@Nullable Object[] sent = arguments.clone();
+		for (int i = 0; i < sent.length; i++) {
+			sent[i] = (sent[i] != KotlinDefaults.OMITTED) ? sent[i] : null;
+		}
+		return sent;
+	}
+
+	private void validateItem(Object item, int stream, @Nullable Object[] arguments) {
+		if (this.items != null) {
+			this.items.validate(item);
+		}
+		if (this.elements != null) {
+			// Only a cross-parameter validator needs the other arguments again
+			@Nullable Object[] withItem = new Object[arguments.length];
+			if (this.elements.hasCrossParameterConstraints()) {
+				withItem = sent(arguments);
+			}
+			withItem[stream] = new StreamItem<>(item);
+			validate(this.elements, withItem, (position) -> position == stream);
+		}
 	}
 
 	private void validate(MethodConstraints declared, @Nullable Object[] arguments, IntPredicate relevant) {
@@ -184,8 +197,9 @@ final class ArgumentValidator {
 	}
 
 	/** Return the stream for the handler, which fails at the first invalid item. */
-	Flux<Object> validate(Flux<Object> stream) {
-		return this.items.stream().reduce(Consumer::andThen).map(stream::doOnNext).orElse(stream);
+	Flux<Object> validate(Flux<Object> stream, int position, @Nullable Object[] arguments) {
+		return (this.items != null || this.elements != null)
+				? stream.doOnNext((item) -> validateItem(item, position, arguments)) : stream;
 	}
 
 }

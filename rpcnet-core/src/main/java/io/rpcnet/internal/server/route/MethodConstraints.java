@@ -102,6 +102,10 @@ record MethodConstraints(Object target, Method method, @Nullable MethodDescripto
 			.isEmpty();
 	}
 
+	boolean hasCrossParameterConstraints() {
+		return this.descriptor != null && this.descriptor.getCrossParameterDescriptor().hasConstraints();
+	}
+
 	boolean cascades(int position) {
 		return this.descriptor != null && this.descriptor.getParameterDescriptors().get(position).isCascaded();
 	}

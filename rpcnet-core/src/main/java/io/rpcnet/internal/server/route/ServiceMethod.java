@@ -185,9 +185,9 @@ public final class ServiceMethod {
 	}
 
 	/** Return the caller's stream as the handler gets it. */
-	public Flux<Object> validated(Flux<Object> items) {
+	public Flux<Object> validated(Flux<Object> items, int position, @Nullable Object[] arguments) {
 		ArgumentValidator present = this.validator;
-		return (present != null) ? present.validate(items) : items;
+		return (present != null) ? present.validate(items, position, arguments) : items;
 	}
 
 	private @Nullable Object[] validated(@Nullable Object[] arguments) {
