@@ -34,6 +34,9 @@ final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	private final @Nullable Future<?> call;
 
+	/** What the last timed wait has used, until another stage is attached. */
+	private volatile @Nullable CompletableFuture<Void> polled;
+
 	private ContextualFuture(@Nullable CallTracer tracer, @Nullable Future<?> call) {
 		this.tracer = tracer;
 		this.call = call;
@@ -91,7 +94,11 @@ final class ContextualFuture<T> extends CompletableFuture<T> {
 	@Override
 	public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
 		if (!isDone()) {
-			completion().get(timeout, unit);
+			// A stage cannot be removed after a timeout, so polling reuses it
+			CompletableFuture<Void> known = this.polled;
+			CompletableFuture<Void> completion = (known != null) ? known : completion();
+			this.polled = completion;
+			completion.get(timeout, unit);
 		}
 		return super.get(timeout, unit);
 	}
@@ -117,6 +124,8 @@ final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	@Override
 	public <U> CompletableFuture<U> newIncompleteFuture() {
+		// A newer stage runs first, and would delay the next waiting thread
+		this.polled = null;
 		return new ContextualFuture<>(this.tracer, null);
 	}
 

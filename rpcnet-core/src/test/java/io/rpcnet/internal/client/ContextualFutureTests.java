@@ -9,6 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,7 @@ import reactor.core.publisher.Sinks;
 import io.rpcnet.RpcContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link ContextualFuture}.
@@ -52,6 +55,14 @@ class ContextualFutureTests {
 	void cancellingTheFutureCancelsTheCall() {
 		this.future.cancel(false);
 		assertThat(this.response.currentSubscriberCount()).isZero();
+	}
+
+	@Test
+	void pollingWithATimeoutLeavesOneStage() {
+		for (int i = 0; i < 10; i++) {
+			assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> this.future.get(0, TimeUnit.SECONDS));
+		}
+		assertThat(this.future.getNumberOfDependents()).isOne();
 	}
 
 	private Object argument(Class<?> type, List<String> seen) {
