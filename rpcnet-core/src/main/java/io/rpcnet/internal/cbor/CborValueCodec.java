@@ -8,16 +8,23 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.codec.ValueCodec;
 
 /**
- * Encodes and decodes a single value of a simple type. Jackson handles large fragmented
+ * Encodes and decodes a payload of simple types. Jackson handles large fragmented
  * payloads and everything unusual.
  */
 public final class CborValueCodec implements ValueCodec {
+
+	/** Larger outputs grow, so that one large value does not burden the next. */
+	private static final int MAX_CAPACITY = 1024;
 
 	private final CborShape shape;
 
 	private final Supplier<ValueCodec> jackson;
 
-	private final OutputCapacity capacity = new OutputCapacity();
+	/**
+	 * Follows the size of recent values. Threads share it without a lock, because a stale
+	 * capacity only costs a copy or a few bytes.
+	 */
+	private int capacity = 64;
 
 	public CborValueCodec(CborShape shape, Supplier<ValueCodec> jackson) {
 		this.shape = shape;
@@ -26,10 +33,16 @@ public final class CborValueCodec implements ValueCodec {
 
 	@Override
 	public ByteBuf encode(@Nullable Object value) {
-		CborOutput out = this.capacity.newOutput();
+		CborOutput out = new CborOutput(this.capacity);
 		try {
 			this.shape.writeNullable(out, value);
-			return this.capacity.finish(out);
+			ByteBuf buffer = out.toBuffer();
+			int needed = Math.min(buffer.readableBytes() + CborOutput.LONGEST_HEAD, MAX_CAPACITY);
+			// Written rarely, so that processors keep the field in their caches
+			if (needed > this.capacity || needed < this.capacity / 2) {
+				this.capacity = needed;
+			}
+			return buffer;
 		}
 		// Also if a list changes meanwhile, or has elements of another type
 		catch (RuntimeException ex) {
@@ -42,7 +55,8 @@ public final class CborValueCodec implements ValueCodec {
 		if (CborInput.canRead(data)) {
 			try {
 				CborInput in = new CborInput(data);
-				Object value = this.shape.readNullable(in);
+				// An array of arguments is never null
+				Object value = (this.shape instanceof CborTuple tuple) ? tuple.read(in) : this.shape.readNullable(in);
 				in.requireEnd();
 				return value;
 			}

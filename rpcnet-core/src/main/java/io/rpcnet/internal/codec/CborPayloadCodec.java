@@ -9,8 +9,8 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.databind.JacksonModule;
 
 import io.rpcnet.codec.ValueCodec;
-import io.rpcnet.internal.cbor.CborArrayCodec;
 import io.rpcnet.internal.cbor.CborShape;
+import io.rpcnet.internal.cbor.CborTuple;
 import io.rpcnet.internal.cbor.CborValueCodec;
 import io.rpcnet.internal.cbor.PlainShapeFinder;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
@@ -59,8 +59,9 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 
 	@Override
 	public ValueCodec array(List<Type> types) {
-		ValueCodec simple = CborArrayCodec.of(types, this::plain, new Lazy<>(() -> this.jackson.get().ownArray(types)));
-		return (simple != null) ? simple : this.jackson.get().array(types);
+		CborShape shape = CborTuple.of(types, this::plain);
+		return (shape != null) ? new CborValueCodec(shape, new Lazy<>(() -> this.jackson.get().ownArray(types)))
+				: this.jackson.get().array(types);
 	}
 
 	private @Nullable CborShape plain(Type type) {

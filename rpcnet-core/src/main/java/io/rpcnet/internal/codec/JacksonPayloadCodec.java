@@ -13,8 +13,8 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.codec.ValueCodec;
-import io.rpcnet.internal.cbor.CborArrayCodec;
 import io.rpcnet.internal.cbor.CborShape;
+import io.rpcnet.internal.cbor.CborTuple;
 import io.rpcnet.internal.cbor.CborValueCodec;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
@@ -117,9 +117,10 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	public ValueCodec array(List<Type> types) {
 		Set<JavaType> content = new HashSet<>();
 		List<JavaType> inspected = types.stream().map((type) -> inspected(type, content)).toList();
-		ValueCodec simple = CborArrayCodec.of(inspected, this::shape,
-				new Lazy<>(() -> new JacksonArrayCodec(this.format, inspected)));
-		return (simple != null) ? simple : withContent(new JacksonArrayCodec(this.format, inspected), content);
+		CborShape shape = CborTuple.of(inspected, this::shape);
+		return (shape != null)
+				? new CborValueCodec(shape, new Lazy<>(() -> new JacksonArrayCodec(this.format, inspected)))
+				: withContent(new JacksonArrayCodec(this.format, inspected), content);
 	}
 
 	private static ValueCodec withContent(JacksonCodec codec, Set<JavaType> content) {

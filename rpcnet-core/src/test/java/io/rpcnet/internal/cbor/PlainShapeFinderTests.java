@@ -49,7 +49,7 @@ class PlainShapeFinderTests {
 		})).isNotNull();
 		assertThat(find(new ParameterizedTypeReference<Map<String, Collection<Simple>>>() {
 		})).isNotNull();
-		assertThat(this.cbor.array(List.of(Simple.class, int.class, byte[].class))).isInstanceOf(CborArrayCodec.class);
+		assertThat(this.cbor.array(List.of(Simple.class, int.class, byte[].class))).isInstanceOf(CborValueCodec.class);
 	}
 
 	@ParameterizedTest

@@ -33,7 +33,6 @@ import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.module.SimpleModule;
 
 import io.rpcnet.codec.ValueCodec;
-import io.rpcnet.internal.cbor.CborArrayCodec;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.CborValueCodec;
 
@@ -61,7 +60,7 @@ class JacksonShapeFinderTests {
 		})).isInstanceOf(CborValueCodec.class);
 		assertThat(value(new ParameterizedTypeReference<Generic<Simple>>() {
 		})).isInstanceOf(CborValueCodec.class);
-		assertThat(this.cbor.array(List.of(Simple.class, int.class, byte[].class))).isInstanceOf(CborArrayCodec.class);
+		assertThat(this.cbor.array(List.of(Simple.class, int.class, byte[].class))).isInstanceOf(CborValueCodec.class);
 	}
 
 	@ParameterizedTest
