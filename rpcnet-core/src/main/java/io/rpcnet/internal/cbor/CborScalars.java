@@ -1,8 +1,7 @@
 package io.rpcnet.internal.cbor;
 
-import java.util.function.LongFunction;
-
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 
 /**
  * The shapes of numbers, booleans, characters, strings and byte arrays.
@@ -17,116 +16,18 @@ public final class CborScalars {
 	 * accepted too.
 	 */
 	public static @Nullable CborShape of(Class<?> type) {
-		CborShape shape = switch (type.getName()) {
-			case "boolean", "java.lang.Boolean" -> new BooleanShape();
-			case "byte", "java.lang.Byte" ->
-				new IntegerShape(Byte.class, Byte.MIN_VALUE, Byte.MAX_VALUE, (value) -> (byte) value);
-			case "short", "java.lang.Short" ->
-				new IntegerShape(Short.class, Short.MIN_VALUE, Short.MAX_VALUE, (value) -> (short) value);
-			case "int", "java.lang.Integer" ->
-				new IntegerShape(Integer.class, Integer.MIN_VALUE, Integer.MAX_VALUE, (value) -> (int) value);
-			case "long", "java.lang.Long" ->
-				new IntegerShape(Long.class, Long.MIN_VALUE, Long.MAX_VALUE, (value) -> value);
-			case "float", "java.lang.Float" -> new FloatShape();
-			case "double", "java.lang.Double" -> new DoubleShape();
-			case "char", "java.lang.Character" -> new CharacterShape();
-			case "java.lang.String" -> new TextShape();
-			case "[B" -> new BytesShape();
-			default -> null;
-		};
-		if (shape != null) {
-			shape.readNullAs(Defaults.of(type));
+		if (type == String.class) {
+			return new TextShape();
 		}
-		return shape;
+		for (Kind kind : Kind.values()) {
+			if (kind.type == ClassUtils.resolvePrimitiveIfNecessary(type)) {
+				return new ScalarShape(kind, type);
+			}
+		}
+		return null;
 	}
 
-	private static final class BooleanShape extends CborShape {
-
-		@Override
-		void write(CborOutput out, Object value) {
-			out.writeBoolean((Boolean) value);
-		}
-
-		@Override
-		Object read(CborInput in) {
-			return in.readBoolean();
-		}
-
-	}
-
-	private static final class IntegerShape extends CborShape {
-
-		private final Class<? extends Number> type;
-
-		private final long min;
-
-		private final long max;
-
-		private final LongFunction<Object> boxing;
-
-		private IntegerShape(Class<? extends Number> type, long min, long max, LongFunction<Object> boxing) {
-			this.type = type;
-			this.min = min;
-			this.max = max;
-			this.boxing = boxing;
-		}
-
-		@Override
-		void write(CborOutput out, Object value) {
-			out.writeInteger(this.type.cast(value).longValue());
-		}
-
-		@Override
-		Object read(CborInput in) {
-			return this.boxing.apply(in.readInteger(this.min, this.max));
-		}
-
-	}
-
-	private static final class FloatShape extends CborShape {
-
-		@Override
-		void write(CborOutput out, Object value) {
-			out.writeFloat((float) (Float) value);
-		}
-
-		@Override
-		Object read(CborInput in) {
-			return in.readFloat();
-		}
-
-	}
-
-	private static final class DoubleShape extends CborShape {
-
-		@Override
-		void write(CborOutput out, Object value) {
-			out.writeDouble((double) (Double) value);
-		}
-
-		@Override
-		Object read(CborInput in) {
-			return in.readDouble();
-		}
-
-	}
-
-	private static final class CharacterShape extends CborShape {
-
-		@Override
-		void write(CborOutput out, Object value) {
-			out.writeText(((Character) value).toString());
-		}
-
-		@Override
-		Object read(CborInput in) {
-			String text = in.readText();
-			UnusualCborException.require(text.length() == 1);
-			return text.charAt(0);
-		}
-
-	}
-
+	/** A separate class, so that the JIT inlines the most frequent scalar. */
 	private static final class TextShape extends CborShape {
 
 		@Override
@@ -141,16 +42,57 @@ public final class CborScalars {
 
 	}
 
-	private static final class BytesShape extends CborShape {
+	private static final class ScalarShape extends CborShape {
+
+		private final Kind kind;
+
+		private ScalarShape(Kind kind, Class<?> type) {
+			this.kind = kind;
+			readNullAs(Defaults.of(type));
+		}
 
 		@Override
 		void write(CborOutput out, Object value) {
-			out.writeBytes((byte[]) value);
+			switch (this.kind) {
+				case BOOLEAN -> out.writeBoolean((Boolean) value);
+				case BYTE, SHORT, INT, LONG -> out.writeInteger(((Number) this.kind.type.cast(value)).longValue());
+				case FLOAT -> out.writeFloat((Float) value);
+				case DOUBLE -> out.writeDouble((Double) value);
+				case CHAR -> out.writeText(((Character) value).toString());
+				case BYTES -> out.writeBytes((byte[]) value);
+			}
 		}
 
 		@Override
 		Object read(CborInput in) {
-			return in.readBytes();
+			return switch (this.kind) {
+				case BOOLEAN -> in.readBoolean();
+				case BYTE -> (byte) in.readInteger(Byte.MIN_VALUE, Byte.MAX_VALUE);
+				case SHORT -> (short) in.readInteger(Short.MIN_VALUE, Short.MAX_VALUE);
+				case INT -> (int) in.readInteger(Integer.MIN_VALUE, Integer.MAX_VALUE);
+				case LONG -> in.readInteger(Long.MIN_VALUE, Long.MAX_VALUE);
+				case FLOAT -> in.readFloat();
+				case DOUBLE -> in.readDouble();
+				case CHAR -> {
+					String text = in.readText();
+					UnusualCborException.require(text.length() == 1);
+					yield text.charAt(0);
+				}
+				case BYTES -> in.readBytes();
+			};
+		}
+
+	}
+
+	private enum Kind {
+
+		BOOLEAN(Boolean.class), BYTE(Byte.class), SHORT(Short.class), INT(Integer.class), LONG(Long.class),
+		FLOAT(Float.class), DOUBLE(Double.class), CHAR(Character.class), BYTES(byte[].class);
+
+		private final Class<?> type;
+
+		Kind(Class<?> type) {
+			this.type = type;
 		}
 
 	}
