@@ -3,6 +3,7 @@ package io.rpcnet.internal.cbor;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.RecordComponent;
 
 import io.netty.buffer.ByteBufUtil;
 
@@ -18,11 +19,12 @@ public record CborField(MethodHandle writer, MethodHandle reader) {
 
 	/**
 	 * Prepare a component.
-	 * @param type the declared type
+	 * @param lookup has access to the record
 	 * @param shape the shape of its values, used unless the type is primitive
 	 */
-	public static CborField of(Class<?> type, String name, MethodHandle accessor, CborShape shape) {
-		CborField value = switch (type.getName()) {
+	public static CborField of(RecordComponent component, MethodHandles.Lookup lookup, CborShape shape)
+			throws IllegalAccessException {
+		CborField value = switch (component.getType().getName()) {
 			case "boolean" -> primitive("Boolean", boolean.class);
 			case "byte" -> integer(Byte.MIN_VALUE, Byte.MAX_VALUE);
 			case "short" -> integer(Short.MIN_VALUE, Short.MAX_VALUE);
@@ -32,7 +34,7 @@ public record CborField(MethodHandle writer, MethodHandle reader) {
 			case "double" -> primitive("Double", double.class);
 			default -> reference(shape);
 		};
-		return value.named(encode(name), type, accessor);
+		return value.named(encode(component.getName()), component.getType(), lookup.unreflect(component.getAccessor()));
 	}
 
 	private static CborField primitive(String suffix, Class<?> type) {

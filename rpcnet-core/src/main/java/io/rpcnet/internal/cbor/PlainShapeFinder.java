@@ -57,17 +57,14 @@ public final class PlainShapeFinder {
 			CborShape scalar = CborScalars.of(raw);
 			return (scalar != null) ? scalar : record(raw);
 		}
-		if (type instanceof ParameterizedType generic) {
-			return container(generic.getRawType(), generic.getActualTypeArguments());
+		if (!(type instanceof ParameterizedType generic)) {
+			throw UnusualCborException.INSTANCE;
 		}
-		throw UnusualCborException.INSTANCE;
-	}
-
-	private CborShape container(Type raw, Type[] arguments) throws IllegalAccessException {
-		if (raw == List.class || raw == Collection.class) {
+		Type[] arguments = generic.getActualTypeArguments();
+		if (generic.getRawType() == List.class || generic.getRawType() == Collection.class) {
 			return new CborList(shape(arguments[0]));
 		}
-		UnusualCborException.require(raw == Map.class && arguments[0] == String.class);
+		UnusualCborException.require(generic.getRawType() == Map.class && arguments[0] == String.class);
 		return new CborMap(shape(arguments[1]));
 	}
 
@@ -79,20 +76,14 @@ public final class PlainShapeFinder {
 		UnusualCborException.require(isPlain(type));
 		CborRecord record = new CborRecord();
 		this.records.put(type, record);
-		complete(record, type);
-		return record;
-	}
-
-	private void complete(CborRecord record, Class<?> type) throws IllegalAccessException {
 		MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
-		RecordComponent[] components = type.getRecordComponents();
 		List<CborField> fields = new ArrayList<>();
-		for (RecordComponent component : components) {
-			fields.add(CborField.of(component.getType(), component.getName(), lookup.unreflect(component.getAccessor()),
-					shape(component.getGenericType())));
+		for (RecordComponent component : type.getRecordComponents()) {
+			fields.add(CborField.of(component, lookup, shape(component.getGenericType())));
 		}
 		record.complete(fields, lookup.unreflectConstructor(type.getDeclaredConstructors()[0]),
-				IntStream.range(0, components.length).toArray());
+				IntStream.range(0, fields.size()).toArray());
+		return record;
 	}
 
 	private static boolean isPlain(Class<?> type) {
@@ -104,8 +95,8 @@ public final class PlainShapeFinder {
 		Constructor<?>[] constructors = type.getDeclaredConstructors();
 		return components.length > 0 && components.length <= CborRecord.MAX_FIELDS && constructors.length == 1
 				&& isUnannotated(type) && isUnannotated(type.getDeclaredFields()) && isUnannotated(constructors)
-				&& Arrays.stream(constructors[0].getParameters()).allMatch(PlainShapeFinder::isUnannotated)
-				&& isUnannotated(components) && isUnannotated(type.getDeclaredMethods())
+				&& isUnannotated(constructors[0].getParameters()) && isUnannotated(components)
+				&& isUnannotated(type.getDeclaredMethods())
 				&& Arrays.stream(type.getDeclaredMethods()).noneMatch(PlainShapeFinder::definesProperty);
 	}
 

@@ -24,7 +24,6 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
-import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.AnnotatedWithParams;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
@@ -127,16 +126,22 @@ final class JacksonShapeFinder {
 		UnusualCborException.require(annotated(written.getClassInfo()).noneMatch(JacksonShapeFinder::isTelling));
 		// A native image or a shrinker may have removed the constructor
 		Constructor<?> constructor = Objects.requireNonNull(BeanUtils.findPrimaryConstructor(type.getRawClass()));
-		requireMadeBy(constructor, TypeInspector.describe(this.mapper.deserializationConfig(), type), components);
+		List<String> names = Stream.of(components).map(RecordComponent::getName).toList();
+		List<BeanPropertyDefinition> read = TypeInspector.describe(this.mapper.deserializationConfig(), type)
+			.findProperties();
 		MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type.getRawClass(), MethodHandles.lookup());
 		List<BeanPropertyDefinition> properties = written.findProperties();
 		UnusualCborException.require(properties.size() == components.length);
 		List<CborField> fields = new ArrayList<>();
 		int[] order = new int[components.length];
 		for (BeanPropertyDefinition property : properties) {
-			int index = index(property, components);
+			String name = property.getName();
+			int index = names.indexOf(name);
+			UnusualCborException.require(
+					read.stream().anyMatch((each) -> each.getName().equals(name) && isSetBy(constructor, index, each)));
+			UnusualCborException.require(components[index].getAccessor().equals(property.getAccessor().getMember()));
 			order[index] = fields.size();
-			fields.add(field(property, components[index], lookup));
+			fields.add(CborField.of(components[index], lookup, shape(property.getAccessor().getType())));
 		}
 		record.complete(fields, lookup.unreflectConstructor(constructor), order);
 	}
@@ -174,32 +179,10 @@ final class JacksonShapeFinder {
 			.anyMatch((type) -> TELLING_ANNOTATIONS.stream().anyMatch(type.getName()::startsWith));
 	}
 
-	private static void requireMadeBy(Constructor<?> constructor, BeanDescription read, RecordComponent[] components) {
-		Map<String, AnnotatedParameter> parameters = new HashMap<>();
-		read.findProperties()
-			.stream()
-			.filter(BeanPropertyDefinition::hasConstructorParameter)
-			.forEach((property) -> parameters.put(property.getName(), property.getConstructorParameter()));
-		for (int i = 0; i < components.length; i++) {
-			AnnotatedParameter parameter = parameters.get(components[i].getName());
-			UnusualCborException.require(parameter != null && parameter.getIndex() == i
-					&& constructor.equals(parameter.getOwner().getAnnotated()));
-		}
-	}
-
-	private CborField field(BeanPropertyDefinition property, RecordComponent component, MethodHandles.Lookup lookup)
-			throws IllegalAccessException {
-		AnnotatedMember accessor = property.getAccessor();
-		UnusualCborException.require(component.getAccessor().equals(accessor.getMember()));
-		return CborField.of(component.getType(), property.getName(), lookup.unreflect(component.getAccessor()),
-				shape(accessor.getType()));
-	}
-
-	private static int index(BeanPropertyDefinition property, RecordComponent[] components) {
-		return IntStream.range(0, components.length)
-			.filter((index) -> components[index].getName().equals(property.getName()))
-			.findFirst()
-			.orElseThrow(() -> UnusualCborException.INSTANCE);
+	private static boolean isSetBy(Constructor<?> constructor, int index, BeanPropertyDefinition property) {
+		AnnotatedParameter parameter = property.getConstructorParameter();
+		return parameter != null && parameter.getIndex() == index
+				&& constructor.equals(parameter.getOwner().getAnnotated());
 	}
 
 }
