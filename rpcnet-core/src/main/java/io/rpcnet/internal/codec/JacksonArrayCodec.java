@@ -1,11 +1,10 @@
 package io.rpcnet.internal.codec;
 
+import java.io.OutputStream;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -30,8 +29,9 @@ public final class JacksonArrayCodec extends JacksonCodec {
 
 	private final List<ObjectReader> readers;
 
-	JacksonArrayCodec(JacksonFormat format, List<JavaType> types) {
-		super(format, types, types.stream().map(JacksonFormat::display).collect(Collectors.joining(", ", "[", "]")));
+	JacksonArrayCodec(JacksonFormat format, List<JavaType> types, boolean readsFiles) {
+		super(format, types, types.stream().map(JacksonFormat::display).collect(Collectors.joining(", ", "[", "]")),
+				readsFiles);
 		this.writers = types.stream().map(format::writer).toList();
 		this.readers = IntStream.range(0, types.size())
 			.mapToObj((i) -> reader(i).without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS))
@@ -39,20 +39,15 @@ public final class JacksonArrayCodec extends JacksonCodec {
 	}
 
 	@Override
-	public ByteBuf encode(@Nullable Object value) {
+	void write(OutputStream out, @Nullable Object value) {
 		@Nullable Object[] values = (value instanceof Object[] array) ? array : new Object[0];
-		ByteBuf buffer = Unpooled.buffer(JacksonFormat.INITIAL_CAPACITY);
-		try (JsonGenerator generator = this.format.mapper().createGenerator(JacksonFormat.output(buffer))) {
+		try (JsonGenerator generator = this.format.mapper().createGenerator(out)) {
 			generator.writeStartArray(values, values.length);
 			for (int i = 0; i < values.length; i++) {
 				write(generator, values, i);
 			}
 			generator.writeEndArray();
 		}
-		catch (JacksonException ex) {
-			throw this.failures.unwritable(ex);
-		}
-		return buffer;
 	}
 
 	private void write(JsonGenerator generator, @Nullable Object[] values, int index) {
@@ -64,32 +59,15 @@ public final class JacksonArrayCodec extends JacksonCodec {
 		}
 	}
 
-	@Override
-	public Object decode(ByteBuf data) {
-		if (!data.isReadable()) {
-			throw this.failures.empty();
-		}
-		try (JsonParser parser = this.format.parser(data)) {
-			require(parser, parser.nextToken() == JsonToken.START_ARRAY);
-			@Nullable Object[] values = read(parser);
-			require(parser, parser.nextToken() == null);
-			return values;
-		}
-		catch (RuntimeException ex) {
-			throw this.failures.unreadable(this, ex);
-		}
-		finally {
-			this.renamed.check(data);
-		}
-	}
-
 	private static void require(JsonParser parser, boolean condition) {
 		if (!condition) {
 			throw MismatchedInputException.from(parser, Object[].class, "Expected a single array");
 		}
 	}
 
-	private @Nullable Object[] read(JsonParser parser) {
+	@Override
+	Object read(JsonParser parser) {
+		require(parser, parser.nextToken() == JsonToken.START_ARRAY);
 		@Nullable Object[] values = new Object[this.types.size()];
 		boolean more = true;
 		for (int i = 0; i < values.length; i++) {
@@ -105,6 +83,7 @@ public final class JacksonArrayCodec extends JacksonCodec {
 		while (more && parser.nextToken() != JsonToken.END_ARRAY) {
 			parser.skipChildren();
 		}
+		require(parser, parser.nextToken() == null);
 		return values;
 	}
 

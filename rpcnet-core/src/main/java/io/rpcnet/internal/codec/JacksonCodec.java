@@ -1,8 +1,14 @@
 package io.rpcnet.internal.codec;
 
+import java.io.OutputStream;
 import java.util.List;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufOutputStream;
+import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
 
@@ -14,23 +20,64 @@ import io.rpcnet.internal.codec.jackson.UnknownFields;
  */
 abstract class JacksonCodec implements ValueCodec {
 
+	private static final int INITIAL_CAPACITY = 256;
+
 	final JacksonFormat format;
 
 	/** The types of the values in a payload. */
 	final List<JavaType> types;
 
-	final JacksonFailures failures;
+	private final JacksonFailures failures;
 
-	final RenamedFields renamed;
+	private final RenamedFields renamed;
 
-	/** Whether encoding may read files, and therefore block. Set on creation. */
-	boolean readsFiles;
+	/** Whether encoding may read files, and therefore block. */
+	final boolean readsFiles;
 
-	JacksonCodec(JacksonFormat format, List<JavaType> types, String displayName) {
+	JacksonCodec(JacksonFormat format, List<JavaType> types, String displayName, boolean readsFiles) {
 		this.format = format;
 		this.types = types;
+		this.readsFiles = readsFiles;
 		this.failures = new JacksonFailures(format.mimeType(), displayName);
 		this.renamed = new RenamedFields(format);
+	}
+
+	@Override
+	public final ByteBuf encode(@Nullable Object value) {
+		ByteBuf buffer = Unpooled.buffer(INITIAL_CAPACITY);
+		try {
+			write(new ByteBufOutputStream(buffer), value);
+			return buffer;
+		}
+		catch (JacksonException ex) {
+			throw this.failures.unwritable(named(ex));
+		}
+	}
+
+	abstract void write(OutputStream out, @Nullable Object value);
+
+	@Override
+	public final @Nullable Object decode(ByteBuf data) {
+		if (!data.isReadable()) {
+			throw this.failures.empty();
+		}
+		try (JsonParser parser = this.format.parser(data)) {
+			return read(parser);
+		}
+		// Jackson also throws exceptions of other types for unexpected input
+		catch (RuntimeException ex) {
+			throw this.failures.unreadable(this, (ex instanceof JacksonException known) ? named(known) : ex);
+		}
+		finally {
+			this.renamed.check(data);
+		}
+	}
+
+	abstract @Nullable Object read(JsonParser parser);
+
+	/** Add the name of the whole payload to the path of a failure, if it has one. */
+	JacksonException named(JacksonException failure) {
+		return failure;
 	}
 
 	/** Return the reader of the value with an index in the payload. */

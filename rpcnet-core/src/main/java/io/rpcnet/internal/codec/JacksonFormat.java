@@ -1,13 +1,11 @@
 package io.rpcnet.internal.codec;
 
-import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
@@ -39,8 +37,6 @@ import io.rpcnet.internal.codec.jackson.UnknownFields;
  */
 record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> check, PayloadNames names,
 		ApplicationJackson application, Supplier<ObjectMapper> informed) {
-
-	static final int INITIAL_CAPACITY = 256;
 
 	private static final String MODULE_BEAN = "it is supported only by a Jackson module bean. Set "
 			+ "'rpcnet.serialization.apply-modules-and-views' to true, or add the module with an RpcMapperCustomizer";
@@ -113,11 +109,6 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	private boolean isKnownToBean(JavaType type, boolean reading) {
 		ObjectMapper informed = this.informed.get();
 		return informed != this.mapper && why(informed, type, reading) == null;
-	}
-
-	// Declared as an OutputStream, as Jackson has other methods for a DataOutput
-	static OutputStream output(ByteBuf buffer) {
-		return new ByteBufOutputStream(buffer);
 	}
 
 	static String display(JavaType type) {

@@ -93,8 +93,8 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 		JavaType inspected = inspected(type, content);
 		CborShape shape = shape(inspected);
 		return (shape != null)
-				? new CborValueCodec(shape, new Lazy<>(() -> new JacksonValueCodec(this.format, inspected)))
-				: withContent(new JacksonValueCodec(this.format, inspected), content);
+				? new CborValueCodec(shape, new Lazy<>(() -> new JacksonValueCodec(this.format, inspected, false)))
+				: new JacksonValueCodec(this.format, inspected, hasFiles(content));
 	}
 
 	/**
@@ -102,7 +102,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	 * @param type the type, which is known to be representable
 	 */
 	ValueCodec ownValue(Type type) {
-		return new JacksonValueCodec(this.format, mapper().constructType(type));
+		return new JacksonValueCodec(this.format, mapper().constructType(type), false);
 	}
 
 	/**
@@ -110,7 +110,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	 * @param types the types, which are known to be representable
 	 */
 	ValueCodec ownArray(List<Type> types) {
-		return new JacksonArrayCodec(this.format, types.stream().map(mapper()::constructType).toList());
+		return new JacksonArrayCodec(this.format, types.stream().map(mapper()::constructType).toList(), false);
 	}
 
 	@Override
@@ -119,13 +119,12 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 		List<JavaType> inspected = types.stream().map((type) -> inspected(type, content)).toList();
 		CborShape shape = CborTuple.of(inspected, this::shape);
 		return (shape != null)
-				? new CborValueCodec(shape, new Lazy<>(() -> new JacksonArrayCodec(this.format, inspected)))
-				: withContent(new JacksonArrayCodec(this.format, inspected), content);
+				? new CborValueCodec(shape, new Lazy<>(() -> new JacksonArrayCodec(this.format, inspected, false)))
+				: new JacksonArrayCodec(this.format, inspected, hasFiles(content));
 	}
 
-	private static ValueCodec withContent(JacksonCodec codec, Set<JavaType> content) {
-		codec.readsFiles = content.stream().map(JavaType::getRawClass).anyMatch(FileTypes::isFile);
-		return codec;
+	private static boolean hasFiles(Set<JavaType> content) {
+		return content.stream().map(JavaType::getRawClass).anyMatch(FileTypes::isFile);
 	}
 
 	private @Nullable CborShape shape(JavaType type) {

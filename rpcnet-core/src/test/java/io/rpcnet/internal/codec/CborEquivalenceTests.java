@@ -79,7 +79,7 @@ class CborEquivalenceTests {
 	@MethodSource("types")
 	void plainValueIsWrittenAsJacksonWritesItAndReadWithoutIt(JavaType type) {
 		CborShape shape = shape(type);
-		ValueCodec jackson = new JacksonValueCodec(format, type);
+		ValueCodec jackson = new JacksonValueCodec(format, type, false);
 		for (int i = 0; i < VALUES; i++) {
 			Object value = value(type, 0);
 			CborOutput out = new CborOutput(64);
@@ -121,7 +121,7 @@ class CborEquivalenceTests {
 	@MethodSource("types")
 	void damagedBytesAreReadOrRejectedAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
-		ValueCodec jackson = new JacksonValueCodec(format, type);
+		ValueCodec jackson = new JacksonValueCodec(format, type, false);
 		byte[] bytes = {};
 		for (int i = 0; i < MUTATIONS; i++) {
 			if (i % 20 == 0) {
@@ -138,7 +138,7 @@ class CborEquivalenceTests {
 	@MethodSource("types")
 	void cutOffBytesAreRejectedAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
-		ValueCodec jackson = new JacksonValueCodec(format, type);
+		ValueCodec jackson = new JacksonValueCodec(format, type, false);
 		byte[] bytes = ByteBufUtil.getBytes(jackson.encode(value(type, 2)));
 		for (int length = 0; length < Math.min(bytes.length, 1000); length++) {
 			byte[] cut = Arrays.copyOf(bytes, length);
@@ -151,7 +151,7 @@ class CborEquivalenceTests {
 	@MethodSource("types")
 	void fieldsOfAnyOrderNumberAndTypeAreReadAsJacksonDoes(JavaType type) {
 		ValueCodec codec = codec(type);
-		ValueCodec jackson = new JacksonValueCodec(format, type);
+		ValueCodec jackson = new JacksonValueCodec(format, type, false);
 		for (int i = 0; i < VALUES; i++) {
 			JsonNode tree = mapper.readTree(ByteBufUtil.getBytes(jackson.encode(value(type, 1))));
 			byte[] shuffled = mapper.writeValueAsBytes(shuffled(tree, i % 3 == 0));
@@ -173,14 +173,14 @@ class CborEquivalenceTests {
 		CborShape shape = shape(mapper.constructType(Small.class));
 		assertThat(shape.readNullable(new CborInput(Unpooled.wrappedBuffer(bytes)))).isEqualTo(new Small("a", 7));
 		assertThat(outcome(codec(mapper.constructType(Small.class)), bytes))
-			.isEqualTo(outcome(new JacksonValueCodec(format, mapper.constructType(Small.class)), bytes));
+			.isEqualTo(outcome(new JacksonValueCodec(format, mapper.constructType(Small.class), false), bytes));
 	}
 
 	@Test
 	void lastOfEqualKeysIsKept() {
 		byte[] bytes = HexFormat.of().parseHex("bf616101616102ff");
 		JavaType type = mapper.getTypeFactory().constructMapType(Map.class, String.class, Integer.class);
-		assertThat(outcome(codec(type), bytes)).isEqualTo(outcome(new JacksonValueCodec(format, type), bytes));
+		assertThat(outcome(codec(type), bytes)).isEqualTo(outcome(new JacksonValueCodec(format, type, false), bytes));
 		assertThat(codec(type).decode(Unpooled.wrappedBuffer(bytes))).isEqualTo(Map.of("a", 2));
 	}
 
@@ -209,7 +209,7 @@ class CborEquivalenceTests {
 			.map(mapper::constructType)
 			.toList();
 		ValueCodec codec = Format.cbor().array(new ArrayList<>(types));
-		ValueCodec jackson = new JacksonArrayCodec(format, types);
+		ValueCodec jackson = new JacksonArrayCodec(format, types, false);
 		for (int i = 0; i < MUTATIONS; i++) {
 			Object[] values = types.stream().map((type) -> value(type, 2)).toArray();
 			byte[] bytes = ByteBufUtil.getBytes(codec.encode(values));
@@ -253,7 +253,7 @@ class CborEquivalenceTests {
 		byte[] bytes = mapper.writeValueAsBytes(Map.of("number", -1));
 		JavaType type = mapper.constructType(Positive.class);
 		assertThat(codec(type)).isInstanceOf(CborValueCodec.class);
-		assertThat(outcome(codec(type), bytes)).isEqualTo(outcome(new JacksonValueCodec(format, type), bytes))
+		assertThat(outcome(codec(type), bytes)).isEqualTo(outcome(new JacksonValueCodec(format, type, false), bytes))
 			.startsWith("INVALID_ARGUMENT");
 	}
 
@@ -299,7 +299,7 @@ class CborEquivalenceTests {
 		ValueCodec codec = codec(type);
 		List<Object> values = Stream.generate(() -> value(type, 1)).limit(200).toList();
 		List<String> read = values.parallelStream().map((value) -> render(codec.decode(codec.encode(value)))).toList();
-		ValueCodec jackson = new JacksonValueCodec(format, type);
+		ValueCodec jackson = new JacksonValueCodec(format, type, false);
 		assertThat(read)
 			.isEqualTo(values.stream().map((value) -> render(jackson.decode(jackson.encode(value)))).toList());
 	}
@@ -320,7 +320,7 @@ class CborEquivalenceTests {
 	private static void assertSameBytesOrFailure(Object value, Class<?> type) {
 		JavaType constructed = mapper.constructType(type);
 		assertThat(encoded(codec(constructed), value))
-			.isEqualTo(encoded(new JacksonValueCodec(format, constructed), value));
+			.isEqualTo(encoded(new JacksonValueCodec(format, constructed, false), value));
 	}
 
 	private static String encoded(ValueCodec codec, Object value) {
