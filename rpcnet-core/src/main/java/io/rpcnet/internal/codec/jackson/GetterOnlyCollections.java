@@ -112,7 +112,7 @@ public final class GetterOnlyCollections extends ValueDeserializerModifier {
 			TokenBuffer buffer = context.bufferAsCopyOfValue(parser);
 			try (JsonParser copy = buffer.asParser(context)) {
 				copy.nextToken();
-				fill(held, reader(context).deserialize(copy, context));
+				replace(held, reader(context).deserialize(copy, context));
 			}
 			catch (InvalidDefinitionException ex) {
 				// No receiver can read the elements, which the call did not need so far
@@ -155,24 +155,16 @@ public final class GetterOnlyCollections extends ValueDeserializerModifier {
 			}
 		}
 
-		@SuppressWarnings("unchecked")
-		private static void fill(Object held, Object received) {
-			if (held instanceof Map<?, ?> map && received instanceof Map<?, ?> entries) {
-				replace(map.isEmpty(), () -> ((Map<Object, Object>) map).putAll(entries), map::clear);
-			}
-			else if (held instanceof Collection<?> collection && received instanceof Collection<?> elements) {
-				replace(collection.isEmpty(), () -> ((Collection<Object>) collection).addAll(elements),
-						collection::clear);
-			}
-		}
-
 		// Adds first: a view, such as the keys of a map, rejects that but can be cleared
-		private static void replace(boolean empty, Runnable add, Runnable clear) {
+		private static void replace(Object held, Object received) {
 			try {
-				add.run();
+				Collection<?> elements = (held instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) held;
+				boolean empty = elements.isEmpty();
+				OrderedCollections.fill(held, received);
 				if (!empty) {
+					Runnable clear = (held instanceof Map<?, ?> map) ? map::clear : elements::clear;
 					clear.run();
-					add.run();
+					OrderedCollections.fill(held, received);
 				}
 			}
 			catch (RuntimeException ex) {

@@ -12,15 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -47,29 +42,21 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 
 	private static final long serialVersionUID = 1L;
 
-	private static final Map<Class<?>, Function<@Nullable Comparator<Object>, SortedSet<Object>>> SORTED_SETS = Map
-		.of(TreeSet.class, TreeSet::new, ConcurrentSkipListSet.class, ConcurrentSkipListSet::new);
+	private static final Set<Class<?>> SORTED = Set.of(TreeSet.class, ConcurrentSkipListSet.class, TreeMap.class,
+			ConcurrentSkipListMap.class);
 
-	private static final Map<Class<?>, Function<@Nullable Comparator<Object>, SortedMap<Object, Object>>> SORTED_MAPS = Map
-		.of(TreeMap.class, TreeMap::new, ConcurrentSkipListMap.class, ConcurrentSkipListMap::new);
+	private final ComparatorMarks marks = new ComparatorMarks();
 
-	private final ComparatorMarks marks;
-
-	private OrderedCollections(ComparatorMarks marks) {
-		this.marks = marks;
-	}
-
-	static void addTo(SetupContext context) {
+	void addTo(SetupContext context) {
 		context.addAbstractTypeResolver(new Linked());
-		ComparatorMarks marks = new ComparatorMarks();
-		context.addSerializerModifier(marks);
-		context.addDeserializerModifier(new OrderedCollections(marks));
+		context.addSerializerModifier(this.marks);
+		context.addDeserializerModifier(this);
 	}
 
 	@Override
 	public ValueDeserializer<?> modifyCollectionDeserializer(DeserializationConfig config, CollectionType type,
 			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
-		if (!isStandard(deserializer)) {
+		if (!isStandard(deserializer) || !sorts(type, description.getBeanClass())) {
 			return deserializer;
 		}
 		JavaType element = type.getContentType();
@@ -77,20 +64,13 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 		JavaType linked = config.getTypeFactory()
 			.constructCollectionType(element.isEnumType() ? LinkedHashSet.class : ArrayList.class, element)
 			.withContentType(element);
-		var sorted = SORTED_SETS.get(type.getRawClass());
-		if (sorted != null) {
-			return new Deserializer(deserializer, linked, new Sorting(type,
-					(read, order) -> sortedSet((Collection<?>) read, sorted.apply(order)), this.marks));
-		}
-		return (type.hasRawClass(EnumSet.class) && description.getBeanClass() == Set.class)
-				? new Deserializer(deserializer, linked, converting((read) -> enumSet((Set<?>) read, element)))
-				: deserializer;
+		return new Deserializer(deserializer, type, linked, null, null);
 	}
 
 	@Override
 	public ValueDeserializer<?> modifyMapDeserializer(DeserializationConfig config, MapType type,
 			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
-		if (!isStandard(deserializer)) {
+		if (!isStandard(deserializer) || !sorts(type, description.getBeanClass())) {
 			return deserializer;
 		}
 		JavaType key = type.getKeyType();
@@ -98,14 +78,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			.constructMapType(LinkedHashMap.class, key, type.getContentType())
 			.withKeyType(key)
 			.withContentType(type.getContentType());
-		var sorted = SORTED_MAPS.get(type.getRawClass());
-		if (sorted != null) {
-			return new Deserializer(deserializer, linked,
-					new Sorting(type, (read, order) -> sortedMap((Map<?, ?>) read, sorted.apply(order)), this.marks));
-		}
-		return (type.hasRawClass(EnumMap.class) && description.getBeanClass() == Map.class)
-				? new Deserializer(deserializer, linked, converting((read) -> enumMap(known(read), key)))
-				: deserializer;
+		return new Deserializer(deserializer, type, linked, null, null);
 	}
 
 	// EnumSetModifier extends Jackson's deserializers
@@ -114,49 +87,25 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 				|| deserializer.getClass().getEnclosingClass() == EnumSetModifier.class;
 	}
 
-	// An unknown enum constant is read as null
-	private static Map<?, ?> known(Object read) {
-		Map<?, ?> entries = (Map<?, ?>) read;
-		entries.remove(null);
-		return entries;
+	/**
+	 * Return whether Jackson sorts the content: by its keys, or as an undeclared
+	 * collection of enums.
+	 */
+	private static boolean sorts(JavaType type, Class<?> declared) {
+		return SORTED.contains(type.getRawClass()) || (type.hasRawClass(EnumSet.class) && declared == Set.class)
+				|| (type.hasRawClass(EnumMap.class) && declared == Map.class);
 	}
 
-	private static Reading converting(UnaryOperator<Object> converter) {
-		return (deserializer, parser, context) -> {
-			Object read = deserializer.readLinked(parser, context);
-			return (read != null) ? converter.apply(read) : null;
-		};
-	}
-
-	private static Object sortedSet(Collection<?> elements, SortedSet<Object> set) {
-		set.addAll(elements);
-		return set;
-	}
-
-	private static Object sortedMap(Map<?, ?> entries, SortedMap<Object, Object> map) {
-		map.putAll(entries);
-		return map;
-	}
-
-	// Preferred where it has the same order: EnumSet.copyOf rejects any other empty set
-	@SuppressWarnings({ "unchecked", "rawtypes" })
-	private static Object enumSet(Set<?> constants, JavaType type) {
-		if (!ArrivalOrder.isNatural(constants)) {
-			return constants;
+	/** Add the content of a map to another map, or of a collection to another one. */
+	@SuppressWarnings("unchecked")
+	static Object fill(Object target, Object content) {
+		if (target instanceof Map<?, ?> map) {
+			((Map<Object, Object>) map).putAll((Map<?, ?>) content);
 		}
-		Set<Object> set = EnumSet.noneOf((Class) type.getRawClass());
-		set.addAll(constants);
-		return set;
-	}
-
-	@SuppressWarnings({ "unchecked", "rawtypes" })
-	private static Object enumMap(Map<?, ?> entries, JavaType type) {
-		if (!ArrivalOrder.isNatural(entries.keySet())) {
-			return entries;
+		else {
+			((Collection<Object>) target).addAll((Collection<?>) content);
 		}
-		Map<Object, Object> map = new EnumMap(type.getRawClass());
-		map.putAll(entries);
-		return map;
+		return target;
 	}
 
 	/**
@@ -181,81 +130,32 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 
 	}
 
-	private interface Reading {
-
-		@Nullable Object read(Deserializer deserializer, JsonParser parser, DeserializationContext context);
-
-	}
-
-	/**
-	 * Reads a declared sorted type.
-	 *
-	 * @param type the set or map to create
-	 * @param factory creates it from the content and a comparator
-	 * @param marks logs the warnings
-	 */
-	private record Sorting(JavaType type, BiFunction<Object, @Nullable Comparator<Object>, Object> factory,
-			ComparatorMarks marks) implements Reading {
-
-		@Override
-		public @Nullable Object read(Deserializer deserializer, JsonParser parser, DeserializationContext context) {
-			boolean marked = ComparatorMarks.isMarked(parser);
-			// A collection without a setter is filled, and keeps its comparator
-			boolean buffered = ComparatorMarks.isBuffered(parser, context)
-					&& !GetterOnlyCollections.fills(deserializer.property);
-			if (!marked && !buffered && isSortedByJackson()) {
-				return deserializer.getDelegatee().deserialize(parser, context);
-			}
-			Object read = deserializer.readLinked(parser, context);
-			if (read == null) {
-				return null;
-			}
-			Collection<?> keys = (read instanceof Collection<?> elements) ? elements : known(read).keySet();
-			if (buffered) {
-				this.marks.warnOfBuffering(keys, this.type, deserializer.property);
-			}
-			boolean natural = !marked && ArrivalOrder.areComparable(keys);
-			return this.factory.apply(read, natural ? null : ArrivalOrder.of(keys));
-		}
-
-		// Jackson fails on keys that are not comparable, and on unknown enum constants
-		private boolean isSortedByJackson() {
-			JavaType key = this.type.isMapLikeType() ? this.type.getKeyType() : this.type.getContentType();
-			return key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class) && !key.isEnumType();
-		}
-
-	}
-
 	/**
 	 * Reads the content into a collection that keeps its order, and converts that.
 	 * Jackson's deserializer still provides empty values and handles {@code @JsonMerge}.
 	 */
-	public static final class Deserializer extends DelegatingDeserializer {
+	public final class Deserializer extends DelegatingDeserializer {
+
+		private final JavaType type;
 
 		private final JavaType linked;
-
-		private final Reading reading;
 
 		private final @Nullable ValueDeserializer<Object> reader;
 
 		private final @Nullable BeanProperty property;
 
-		private Deserializer(ValueDeserializer<?> standard, JavaType linked, Reading reading) {
-			this(standard, linked, reading, null, null);
-		}
-
-		private Deserializer(ValueDeserializer<?> standard, JavaType linked, Reading reading,
+		private Deserializer(ValueDeserializer<?> standard, JavaType type, JavaType linked,
 				@Nullable ValueDeserializer<Object> reader, @Nullable BeanProperty property) {
 			super(standard);
+			this.type = type;
 			this.linked = linked;
-			this.reading = reading;
 			this.reader = reader;
 			this.property = property;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> standard) {
-			return new Deserializer(standard, this.linked, this.reading, this.reader, this.property);
+			return new Deserializer(standard, this.type, this.linked, this.reader, this.property);
 		}
 
 		@Override
@@ -266,18 +166,59 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			if (named != null && (named.as() == handledType() || named.contentAs() == handledType())) {
 				return standard;
 			}
-			return new Deserializer(standard, this.linked, this.reading,
+			return new Deserializer(standard, this.type, this.linked,
 					context.findContextualValueDeserializer(this.linked, property), property);
 		}
 
 		@Override
 		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
-			return this.reading.read(this, parser, context);
+			JavaType key = this.type.isMapLikeType() ? this.type.getKeyType() : this.type.getContentType();
+			boolean marked = ComparatorMarks.isMarked(parser);
+			// A collection without a setter is filled, and keeps its comparator
+			boolean buffered = ComparatorMarks.isBuffered(parser, context)
+					&& !GetterOnlyCollections.fills(this.property);
+			// Jackson fails on keys that are not comparable, and on unknown enum
+			// constants
+			if (!marked && !buffered && key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class)
+					&& !key.isEnumType()) {
+				return this._delegatee.deserialize(parser, context);
+			}
+			Object read = (this.reader != null) ? this.reader.deserialize(parser, context)
+					: context.readValue(parser, this.linked);
+			if (read == null) {
+				return null;
+			}
+			Collection<?> keys = (read instanceof Map<?, ?> entries) ? knownKeys(entries) : (Collection<?>) read;
+			if (!SORTED.contains(this.type.getRawClass())) {
+				return ArrivalOrder.isNatural(keys) ? ofEnums(read, key.getRawClass()) : read;
+			}
+			if (buffered) {
+				OrderedCollections.this.marks.warnOfBuffering(keys, this.type, this.property);
+			}
+			return sorted(read, (!marked && ArrivalOrder.areComparable(keys)) ? null : ArrivalOrder.of(keys));
 		}
 
-		private @Nullable Object readLinked(JsonParser parser, DeserializationContext context) {
-			return (this.reader != null) ? this.reader.deserialize(parser, context)
-					: context.readValue(parser, this.linked);
+		// An unknown enum constant is read as null
+		private static Collection<?> knownKeys(Map<?, ?> entries) {
+			entries.remove(null);
+			return entries.keySet();
+		}
+
+		// Preferred where it has the same order: EnumSet.copyOf rejects any other empty
+		// set
+		@SuppressWarnings({ "unchecked", "rawtypes" })
+		private static Object ofEnums(Object read, Class type) {
+			return fill((read instanceof Map) ? new EnumMap(type) : EnumSet.noneOf(type), read);
+		}
+
+		private Object sorted(Object read, @Nullable Comparator<Object> order) {
+			if (read instanceof Map) {
+				return fill(this.type.hasRawClass(TreeMap.class) ? new TreeMap<>(order)
+						: new ConcurrentSkipListMap<>(order), read);
+			}
+			return fill(
+					this.type.hasRawClass(TreeSet.class) ? new TreeSet<>(order) : new ConcurrentSkipListSet<>(order),
+					read);
 		}
 
 	}

@@ -31,7 +31,7 @@ public final class PayloadModule extends SimpleModule {
 	@Override
 	public void setupModule(SetupContext context) {
 		// Modifiers run in reverse order: this one wraps what EnumSetModifier returns
-		OrderedCollections.addTo(context);
+		new OrderedCollections().addTo(context);
 		super.setupModule(context);
 		context.addSerializers(new SealedSerializers());
 		context.addDeserializerModifier(new GetterOnlyCollections());
