@@ -37,32 +37,25 @@ final class LegacyTimeDeserializers extends ValueDeserializerModifier {
 	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type,
 			KeyDeserializer deserializer) {
 		LegacyTime time = find(type.getRawClass(), deserializer);
-		return (time != null) ? new Key(time, deserializer) : deserializer;
+		return (time != null) ? key(time, deserializer) : deserializer;
+	}
+
+	private static KeyDeserializer key(LegacyTime time, KeyDeserializer standard) {
+		return new KeyDeserializer() {
+
+			@Override
+			public Object deserializeKey(String key, DeserializationContext context) {
+				TimeText text = TimeText.parse(key);
+				return (text != null) ? time.read(context.parseDate(key).getTime(), text)
+						: standard.deserializeKey(key, context);
+			}
+
+		};
 	}
 
 	// Subclasses and deserializers of the application stay as they are
 	private static @Nullable LegacyTime find(Class<?> type, Object deserializer) {
 		return (Libraries.contain(type) && Libraries.contain(deserializer.getClass())) ? LegacyTime.of(type) : null;
-	}
-
-	private static final class Key extends KeyDeserializer {
-
-		private final LegacyTime time;
-
-		private final KeyDeserializer standard;
-
-		private Key(LegacyTime time, KeyDeserializer standard) {
-			this.time = time;
-			this.standard = standard;
-		}
-
-		@Override
-		public Object deserializeKey(String key, DeserializationContext context) {
-			TimeText text = TimeText.parse(key);
-			return (text != null) ? this.time.read(context.parseDate(key).getTime(), text)
-					: this.standard.deserializeKey(key, context);
-		}
-
 	}
 
 	private static final class Value extends DelegatingDeserializer {

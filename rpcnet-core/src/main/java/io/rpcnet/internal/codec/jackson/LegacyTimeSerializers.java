@@ -68,23 +68,18 @@ final class LegacyTimeSerializers extends Serializers.Base {
 			return new Value(time, time.standardSerializer());
 		}
 		// Jackson writes such a key with toString(), which loses nothing
-		return (time != LegacyTime.XML_CALENDAR) ? new Key(time) : null;
+		return (time != LegacyTime.XML_CALENDAR) ? key(time) : null;
 	}
 
-	private static final class Key extends StdSerializer<Object> {
+	private static ValueSerializer<Object> key(LegacyTime time) {
+		return new StdSerializer<>(Object.class) {
 
-		private final LegacyTime time;
+			@Override
+			public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
+				generator.writeName(time.write(value));
+			}
 
-		private Key(LegacyTime time) {
-			super(Object.class);
-			this.time = time;
-		}
-
-		@Override
-		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
-			generator.writeName(this.time.write(value));
-		}
-
+		};
 	}
 
 	private static final class Value extends WrappingSerializer {

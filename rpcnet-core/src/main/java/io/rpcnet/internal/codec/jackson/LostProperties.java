@@ -19,18 +19,18 @@ public final class LostProperties {
 	// Applications configure one logger for all lost content
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.codec.LostContent");
 
-	private final Map<Cause, Set<String>> lost = new LinkedHashMap<>();
+	private final Map<String, Set<String>> lost = new LinkedHashMap<>();
 
 	/** Collect a property for {@link #report}. */
 	public void add(String property, String reason, String action) {
-		this.lost.computeIfAbsent(new Cause(reason, action), (key) -> new LinkedHashSet<>()).add(property);
+		this.lost.computeIfAbsent(reason + ". " + action, (key) -> new LinkedHashSet<>()).add(property);
 	}
 
 	/** Report the collected properties of a class in one message, if there are any. */
 	public void report(StartupWarning warning, Class<?> type) {
 		StringJoiner message = new StringJoiner(". They also arrive without ");
-		this.lost.forEach((cause, names) -> message
-			.add("'%s', because %s. %s".formatted(String.join("', '", names), cause.reason(), cause.action())));
+		this.lost
+			.forEach((cause, names) -> message.add("'%s', because %s".formatted(String.join("', '", names), cause)));
 		if (!this.lost.isEmpty()) {
 			warning.reportFor(type.getName(), logger, "Values of {} arrive without {}", type.getName(), message);
 		}
@@ -39,9 +39,6 @@ public final class LostProperties {
 	/** Warn about a loss that only a value shows. */
 	static void warn(Class<?> type, String property, String reason, String action) {
 		logger.warn("Values of {} arrive without '{}', because {}. {}", type.getName(), property, reason, action);
-	}
-
-	private record Cause(String reason, String action) {
 	}
 
 }

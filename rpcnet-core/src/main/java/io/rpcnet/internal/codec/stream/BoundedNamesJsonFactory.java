@@ -2,7 +2,6 @@ package io.rpcnet.internal.codec.stream;
 
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.io.IOContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonFactoryBuilder;
 
@@ -17,7 +16,7 @@ public final class BoundedNamesJsonFactory extends JsonFactory {
 
 	private final JsonFactoryBuilder settings;
 
-	private volatile Names names;
+	private volatile JsonFactory names;
 
 	/**
 	 * The bytes read with these names. Threads that read at the same time may lose some.
@@ -27,36 +26,24 @@ public final class BoundedNamesJsonFactory extends JsonFactory {
 	public BoundedNamesJsonFactory(JsonFactoryBuilder settings) {
 		super(settings);
 		this.settings = settings;
-		this.names = new Names(settings);
+		this.names = settings.build();
 	}
 
 	@Override
-	protected JsonParser _createParser(ObjectReadContext context, IOContext io, byte[] data, int offset, int length) {
-		return names(length).parser(context, io, data, offset, length);
+	public JsonParser createParser(ObjectReadContext context, byte[] data, int offset, int length) {
+		return names(length).createParser(context, data, offset, length);
 	}
 
-	private Names names(int length) {
+	private JsonFactory names(int length) {
 		if (length > REMEMBERED_BYTES) {
-			return new Names(this.settings);
+			return this.settings.build();
 		}
 		this.readBytes += length;
 		if (this.readBytes > REMEMBERED_BYTES) {
 			this.readBytes = 0;
-			this.names = new Names(this.settings);
+			this.names = this.settings.build();
 		}
 		return this.names;
-	}
-
-	private static final class Names extends JsonFactory {
-
-		private Names(JsonFactoryBuilder settings) {
-			super(settings);
-		}
-
-		private JsonParser parser(ObjectReadContext context, IOContext io, byte[] data, int offset, int length) {
-			return _createParser(context, io, data, offset, length);
-		}
-
 	}
 
 }

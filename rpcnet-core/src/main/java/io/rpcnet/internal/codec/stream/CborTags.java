@@ -51,17 +51,11 @@ public final class CborTags {
 		if (low > 27 || end - index <= size) {
 			return end;
 		}
-		long length = string ? argument(data, index + 1, size) : 0;
+		long length = 0;
+		for (int i = 1; string && i <= size; i++) {
+			length = length << Byte.SIZE | data.getUnsignedByte(index + i);
+		}
 		return (length < 0 || length > end) ? end : index + 1L + size + length;
-	}
-
-	private static long argument(ByteBuf data, int index, int size) {
-		return switch (size) {
-			case 1 -> data.getUnsignedByte(index);
-			case 2 -> data.getUnsignedShort(index);
-			case 4 -> data.getUnsignedInt(index);
-			default -> data.getLong(index);
-		};
 	}
 
 }
