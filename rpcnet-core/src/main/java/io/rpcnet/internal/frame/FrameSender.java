@@ -53,7 +53,9 @@ public final class FrameSender {
 
 	private final int longestFragment;
 
-	private final Backlog backlog;
+	private final long maxUnsent;
+
+	private final Runnable listener;
 
 	/** Linked, as Netty's queue of arrays takes 4.7 KB even while it is empty. */
 	private final Queue<LateFrame> handedOver = new ConcurrentLinkedQueue<>();
@@ -62,13 +64,13 @@ public final class FrameSender {
 
 	private final FragmentQueue fragments;
 
-	private final FragmentPacer pacer;
-
-	private final ItemPacer items;
+	private final SendPacer pacer;
 
 	private final UnsentOneWayCalls oneWay;
 
 	private @Nullable ByteBuf batch;
+
+	private boolean backlogged;
 
 	private boolean reading;
 
@@ -105,11 +107,11 @@ public final class FrameSender {
 		this.longestFragment = limits.fragmentSize();
 		this.fragments = new FragmentQueue(limits.areOfClient() ? (bytes) -> {
 		} : memory::addWhole);
-		this.pacer = new FragmentPacer(this, channel, this.fragments, clock);
-		this.items = new ItemPacer(this, channel, this.fragments, clock);
+		this.pacer = new SendPacer(this, channel, this.fragments, clock);
 		// A client never stops reading: two sides that each wait for the other to read
 		// would wait forever
-		this.backlog = new Backlog(limits.areOfClient() ? Long.MAX_VALUE : limits.maxUnsent(), listener);
+		this.maxUnsent = limits.areOfClient() ? Long.MAX_VALUE : limits.maxUnsent();
+		this.listener = listener;
 	}
 
 	/**
@@ -146,7 +148,6 @@ public final class FrameSender {
 	 */
 	void received(ByteBuf frame) {
 		this.pacer.received(frame);
-		this.items.received(frame);
 	}
 
 	boolean isOnLoop() {
@@ -381,18 +382,7 @@ public final class FrameSender {
 		appendHandedOver();
 		writeBatch();
 		this.channel.flush();
-		this.backlog.update();
-		sendFragments();
-	}
-
-	/**
-	 * Let the next fragment be sent, if there is one.
-	 */
-	void sendFragments() {
-		this.items.proceed();
-		if (!this.fragments.isEmpty() && this.channel.isWritable()) {
-			this.pacer.proceed();
-		}
+		writabilityChanged();
 	}
 
 	/**
@@ -462,7 +452,7 @@ public final class FrameSender {
 	 * Return whether the peer leaves too much unread. Nothing is read from it meanwhile.
 	 */
 	boolean isBacklogged() {
-		return this.backlog.tooLarge;
+		return this.backlogged;
 	}
 
 	/**
@@ -481,22 +471,27 @@ public final class FrameSender {
 	 * @param size the size of its items in bytes
 	 */
 	void whenClear(int size, PacedStream stream) {
-		this.items.whenClear(needsFragments(size), stream);
+		this.pacer.whenClear(needsFragments(size), stream);
 	}
 
 	/**
-	 * React to a change of the channel's writability.
+	 * React to a change of the channel's writability, or of how much is unsent.
 	 */
 	void writabilityChanged() {
-		this.backlog.update();
-		sendFragments();
+		boolean writable = this.channel.isWritable();
+		boolean tooMuch = (writable ? this.fragments.bytes() : unsent()) > this.maxUnsent;
+		if (this.backlogged ? (writable && !tooMuch) : tooMuch) {
+			this.backlogged = !this.backlogged;
+			this.listener.run();
+		}
+		this.pacer.proceed();
 	}
 
 	/**
 	 * Release what is unsent after the channel has closed.
 	 */
 	void close() {
-		this.items.close();
+		this.pacer.close();
 		this.oneWay.close();
 		this.fragments.clear();
 		if (this.batch != null) {
@@ -505,33 +500,6 @@ public final class FrameSender {
 		}
 		appendHandedOver();
 		finishWhenSent();
-	}
-
-	/**
-	 * Tracks whether too much is unsent, and tells the listener when that changes.
-	 */
-	private final class Backlog {
-
-		private final long limit;
-
-		private final Runnable listener;
-
-		private boolean tooLarge;
-
-		private Backlog(long limit, Runnable listener) {
-			this.limit = limit;
-			this.listener = listener;
-		}
-
-		private void update() {
-			boolean writable = FrameSender.this.channel.isWritable();
-			boolean tooMuch = (writable ? FrameSender.this.fragments.bytes() : unsent()) > this.limit;
-			if (this.tooLarge ? (writable && !tooMuch) : tooMuch) {
-				this.tooLarge = !this.tooLarge;
-				this.listener.run();
-			}
-		}
-
 	}
 
 }
