@@ -293,7 +293,7 @@ public final class FrameSender {
 			return;
 		}
 		this.hasSent = true;
-		this.streams.sent(streamId);
+		this.streams.order().sent(streamId);
 		int beside = FrameShape.HEADER
 				+ ((metadata != null) ? FrameShape.METADATA_LENGTH_BYTES + metadata.readableBytes() : 0);
 		int length = data.readableBytes();

@@ -14,7 +14,16 @@ import io.rsocket.frame.FrameType;
  */
 final class RemoteStreams {
 
-	private final IntObjectMap<Open> streams = new IntObjectHashMap<>();
+	/** The direction in which the peer sends. */
+	static final int ITEMS = 1;
+
+	/** The direction in which this side sends. */
+	static final int RESPONSES = 2;
+
+	static final int BOTH = ITEMS | RESPONSES;
+
+	/** The open directions of each stream. */
+	private final IntObjectMap<Integer> streams = new IntObjectHashMap<>();
 
 	/**
 	 * Record an accepted frame.
@@ -22,23 +31,17 @@ final class RemoteStreams {
 	void received(int streamId, FrameType type, int flags) {
 		boolean follows = (flags & FrameHeaderCodec.FLAGS_F) != 0;
 		boolean completes = (flags & FrameHeaderCodec.FLAGS_C) != 0;
-		switch (type) {
-			case REQUEST_RESPONSE -> {
-				if (follows) {
-					this.streams.put(streamId, Open.FOR_RESPONSES);
-				}
-			}
-			case REQUEST_STREAM -> this.streams.put(streamId, Open.FOR_RESPONSES);
-			case REQUEST_CHANNEL ->
-				this.streams.put(streamId, (completes && !follows) ? Open.FOR_RESPONSES : Open.FOR_BOTH);
-			case PAYLOAD -> {
-				if (completes) {
-					endItems(streamId);
-				}
-			}
-			case CANCEL, ERROR -> end(streamId);
-			default -> {
-			}
+		if (type == FrameType.REQUEST_STREAM || (type == FrameType.REQUEST_RESPONSE && follows)) {
+			open(streamId, RESPONSES);
+		}
+		else if (type == FrameType.REQUEST_CHANNEL) {
+			open(streamId, (completes && !follows) ? RESPONSES : BOTH);
+		}
+		else if (type == FrameType.PAYLOAD && completes) {
+			end(streamId, ITEMS);
+		}
+		else if (type == FrameType.CANCEL || type == FrameType.ERROR) {
+			end(streamId, BOTH);
 		}
 	}
 
@@ -54,45 +57,22 @@ final class RemoteStreams {
 	 * Return whether a stream is a channel on which the peer may still send items.
 	 */
 	boolean takesItems(int streamId) {
-		Open stream = this.streams.get(streamId);
-		return stream == Open.FOR_BOTH || stream == Open.FOR_ITEMS;
+		Integer open = this.streams.get(streamId);
+		return open != null && (open & ITEMS) != 0;
 	}
 
 	/**
-	 * Record that the peer sends no more items.
+	 * Record the end of one or both directions of a stream.
 	 */
-	void endItems(int streamId) {
-		end(streamId, Open.FOR_ITEMS, Open.FOR_RESPONSES);
-	}
-
-	/**
-	 * Record that this side sends no more items.
-	 */
-	void endResponses(int streamId) {
-		end(streamId, Open.FOR_RESPONSES, Open.FOR_ITEMS);
-	}
-
-	private void end(int streamId, Open ending, Open other) {
-		Open stream = this.streams.get(streamId);
-		if (stream == Open.FOR_BOTH) {
-			this.streams.put(streamId, other);
-		}
-		else if (stream == ending) {
-			end(streamId);
+	void end(int streamId, int directions) {
+		Integer open = this.streams.remove(streamId);
+		if (open != null && (open & ~directions) != 0) {
+			open(streamId, open & ~directions);
 		}
 	}
 
-	/**
-	 * Record the end of a stream.
-	 */
-	void end(int streamId) {
-		this.streams.remove(streamId);
-	}
-
-	private enum Open {
-
-		FOR_ITEMS, FOR_RESPONSES, FOR_BOTH
-
+	private void open(int streamId, Integer directions) {
+		this.streams.put(streamId, directions);
 	}
 
 }

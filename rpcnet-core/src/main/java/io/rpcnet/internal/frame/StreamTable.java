@@ -207,7 +207,7 @@ final class StreamTable {
 	 */
 	void end(int streamId) {
 		forget(streamId);
-		this.remote.end(streamId);
+		this.remote.end(streamId, RemoteStreams.BOTH);
 	}
 
 	/**
@@ -215,7 +215,7 @@ final class StreamTable {
 	 */
 	void sent(ByteBuf frame) {
 		int streamId = frame.getInt(frame.readerIndex());
-		sent(streamId);
+		this.order.sent(streamId);
 		int typeAndFlags = frame.getUnsignedShort(frame.readerIndex() + Integer.BYTES);
 		int type = typeAndFlags >> FrameShape.TYPE_SHIFT;
 		boolean error = type == FrameType.ERROR.getEncodedType();
@@ -233,21 +233,14 @@ final class StreamTable {
 			this.connection.execute(() -> endItems(streamId));
 		}
 		else if (type == FrameType.PAYLOAD.getEncodedType() && (typeAndFlags & FrameHeaderCodec.FLAGS_C) != 0) {
-			this.remote.endResponses(streamId);
+			this.remote.end(streamId, RemoteStreams.RESPONSES);
 		}
-	}
-
-	/**
-	 * Record that a frame is being sent that does not end its stream.
-	 */
-	void sent(int streamId) {
-		this.order.sent(streamId);
 	}
 
 	// After our CANCEL the peer may stop in the middle of an item, and RSocket would keep
 	// its fragments until all responses are sent
 	private void endItems(int streamId) {
-		this.remote.endItems(streamId);
+		this.remote.end(streamId, RemoteStreams.ITEMS);
 		this.connection.dispatcher().deliver(PayloadFrameCodec.encodeComplete(FrameAllocator.INSTANCE, streamId));
 		if (this.partial.containsKey(streamId)) {
 			forget(streamId);
