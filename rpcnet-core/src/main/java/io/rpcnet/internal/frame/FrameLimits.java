@@ -76,10 +76,6 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 		return this.prefix + (areOfClient() ? MAX_PAYLOAD : ".max-metadata-size");
 	}
 
-	String streamsAdvice() {
-		return areOfClient() ? "" : ", or raise '" + this.prefix + ".max-requests-per-connection' on the receiver";
-	}
-
 	/**
 	 * Return how many bytes of incomplete payloads a connection may hold: four of the
 	 * largest payloads, but at least 16 MiB.
@@ -155,11 +151,13 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 	}
 
 	RpcException tooManyStreams() {
+		String advice = areOfClient() ? ""
+				: ", or raise '" + this.prefix + ".max-requests-per-connection' on the receiver";
 		return exhausted("The connection has more than %d partly received payloads: send fewer at a time%s."
-			.formatted(this.maxStreams, streamsAdvice()), true);
+			.formatted(this.maxStreams, advice), true);
 	}
 
-	private static RpcException exhausted(String message, boolean retryable) {
+	static RpcException exhausted(String message, boolean retryable) {
 		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message, RpcStatus.RESOURCE_EXHAUSTED.type(), retryable,
 				null, null);
 	}

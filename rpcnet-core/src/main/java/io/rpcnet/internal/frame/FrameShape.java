@@ -74,23 +74,11 @@ final class FrameShape {
 			return false;
 		}
 		return switch (type) {
-			case SETUP -> isWholeSetup(frame.slice().skipBytes(fixed), flags);
+			case SETUP -> setupBodyLength(frame, flags) >= 0;
 			case REQUEST_RESPONSE, REQUEST_FNF, REQUEST_STREAM, REQUEST_CHANNEL -> holdsMetadata(frame, fixed, flags);
 			case PAYLOAD -> (flags & (FrameHeaderCodec.FLAGS_N | FrameHeaderCodec.FLAGS_C)) != 0
 					&& holdsMetadata(frame, fixed, flags);
 			default -> true;
-		};
-	}
-
-	/**
-	 * Return whether a frame of this type may have this stream id, which is 0 for frames
-	 * of the connection itself.
-	 */
-	static boolean isOnStream(FrameType type, int streamId) {
-		return switch (type) {
-			case SETUP, LEASE, KEEPALIVE, METADATA_PUSH, RESUME, RESUME_OK -> streamId == 0;
-			case ERROR -> true;
-			default -> streamId != 0;
 		};
 	}
 
@@ -100,10 +88,8 @@ final class FrameShape {
 	 * @param frame a complete frame
 	 */
 	static boolean asksForNothing(ByteBuf frame, FrameType type) {
-		return switch (type) {
-			case REQUEST_STREAM, REQUEST_CHANNEL, REQUEST_N -> frame.getInt(frame.readerIndex() + HEADER) <= 0;
-			default -> false;
-		};
+		return (type.hasInitialRequestN() || type == FrameType.REQUEST_N)
+				&& frame.getInt(frame.readerIndex() + HEADER) <= 0;
 	}
 
 	private static boolean holdsMetadata(ByteBuf frame, int fixed, int flags) {
@@ -116,11 +102,7 @@ final class FrameShape {
 	 * Return whether a frame is a payload or a fragment of one.
 	 */
 	static boolean isPartOfPayload(FrameType type, int flags) {
-		return switch (type) {
-			case REQUEST_RESPONSE, REQUEST_FNF, REQUEST_STREAM, REQUEST_CHANNEL -> true;
-			case PAYLOAD -> (flags & FrameHeaderCodec.FLAGS_N) != 0;
-			default -> false;
-		};
+		return type.isRequestType() || (type == FrameType.PAYLOAD && (flags & FrameHeaderCodec.FLAGS_N) != 0);
 	}
 
 	/**
@@ -163,14 +145,20 @@ final class FrameShape {
 		};
 	}
 
-	private static boolean isWholeSetup(ByteBuf in, int flags) {
+	/**
+	 * Return the bytes of metadata and data in SETUP, or -1 if it is incomplete. They
+	 * come after a resume token, if there is one, and two MIME types.
+	 */
+	static int setupBodyLength(ByteBuf frame, int flags) {
+		ByteBuf in = frame.slice().skipBytes(HEADER + SETUP_NUMBERS);
 		boolean token = (flags & FrameHeaderCodec.FLAGS_F) != 0;
 		if (token && !(in.readableBytes() >= Short.BYTES && skip(in, in.readUnsignedShort()))) {
-			return false;
+			return -1;
 		}
 		boolean mimeTypes = in.isReadable() && skip(in, in.readUnsignedByte()) && in.isReadable()
 				&& skip(in, in.readUnsignedByte());
-		return mimeTypes && holdsMetadata(in, 0, flags);
+		int length = in.readableBytes() - (hasMetadata(flags) ? METADATA_LENGTH_BYTES : 0);
+		return (mimeTypes && holdsMetadata(in, 0, flags)) ? length : -1;
 	}
 
 	private static boolean skip(ByteBuf in, int length) {

@@ -11,7 +11,6 @@ import io.rsocket.frame.CancelFrameCodec;
 import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -38,7 +37,13 @@ final class InboundLimits {
 	/** How often to look for payloads whose senders have stopped. */
 	private static final long STALLED = TimeUnit.SECONDS.toNanos(30);
 
-	private static final int SETUP_TYPE = FrameType.SETUP.getEncodedType();
+	/**
+	 * No correct peer comes near this, and each of these unexpected frames costs less
+	 * than a request.
+	 */
+	static final int MOST_UNEXPECTED = 1000;
+
+	private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
 	private final FrameConnection connection;
 
@@ -56,7 +61,9 @@ final class InboundLimits {
 
 	private final int harmlessLength;
 
-	private final ErrorBudget errorBudget;
+	private long countedSince = System.nanoTime() - MINUTE;
+
+	private int unexpected;
 
 	private boolean watching;
 
@@ -70,7 +77,6 @@ final class InboundLimits {
 		this.memory = memory;
 		this.ofClient = limits.areOfClient();
 		this.setup = new SetupLimits(limits, this.earlyKeepalive);
-		this.errorBudget = new ErrorBudget();
 		this.begun = this.ofClient;
 		this.harmlessLength = FrameShape.HEADER + Math.min(limits.maxPayload(), limits.maxMetadata());
 	}
@@ -100,12 +106,11 @@ final class InboundLimits {
 			return false;
 		}
 		if (FrameShape.asksForNothing(frame, type)) {
-			return rejectDemand(streamId, type, typeAndFlags, frame);
+			return rejectDemand(streamId, type, typeAndFlags);
 		}
 		boolean harmless = frame.readableBytes() <= this.harmlessLength && !this.streams.hasPartial()
-				&& (typeAndFlags & FrameHeaderCodec.FLAGS_F) == 0
-				&& typeAndFlags >> FrameShape.TYPE_SHIFT != SETUP_TYPE;
-		boolean admitted = harmless || admitByType(frame, type, typeAndFlags);
+				&& (typeAndFlags & FrameHeaderCodec.FLAGS_F) == 0 && type != FrameType.SETUP;
+		boolean admitted = harmless || admitByType(streamId, frame, type, typeAndFlags);
 		if (admitted) {
 			this.streams.received(streamId, type, typeAndFlags);
 		}
@@ -151,7 +156,7 @@ final class InboundLimits {
 		}
 		StreamOrder order = this.streams.order();
 		boolean request = type.isRequestType();
-		boolean known = request && !order.isNewest(streamId);
+		boolean known = request && streamId <= order.newestRemote();
 		if (order.isOutOfPlace(frame, type, streamId) || (known && this.streams.isInUse(streamId))) {
 			return ignore(type, streamId);
 		}
@@ -174,13 +179,22 @@ final class InboundLimits {
 		}
 		logger.debug("Ignoring {} on stream {} from {}, where it is unexpected", type, streamId,
 				this.connection.remoteAddress());
-		closeIf(this.errorBudget.addUnexpected());
+		countUnexpected();
 		return false;
 	}
 
-	private void closeIf(@Nullable String reason) {
-		if (reason != null) {
-			close(reason);
+	/**
+	 * Count a frame that makes no sense on its stream. Some are tolerated, but not an
+	 * endless series.
+	 */
+	private void countUnexpected() {
+		long now = System.nanoTime();
+		if (now - this.countedSince > MINUTE) {
+			this.countedSince = now;
+			this.unexpected = 0;
+		}
+		if (++this.unexpected > MOST_UNEXPECTED) {
+			close("it keeps sending unexpected frames, %d within a minute".formatted(this.unexpected));
 		}
 	}
 
@@ -189,15 +203,15 @@ final class InboundLimits {
 		return false;
 	}
 
-	private boolean admitByType(ByteBuf frame, FrameType type, int flags) {
+	private boolean admitByType(int streamId, ByteBuf frame, FrameType type, int flags) {
 		return switch (type) {
 			case SETUP -> admitSetup(frame, flags);
 			case REQUEST_RESPONSE, REQUEST_FNF, REQUEST_STREAM, REQUEST_CHANNEL -> admitPayload(frame, type, flags);
-			case PAYLOAD ->
-				((flags & FrameHeaderCodec.FLAGS_N) != 0) ? admitPayload(frame, type, flags) : admitCompletion(frame);
-			case ERROR -> admitError(frame);
-			case CANCEL -> admitCancel(FrameHeaderCodec.streamId(frame));
-			case REQUEST_N -> admitDemand(FrameHeaderCodec.streamId(frame), frame);
+			case PAYLOAD -> ((flags & FrameHeaderCodec.FLAGS_N) != 0) ? admitPayload(frame, type, flags)
+					: admitCompletion(streamId);
+			case ERROR -> admitError(streamId, frame);
+			case CANCEL -> admitCancel(streamId);
+			case REQUEST_N -> admitDemand(streamId);
 			default -> admitOther(frame, type);
 		};
 	}
@@ -274,12 +288,10 @@ final class InboundLimits {
 	private RpcException noMemory(int streamId, FrameType opened) {
 		String message = "The node has no memory left for the payload: try again later, or on another node.";
 		return (opened != FrameType.PAYLOAD && !this.streams.isLocal(streamId))
-				? NotExecutedException.withoutMemory(message) : new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message,
-						RpcStatus.RESOURCE_EXHAUSTED.type(), true, null, null);
+				? NotExecutedException.withoutMemory(message) : FrameLimits.exhausted(message, true);
 	}
 
-	private boolean admitCompletion(ByteBuf frame) {
-		int streamId = FrameHeaderCodec.streamId(frame);
+	private boolean admitCompletion(int streamId) {
 		Reassembly payload = this.streams.partial(streamId);
 		if (payload == null || payload.isRejected()) {
 			return true;
@@ -290,7 +302,7 @@ final class InboundLimits {
 		return reject(streamId, payload.opened(), true, failure);
 	}
 
-	private boolean rejectDemand(int streamId, FrameType type, int flags, ByteBuf frame) {
+	private boolean rejectDemand(int streamId, FrameType type, int flags) {
 		if (type == FrameType.REQUEST_N && !this.streams.isLocal(streamId) && !this.streams.isInUse(streamId)) {
 			return ignore(type, streamId);
 		}
@@ -298,13 +310,13 @@ final class InboundLimits {
 				"%s requests no items: request at least one.".formatted(type));
 		Reassembly payload = this.streams.partial(streamId);
 		boolean last = (type == FrameType.REQUEST_N) ? payload == null : FrameShape.isLastFragment(type, flags);
-		closeIf(this.errorBudget.addUnexpected());
+		countUnexpected();
 		return reject(streamId,
 				(payload != null && payload.opened() == FrameType.REQUEST_FNF) ? payload.opened() : type, last,
 				failure);
 	}
 
-	private boolean admitDemand(int streamId, ByteBuf frame) {
+	private boolean admitDemand(int streamId) {
 		Reassembly payload = this.streams.partial(streamId);
 		if (payload == null || payload.isRejected() || payload.opened() == FrameType.PAYLOAD
 				|| this.streams.isLocal(streamId)) {
@@ -324,8 +336,7 @@ final class InboundLimits {
 		return true;
 	}
 
-	private boolean admitError(ByteBuf frame) {
-		int streamId = FrameHeaderCodec.streamId(frame);
+	private boolean admitError(int streamId, ByteBuf frame) {
 		if (this.streams.partial(streamId) != null && !this.streams.isLocal(streamId)) {
 			// rsocket-java ignores ERROR after the end of the peer's items, and would
 			// hold the fragments
@@ -364,32 +375,22 @@ final class InboundLimits {
 				failure.getMessage());
 		CustomRSocketException error = new CustomRSocketException(failure.status().errorCode(),
 				WireErrors.data(failure, null));
-		if (this.streams.isLocal(streamId)) {
-			this.connection.dispatcher().deliver(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
-			if (opened != FrameType.ERROR) {
-				this.connection.sendFrame(streamId, CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId));
-			}
+		boolean local = this.streams.isLocal(streamId);
+		boolean request = !local && opened != FrameType.PAYLOAD && opened != FrameType.ERROR;
+		this.connection.dispatcher()
+			.deliver(request ? CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId)
+					: ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
+		if (request && opened == FrameType.REQUEST_FNF) {
+			this.connection.oneWayDropped(failure);
 		}
-		else {
-			rejectRemote(streamId, opened, error);
-			if (opened == FrameType.REQUEST_FNF) {
-				this.connection.oneWayDropped(failure);
-			}
+		else if (opened != FrameType.ERROR) {
+			this.connection.sendFrame(streamId, local ? CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId)
+					: ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
 		}
 		if (!last) {
 			this.streams.awaitRest(streamId, opened);
 		}
 		return false;
-	}
-
-	private void rejectRemote(int streamId, FrameType opened, CustomRSocketException error) {
-		boolean request = opened != FrameType.PAYLOAD && opened != FrameType.ERROR;
-		this.connection.dispatcher()
-			.deliver(request ? CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId)
-					: ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
-		if (opened != FrameType.REQUEST_FNF && opened != FrameType.ERROR) {
-			this.connection.sendFrame(streamId, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, streamId, error));
-		}
 	}
 
 	// Counted per payload, because many callers may share the connection

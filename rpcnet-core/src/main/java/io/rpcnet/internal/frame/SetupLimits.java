@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.rsocket.RSocketErrorException;
 import io.rsocket.exceptions.InvalidSetupException;
 import io.rsocket.exceptions.RejectedSetupException;
-import io.rsocket.frame.FrameHeaderCodec;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcException;
@@ -26,8 +25,6 @@ record SetupLimits(FrameLimits limits, EarlyKeepalive earlyKeepalive) {
 
 	private static final int LIFETIME_POSITION = KEEPALIVE_POSITION + Integer.BYTES;
 
-	private static final int MIME_TYPES_POSITION = LIFETIME_POSITION + Integer.BYTES;
-
 	/**
 	 * In milliseconds. rsocket-java sends KEEPALIVE as often as the peer announces to.
 	 */
@@ -47,20 +44,8 @@ record SetupLimits(FrameLimits limits, EarlyKeepalive earlyKeepalive) {
 		}
 		this.earlyKeepalive.setUp(interval);
 		frame.setInt(start + KEEPALIVE_POSITION, Math.max(interval, SHORTEST_KEEPALIVE));
-		boolean tooLong = length(frame, flags) > this.limits.maxMetadata();
+		boolean tooLong = FrameShape.setupBodyLength(frame, flags) > this.limits.maxMetadata();
 		return tooLong ? new RejectedSetupException(WireErrors.data(this.limits.tooMuchMetadata("SETUP"), null)) : null;
-	}
-
-	private static int length(ByteBuf frame, int flags) {
-		// Metadata and data come after a resume token, if there is one, and two MIME
-		// types
-		ByteBuf in = frame.slice().skipBytes(MIME_TYPES_POSITION);
-		if ((flags & FrameHeaderCodec.FLAGS_F) != 0) {
-			in.skipBytes(in.readUnsignedShort());
-		}
-		in.skipBytes(in.readUnsignedByte());
-		in.skipBytes(in.readUnsignedByte());
-		return in.readableBytes() - (FrameShape.hasMetadata(flags) ? FrameShape.METADATA_LENGTH_BYTES : 0);
 	}
 
 }

@@ -69,15 +69,14 @@ final class StreamOrder {
 	 * @param frame a frame that came after SETUP
 	 */
 	boolean isOutOfPlace(ByteBuf frame, FrameType type, int streamId) {
-		if (!FrameShape.isOnStream(type, streamId)) {
-			return true;
-		}
 		return switch (type) {
 			// This side never requests leases or resumption
 			case SETUP, RESUME, LEASE, RESUME_OK -> true;
-			case REQUEST_RESPONSE, REQUEST_FNF, REQUEST_STREAM, REQUEST_CHANNEL -> isLocal(streamId);
+			// Stream 0 is for the frames of the connection itself
+			case KEEPALIVE, METADATA_PUSH -> streamId != 0;
+			case REQUEST_RESPONSE, REQUEST_FNF, REQUEST_STREAM, REQUEST_CHANNEL -> streamId == 0 || isLocal(streamId);
 			case ERROR -> (streamId == 0) ? isOfSetup(frame) : isYetToOpen(streamId);
-			default -> isYetToOpen(streamId);
+			default -> streamId == 0 || isYetToOpen(streamId);
 		};
 	}
 
@@ -90,14 +89,6 @@ final class StreamOrder {
 
 	private boolean isOfSetup(ByteBuf error) {
 		return !this.ofClient && ErrorFrameCodec.errorCode(error) < FIRST_ERROR_OF_CONNECTIONS;
-	}
-
-	/**
-	 * Return whether a request has a higher stream id than all requests of the peer
-	 * before it.
-	 */
-	boolean isNewest(int streamId) {
-		return streamId > this.lastRemote;
 	}
 
 	int newestRemote() {
