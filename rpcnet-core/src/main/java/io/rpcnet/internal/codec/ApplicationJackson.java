@@ -33,9 +33,6 @@ import io.rpcnet.transport.ServerProperties;
  */
 public final class ApplicationJackson {
 
-	/** Contributes nothing. */
-	public static final ApplicationJackson NONE = new ApplicationJackson(new StaticListableBeanFactory());
-
 	/** These modules of Spring Data and OpenFeign would give pages another shape. */
 	private static final String[] PAGE_MODULES = { "org.springframework.data.*$PageModule",
 			"org.springframework.cloud.openfeign.*" };
@@ -76,6 +73,11 @@ public final class ApplicationJackson {
 		beans.getBeanProvider(RpcMapperCustomizer.class).orderedStream().forEach(this.customizers::add);
 	}
 
+	/** Return an instance that contributes nothing. */
+	public static ApplicationJackson none() {
+		return new ApplicationJackson(new StaticListableBeanFactory());
+	}
+
 	// The receiver's limit is unknown, but applications usually share their limits
 	private static int largestPayload(BeanFactory beans) {
 		return Stream
@@ -97,7 +99,7 @@ public final class ApplicationJackson {
 
 	/** Run a check of payload types, on any thread. */
 	void check(Runnable check) {
-		((this != NONE) ? this.warnings : StartupWarnings.current()).run(check);
+		this.warnings.run(check);
 	}
 
 	/** Return the most bytes that are read from the files of one payload. */

@@ -36,7 +36,7 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 		return new CborPayloadCodec(plain && !application.isCustomized(),
 				new Lazy<>(
 						() -> JacksonPayloadCodec.cbor(plain ? List.of() : JacksonMappers.findModules(), application)),
-				(application != ApplicationJackson.NONE) ? application.hidden() : new HiddenFields(application));
+				application.hidden());
 	}
 
 	@Override

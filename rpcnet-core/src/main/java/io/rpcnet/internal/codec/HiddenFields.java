@@ -101,7 +101,7 @@ final class HiddenFields {
 
 	/** Return a writer that reports the classes that it is the first to write. */
 	ObjectWriter observe(ObjectWriter writer, PayloadNames names) {
-		boolean observed = names.isSent() && !names.isBuiltIn() && this.application != ApplicationJackson.NONE;
+		boolean observed = names.isSent() && !names.isBuiltIn();
 		SerializerListener listener = (type) -> report(names.route(), type);
 		return observed ? writer.withAttribute(SerializerListener.class, listener) : writer;
 	}

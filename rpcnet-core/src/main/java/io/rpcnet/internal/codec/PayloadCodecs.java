@@ -168,7 +168,7 @@ public final class PayloadCodecs {
 	 * application's formats have the same MIME type
 	 */
 	public static List<PayloadCodec> with(List<PayloadCodec> own) {
-		return with(own, ApplicationJackson.NONE);
+		return with(own, ApplicationJackson.none());
 	}
 
 	/**

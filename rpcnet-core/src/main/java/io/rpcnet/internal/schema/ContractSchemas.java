@@ -26,7 +26,7 @@ public record ContractSchemas(ObjectMapper mapper, BeanFactory beans) {
 	 */
 	public ContractDescription describe(Contract contract, Class<?> service) {
 		boolean validated = ValidatedMethod.of(contract.methods().get(0), service, this.beans) != null;
-		ApplicationJackson application = contract.isBuiltIn() ? ApplicationJackson.NONE
+		ApplicationJackson application = contract.isBuiltIn() ? ApplicationJackson.none()
 				: new ApplicationJackson(this.beans);
 		SchemaWriter writer = new SchemaWriter(application.customize(this.mapper),
 				validated ? ValidatorConstraintReader.of(contract.type(), service, this.beans) : ConstraintReader.NONE);

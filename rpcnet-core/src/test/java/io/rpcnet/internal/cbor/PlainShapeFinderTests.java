@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class PlainShapeFinderTests {
 
-	private final CborPayloadCodec cbor = CborPayloadCodec.of(ApplicationJackson.NONE);
+	private final CborPayloadCodec cbor = CborPayloadCodec.of(ApplicationJackson.none());
 
 	@ParameterizedTest
 	@ValueSource(classes = { boolean.class, int.class, Long.class, double.class, String.class, byte[].class,

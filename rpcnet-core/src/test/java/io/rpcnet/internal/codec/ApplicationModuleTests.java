@@ -63,7 +63,7 @@ class ApplicationModuleTests {
 	}
 
 	private static JacksonPayloadCodec cbor(JacksonModule module) {
-		return JacksonPayloadCodec.cbor(List.of(module), ApplicationJackson.NONE);
+		return JacksonPayloadCodec.cbor(List.of(module), ApplicationJackson.none());
 	}
 
 	public static class User {

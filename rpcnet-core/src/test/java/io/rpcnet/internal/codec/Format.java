@@ -41,7 +41,7 @@ public enum Format {
 	}
 
 	public static JacksonPayloadCodec cbor() {
-		return JacksonPayloadCodec.cbor(JacksonMappers.findModules(), ApplicationJackson.NONE);
+		return JacksonPayloadCodec.cbor(JacksonMappers.findModules(), ApplicationJackson.none());
 	}
 
 	public static JacksonPayloadCodec json() {

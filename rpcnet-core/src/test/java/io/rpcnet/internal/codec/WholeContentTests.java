@@ -36,7 +36,7 @@ class WholeContentTests {
 
 	private static final List<String> ZONES = List.of("Europe/Berlin", "UTC", "America/Los_Angeles", "Asia/Kolkata");
 
-	private static final CborPayloadCodec FAST = CborPayloadCodec.of(ApplicationJackson.NONE);
+	private static final CborPayloadCodec FAST = CborPayloadCodec.of(ApplicationJackson.none());
 
 	private final Random random = new Random(40);
 

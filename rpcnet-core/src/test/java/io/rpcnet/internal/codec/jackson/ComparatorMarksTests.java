@@ -101,7 +101,7 @@ class ComparatorMarksTests {
 		assertThat(ByteBufUtil.hexDump(sent)).contains("da00525043");
 		assertThat(new CBORMapper().readValue(ByteBufUtil.getBytes(sent), Scores.class))
 			.hasToString("Scores[numbers=[1, 2, 3], counts={a=1, b=2}]");
-		assertThat(CborPayloadCodec.of(ApplicationJackson.NONE).value(Plain.class).decode(sent))
+		assertThat(CborPayloadCodec.of(ApplicationJackson.none()).value(Plain.class).decode(sent))
 			.hasToString("Plain[numbers=[2, 3, 1], counts={b=2, a=1}]");
 	}
 
