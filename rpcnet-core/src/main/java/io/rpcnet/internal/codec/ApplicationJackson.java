@@ -4,12 +4,12 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.JacksonModule;
@@ -26,6 +26,7 @@ import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.PatternZone;
 import io.rpcnet.internal.log.StartupWarnings;
+import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.transport.ServerProperties;
 
 /**
@@ -36,6 +37,9 @@ public final class ApplicationJackson {
 	/** These modules of Spring Data and OpenFeign would give pages another shape. */
 	private static final String[] PAGE_MODULES = { "org.springframework.data.*$PageModule",
 			"org.springframework.cloud.openfeign.*" };
+
+	/** The default of {@code rpcnet.client.max-payload-size}. */
+	static final long DEFAULT_CLIENT_LIMIT = 64L * 1024 * 1024;
 
 	private final BeanFactory beans;
 
@@ -80,12 +84,17 @@ public final class ApplicationJackson {
 
 	// The receiver's limit is unknown, but applications usually share their limits
 	private static int largestPayload(BeanFactory beans) {
-		return Stream
-			.concat(beans.getBeanProvider(ServerProperties.class).stream().map(ServerProperties::maxPayloadSize),
-					beans.getBeanProvider(RpcClientProperties.class).stream().map(RpcClientProperties::maxPayloadSize))
-			.mapToInt((size) -> (int) Math.min(Integer.MAX_VALUE, size.toBytes()))
-			.max()
-			.orElse(Integer.MAX_VALUE);
+		ServerProperties server = beans.getBeanProvider(ServerProperties.class).getIfAvailable();
+		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique();
+		long largest = (server != null) ? server.maxPayloadSize().toBytes() : 0;
+		// A server without clients would otherwise bind their properties only for this
+		if (largest < DEFAULT_CLIENT_LIMIT || environment == null
+				|| BoundProperties.areSet("rpcnet.client", environment)) {
+			for (RpcClientProperties client : beans.getBeanProvider(RpcClientProperties.class)) {
+				largest = Math.max(largest, client.maxPayloadSize().toBytes());
+			}
+		}
+		return (largest > 0) ? (int) Math.min(Integer.MAX_VALUE, largest) : Integer.MAX_VALUE;
 	}
 
 	/** Return the monitors of the application's calls. May block. */

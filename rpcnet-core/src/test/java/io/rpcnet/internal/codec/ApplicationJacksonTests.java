@@ -13,13 +13,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.web.config.PageableHandlerMethodArgumentResolverCustomizer;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.util.unit.DataSize;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -31,12 +36,14 @@ import tools.jackson.databind.module.SimpleModule;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.Timeouts;
+import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.transport.ServerProperties;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -148,6 +155,28 @@ class ApplicationJacksonTests {
 		new MethodCodecs(Contract.of(Latest.class).methods().get(0), formats);
 		((DefaultFormat) formats.get(0)).prepare();
 		assertThat(output).doesNotContain("the fields");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "server, 64MB, 64MB, false", "server, 1MB, 64MB, true", "client, 100MB, 100MB, true" })
+	void clientPropertiesAreBoundOnlyIfTheyCanRaiseTheFileLimit(String side, String size, String limit, boolean bound) {
+		MockEnvironment environment = new MockEnvironment().withProperty("rpcnet." + side + ".max-payload-size", size);
+		Binder binder = Binder.get(environment);
+		DefaultListableBeanFactory lazy = new DefaultListableBeanFactory();
+		lazy.registerSingleton("environment", environment);
+		lazy.registerSingleton("server", binder.bindOrCreate("rpcnet.server", ServerProperties.class));
+		lazy.registerBeanDefinition("client", new RootBeanDefinition(RpcClientProperties.class,
+				() -> binder.bindOrCreate("rpcnet.client", RpcClientProperties.class)));
+		assertThat(DataSize.ofBytes(new ApplicationJackson(lazy).maxFileBytes())).isEqualTo(DataSize.parse(limit));
+		assertThat(lazy.containsSingleton("client")).isEqualTo(bound);
+	}
+
+	@Test
+	void assumedLimitOfClientsIsTheirDefault() {
+		assertThat(new Binder(new MapConfigurationPropertySource())
+			.bindOrCreate("rpcnet.client", RpcClientProperties.class)
+			.maxPayloadSize()
+			.toBytes()).isEqualTo(ApplicationJackson.DEFAULT_CLIENT_LIMIT);
 	}
 
 	private String write(Class<?> contract, String format) {
