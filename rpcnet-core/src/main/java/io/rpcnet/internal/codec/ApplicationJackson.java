@@ -3,7 +3,9 @@ package io.rpcnet.internal.codec;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TimeZone;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -52,6 +54,8 @@ public final class ApplicationJackson {
 	private final int maxFileBytes;
 
 	private final StartupWarnings warnings;
+
+	private final Set<List<String>> obstacles = ConcurrentHashMap.newKeySet();
 
 	private final HiddenFields hidden = new HiddenFields(this);
 
@@ -109,6 +113,11 @@ public final class ApplicationJackson {
 	/** Run a check of payload types, on any thread. */
 	void check(Runnable check) {
 		this.warnings.run(check);
+	}
+
+	/** Record why a type of a contract is unusable, and return whether that is new. */
+	boolean isNewObstacle(String contract, String obstacle) {
+		return this.obstacles.add(List.of(contract, obstacle));
 	}
 
 	/** Return the most bytes that are read from the files of one payload. */

@@ -1,8 +1,6 @@
 package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Type;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -90,23 +88,29 @@ public final class MethodCodec {
 
 	/**
 	 * Log a warning for each payload whose type the format accepts, but whose values
-	 * always fail on the given side.
+	 * always fail on the given side. Each type is reported once for a contract.
 	 * @param side the side that encodes and decodes the payloads
 	 * @param route the route of the method
 	 */
 	public void check(Side side, String route) {
-		boolean server = side == Side.SERVER;
-		Stream
-			.of(obstacle(this.arguments.declared(), server), obstacle(this.item, server),
-					obstacle(this.result, !server))
-			.filter(Objects::nonNull)
-			.forEach((obstacle) -> StartupWarning.UNUSABLE_TYPE.reportFor(route.substring(0, route.lastIndexOf('.')),
-					logger, "Calls to '{}' will fail. {}", route, obstacle));
+		check(this.arguments.declared(), side == Side.SERVER, route);
+		check(this.item, side == Side.SERVER, route);
+		check(this.result, side != Side.SERVER, route);
 	}
 
-	private static @Nullable String obstacle(@Nullable ValueCodec codec, boolean reading) {
-		ValueCodec values = (codec instanceof ResultCodec result) ? result.values() : codec;
-		return (values instanceof JacksonCodec jackson) ? jackson.obstacle(reading) : null;
+	private static void check(@Nullable ValueCodec codec, boolean reading, String route) {
+		if (unwrapped(codec) instanceof JacksonCodec jackson) {
+			String contract = route.substring(0, route.lastIndexOf('.'));
+			String obstacle = jackson.obstacle(reading);
+			if (obstacle != null && jackson.format.application().isNewObstacle(contract, obstacle)) {
+				StartupWarning.UNUSABLE_TYPE.reportFor(contract, logger, "Calls to '{}' will fail. {}", route,
+						obstacle);
+			}
+		}
+	}
+
+	private static @Nullable ValueCodec unwrapped(@Nullable ValueCodec codec) {
+		return (codec instanceof ResultCodec result) ? result.values() : codec;
 	}
 
 	/**
@@ -128,8 +132,7 @@ public final class MethodCodec {
 
 	/** Return whether encoding with the codec of items or results may read files. */
 	public static boolean readsFiles(@Nullable ValueCodec codec) {
-		return ((codec instanceof ResultCodec result) ? result.values() : codec) instanceof JacksonCodec jackson
-				&& jackson.readsFiles;
+		return unwrapped(codec) instanceof JacksonCodec jackson && jackson.readsFiles;
 	}
 
 	/** Return how {@link #encodeArguments} carries the arguments. */
