@@ -1,0 +1,109 @@
+package io.rpcnet.internal.codec;
+
+import java.util.List;
+import java.util.Map;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Answers;
+import org.mockito.MockedStatic;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.jackson.JacksonInternals;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.internal.wire.ArgumentForm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.atLeastOnce;
+import static org.mockito.Mockito.mockStatic;
+
+/**
+ * Tests that a check which fails, for example in {@link JacksonInternals}, affects
+ * neither startup nor calls.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class FailingChecksTests {
+
+	private static final String[] WARNINGS = { "will fail", "arrive without 'note'", "the fields [article]" };
+
+	@Test
+	void whenInternalsArePresentThenEachCheckWarns(CapturedOutput output) {
+		startAndCall();
+		assertThat(output).contains(WARNINGS);
+	}
+
+	@Test
+	void whenInternalsAreMissingThenOnlyWarningsAreLost(CapturedOutput output) {
+		try (MockedStatic<JacksonInternals> internals = mockStatic(JacksonInternals.class, (call) -> {
+			throw new NoSuchMethodError();
+		})) {
+			startAndCall();
+			internals.verify(() -> JacksonInternals.deserializationContext(any()), atLeastOnce());
+		}
+		assertThat(output).doesNotContain(WARNINGS);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { IllegalStateException.class, NoSuchMethodError.class })
+	void whenCheckForRenamedFieldsFailsThenPayloadIsDecoded(Class<? extends Throwable> failure) {
+		ValueCodec codec = Format.json().value(Level.class);
+		try (MockedStatic<Contract> contracts = mockStatic(Contract.class, Answers.CALLS_REAL_METHODS)) {
+			contracts.when(() -> Contract.showsNullness(Level.class)).thenThrow(failure);
+			assertThat(codec.decode(Format.JSON.parse("{\"count\": 1, \"added\": 2}"))).isEqualTo(new Level(1));
+			contracts.verify(() -> Contract.showsNullness(Level.class));
+		}
+	}
+
+	private static void startAndCall() {
+		JsonMapper http = JsonMapper.builder().addMixIn(Order.class, OutputArticle.class).build();
+		List<PayloadCodec> formats = PayloadCodecs.with(List.of(),
+				new ApplicationJackson(new StaticListableBeanFactory(Map.of("mapper", http))));
+		ContractMethod method = Contract.of(Orders.class).methods().get(0);
+		MethodCodecs codecs = new MethodCodecs(method, formats, new JsonViews(method, Orders.class));
+		codecs.check(method);
+		((DefaultFormat) formats.get(0)).prepare();
+		Object[] arguments = new Object[2];
+		codecs.preferred(PayloadCodecs.CBOR)
+			.decodeArguments(Format.CBOR.parse("[{\"article\": \"tea\"}]"), ArgumentForm.ARRAY, arguments);
+		assertThat(((Order) arguments[0]).article).isEqualTo("tea");
+	}
+
+	interface Orders {
+
+		void place(Order order, @Nullable Runnable callback);
+
+	}
+
+	public static class Order {
+
+		public String article;
+
+		private String note;
+
+		public void setNote(String note) {
+			this.note = note;
+		}
+
+	}
+
+	@JsonIgnoreProperties(value = "article", allowGetters = true)
+	interface OutputArticle {
+
+	}
+
+	record Level(int count) {
+	}
+
+}
