@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -38,13 +37,16 @@ public final class DetailsCodec {
 
 	DetailsCodec(List<PayloadCodec> formats) {
 		// An application's own format must not be asked for codecs after startup
-		this.format = defaultJson(formats).or(() -> defaultJson(PayloadCodecs.with(List.of()))).orElseThrow();
+		this.format = defaultJson(formats);
 	}
 
-	private static Optional<PayloadCodec> defaultJson(List<PayloadCodec> formats) {
-		return formats.stream()
-			.filter((format) -> format instanceof DefaultFormat && format.mimeType().equals(PayloadCodecs.JSON))
-			.findFirst();
+	private static PayloadCodec defaultJson(List<PayloadCodec> formats) {
+		for (PayloadCodec format : formats) {
+			if (format instanceof DefaultFormat && format.mimeType().equals(PayloadCodecs.JSON)) {
+				return format;
+			}
+		}
+		return defaultJson(PayloadCodecs.with(List.of()));
 	}
 
 	/**

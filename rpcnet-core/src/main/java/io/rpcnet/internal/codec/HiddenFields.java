@@ -12,7 +12,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +40,7 @@ import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -81,22 +81,26 @@ final class HiddenFields {
 	 * arguments
 	 */
 	void add(ContractMethod method, @Nullable JsonViews views) {
-		BiConsumer<Type, @Nullable Class<?>> add = (type, view) -> this.waiting
-			.add(new Payload(method.route(), type, view, false));
-		BiConsumer<Type, Integer> addInput = (type, position) -> {
-			add.accept(type, (views != null) ? views.ofParameter(position) : null);
-			if (views != null) {
-				this.waiting.add(new Payload(method.route(), type, null, true));
-			}
-		};
 		if (views != null && method.resultType() != null) {
-			add.accept(method.resultType(), views.ofResult());
+			this.waiting.add(new Payload(method.route(), method.resultType(), views.ofResult(), false));
 		}
-		method.values().forEach((value) -> addInput.accept(value.type(), value.position()));
+		for (ContractMethod.Parameter value : method.values()) {
+			addInput(method.route(), value.type(), value.position(), views);
+		}
 		if (method.stream() != null) {
-			addInput.accept(method.stream().type(), method.stream().position());
+			addInput(method.route(), method.stream().type(), method.stream().position(), views);
 		}
-		method.errors().forEach((error) -> error.properties().forEach((property) -> add.accept(property.type(), null)));
+		for (DeclaredError error : method.errors()) {
+			error.properties()
+				.forEach((each) -> this.waiting.add(new Payload(method.route(), each.type(), null, false)));
+		}
+	}
+
+	private void addInput(String route, Type type, int position, @Nullable JsonViews views) {
+		this.waiting.add(new Payload(route, type, (views != null) ? views.ofParameter(position) : null, false));
+		if (views != null) {
+			this.waiting.add(new Payload(route, type, null, true));
+		}
 	}
 
 	/** Return a writer that reports the classes that it is the first to write. */

@@ -60,7 +60,7 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	}
 
 	private @Nullable Class<?> view(int index) {
-		return this.application.appliesViews() ? this.names.views().apply(index) : null;
+		return this.application.appliesViews() ? this.names.view(index) : null;
 	}
 
 	JacksonFormat with(ObjectMapper other) {

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Type;
+import java.util.List;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +43,12 @@ public final class MethodCodec {
 	MethodCodec(ContractMethod method, PayloadCodec codec, MethodErrors errors, @Nullable JsonViews views) {
 		this.errors = errors;
 		this.mimeType = codec.mimeType();
-		this.arguments = new ArgumentsCodec(method, named(codec, PayloadNames.ofArguments(method, views)));
+		this.arguments = new ArgumentsCodec(method,
+				named(codec, new PayloadNames(method, method.values(), false, views)));
 		this.item = (method.stream() != null)
-				? value(method.stream().type(), named(codec, PayloadNames.ofItem(method, method.stream(), views)))
-				: null;
+				? value(method.stream().type(), named(codec, new PayloadNames(method, List.of(), false, views))) : null;
 		this.result = (method.resultType() != null)
-				? result(method.resultType(), named(codec, PayloadNames.ofResult(method, views))) : null;
+				? result(method.resultType(), named(codec, new PayloadNames(method, List.of(), true, views))) : null;
 	}
 
 	private static PayloadCodec named(PayloadCodec codec, PayloadNames names) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -56,24 +55,33 @@ public final class MethodCodecs {
 	 */
 	public MethodCodecs(ContractMethod method, List<PayloadCodec> codecs, @Nullable JsonViews views) {
 		this.views = views;
-		MethodErrors errors = new MethodErrors(method, new DetailsCodec(codecs));
-		this.errors = errors;
-		codecs.forEach((codec) -> this.formats.put(codec.mimeType(),
-				new Lazy<>(() -> Preparation.of(method, codec, errors, views))));
+		this.errors = new MethodErrors(method, new DetailsCodec(codecs));
+		codecs.forEach((codec) -> this.formats.put(codec.mimeType(), new Lazy<>(() -> prepare(method, codec))));
 		this.first = new Lazy<>(() -> first(method));
 		this.strictJson = new Lazy<>(() -> strictJson(method, codecs));
 		boolean builtIn = method.route().startsWith(Contract.BUILT_IN);
 		if (!builtIn) {
 			this.first.get();
-			for (PayloadCodec codec : codecs) {
-				if (codec instanceof CborPayloadCodec cbor) {
-					cbor.hidden().add(method, views);
-				}
+		}
+		for (PayloadCodec codec : codecs) {
+			if (!builtIn && codec instanceof CborPayloadCodec cbor) {
+				cbor.hidden().add(method, views);
+			}
+			if (!mayWait(codec, builtIn)) {
+				known(codec.mimeType());
 			}
 		}
-		codecs.stream().filter((codec) -> !mayWait(codec, builtIn)).forEach((codec) -> known(codec.mimeType()));
 		if (KotlinDetector.isKotlinReflectPresent() && !builtIn) {
 			this.strictJson.get();
+		}
+	}
+
+	private Preparation prepare(ContractMethod method, PayloadCodec format) {
+		try {
+			return new Preparation(new MethodCodec(method, format, this.errors, this.views), null);
+		}
+		catch (IllegalArgumentException ex) {
+			return new Preparation(null, ex.getMessage());
 		}
 	}
 
@@ -81,7 +89,7 @@ public final class MethodCodecs {
 	private Preparation strictJson(ContractMethod method, List<PayloadCodec> codecs) {
 		for (PayloadCodec codec : codecs) {
 			if (codec instanceof LazyFormat json) {
-				return Preparation.of(method, json.strict().get(), this.errors, this.views);
+				return prepare(method, json.strict().get());
 			}
 		}
 		return new Preparation(known(PayloadCodecs.JSON), null);
@@ -108,20 +116,15 @@ public final class MethodCodecs {
 	}
 
 	private MethodCodec first(ContractMethod method) {
-		return this.formats.values()
-			.stream()
-			.map((format) -> format.get().codec())
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElseThrow(() -> unrepresentable(method, reasons()));
-	}
-
-	private Map<String, List<String>> reasons() {
 		Map<String, List<String>> reasons = new LinkedHashMap<>();
-		this.formats.forEach((mimeType, format) -> reasons
-			.computeIfAbsent(String.valueOf(format.get().reason()), (reason) -> new ArrayList<>())
-			.add(mimeType));
-		return reasons;
+		for (Map.Entry<String, Lazy<Preparation>> format : this.formats.entrySet()) {
+			Preparation prepared = format.getValue().get();
+			if (prepared.codec() != null) {
+				return prepared.codec();
+			}
+			reasons.computeIfAbsent(String.valueOf(prepared.reason()), (key) -> new ArrayList<>()).add(format.getKey());
+		}
+		throw unrepresentable(method, reasons);
 	}
 
 	private static FailureAnalyzedException unrepresentable(ContractMethod method, Map<String, List<String>> reasons) {
@@ -199,16 +202,6 @@ public final class MethodCodecs {
 	 * @param reason why it cannot, or null
 	 */
 	private record Preparation(@Nullable MethodCodec codec, @Nullable String reason) {
-
-		static Preparation of(ContractMethod method, PayloadCodec payloads, MethodErrors errors,
-				@Nullable JsonViews views) {
-			try {
-				return new Preparation(new MethodCodec(method, payloads, errors, views), null);
-			}
-			catch (IllegalArgumentException ex) {
-				return new Preparation(null, ex.getMessage());
-			}
-		}
 
 	}
 

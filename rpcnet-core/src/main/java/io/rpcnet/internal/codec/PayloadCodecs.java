@@ -1,6 +1,7 @@
 package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.Assert;
@@ -99,7 +101,7 @@ public final class PayloadCodecs {
 	 * @return whether it is {@code byte[]}, {@code ByteBuffer} or {@code ByteBuf}
 	 */
 	public static boolean isRaw(Type type) {
-		return RawCodec.of(type) != null;
+		return type == byte[].class || type == ByteBuffer.class || type == ByteBuf.class;
 	}
 
 	/**

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.codec;
 
 import java.util.List;
-import java.util.function.IntFunction;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -15,30 +14,33 @@ import io.rpcnet.internal.contract.JsonViews;
  * What a contract declares about a payload, apart from its types.
  *
  * @param method the method, or null if it is not known
- * @param client whether this side calls the method
  * @param parameters the parameters that the payload carries, in order; empty for a result
+ * or an item
  * @param result whether the payload is a result or one of its items
- * @param views returns the {@code @JsonView} of each value in the payload by its index,
- * or null
+ * @param views the views of the handler, or null in a client
  */
-record PayloadNames(@Nullable ContractMethod method, boolean client, List<Parameter> parameters, boolean result,
-		IntFunction<@Nullable Class<?>> views) {
+record PayloadNames(@Nullable ContractMethod method, List<Parameter> parameters, boolean result,
+		@Nullable JsonViews views) {
 
-	static final PayloadNames NONE = new PayloadNames(null, false, List.of(), true, (index) -> null);
+	static final PayloadNames NONE = new PayloadNames(null, List.of(), true, null);
 
-	static PayloadNames ofArguments(ContractMethod method, @Nullable JsonViews views) {
-		return new PayloadNames(method, views == null, method.values(), false,
-				(index) -> (views != null) ? views.ofParameter(method.values().get(index).position()) : null);
+	/** Return whether this side calls the method. */
+	boolean client() {
+		return this.method != null && this.views == null;
 	}
 
-	static PayloadNames ofItem(ContractMethod method, ContractMethod.Stream stream, @Nullable JsonViews views) {
-		return new PayloadNames(method, views == null, List.of(), false,
-				(index) -> (views != null) ? views.ofParameter(stream.position()) : null);
-	}
-
-	static PayloadNames ofResult(ContractMethod method, @Nullable JsonViews views) {
-		return new PayloadNames(method, views == null, List.of(), true,
-				(index) -> (views != null) ? views.ofResult() : null);
+	/**
+	 * Return the {@code @JsonView} of the value with an index in the payload, or null.
+	 */
+	@Nullable Class<?> view(int index) {
+		if (this.method == null || this.views == null) {
+			return null;
+		}
+		if (this.result) {
+			return this.views.ofResult();
+		}
+		ContractMethod.Stream stream = this.parameters.isEmpty() ? this.method.stream() : null;
+		return this.views.ofParameter((stream != null) ? stream.position() : this.parameters.get(index).position());
 	}
 
 	@Nullable String contract() {
@@ -52,7 +54,7 @@ record PayloadNames(@Nullable ContractMethod method, boolean client, List<Parame
 
 	/** Return whether this side writes the payload. */
 	boolean isSent() {
-		return this.client != this.result;
+		return client() != this.result;
 	}
 
 	boolean isBuiltIn() {

@@ -2,8 +2,6 @@ package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.function.Function;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -21,21 +19,10 @@ import io.rpcnet.internal.wire.ReceivedBytes;
  * Passes bytes that are a whole payload through unchanged, whatever the format of the
  * connection is.
  *
- * @param <T> the type of the bytes
  * @param type the type of the bytes
- * @param writer wraps the bytes in a buffer that the runtime releases
- * @param reader makes the bytes from a buffer that still belongs to the runtime
+ * @param handedOver whether encoding a {@code ByteBuf} takes over its reference
  */
-record RawCodec<T>(Class<T> type, Function<T, ByteBuf> writer, Function<ByteBuf, T> reader) implements ValueCodec {
-
-	private static final List<RawCodec<?>> ARGUMENTS = List.of(
-			new RawCodec<>(byte[].class, Unpooled::wrappedBuffer, RawCodec::array),
-			// A duplicate is always big-endian and has a separate position
-			new RawCodec<>(ByteBuffer.class, (bytes) -> Unpooled.wrappedBuffer(bytes.duplicate()), RawCodec::view),
-			new RawCodec<>(ByteBuf.class, ByteBuf::retainedDuplicate, RawCodec::keep));
-
-	private static final RawCodec<ByteBuf> HANDED_OVER = new RawCodec<>(ByteBuf.class, Function.identity(),
-			RawCodec::keep);
+record RawCodec(Class<?> type, boolean handedOver) implements ValueCodec {
 
 	private static final int COPIED_AT_ONCE = 128 * 1024;
 
@@ -44,12 +31,7 @@ record RawCodec<T>(Class<T> type, Function<T, ByteBuf> writer, Function<ByteBuf,
 	 * type is not raw.
 	 */
 	static @Nullable ValueCodec ofArgument(Type type) {
-		for (RawCodec<?> codec : ARGUMENTS) {
-			if (codec.type == type) {
-				return codec;
-			}
-		}
-		return null;
+		return PayloadCodecs.isRaw(type) ? new RawCodec((Class<?>) type, false) : null;
 	}
 
 	/**
@@ -57,11 +39,7 @@ record RawCodec<T>(Class<T> type, Function<T, ByteBuf> writer, Function<ByteBuf,
 	 * runtime; null if the type is not raw.
 	 */
 	static @Nullable ValueCodec of(Type type) {
-		return (type == ByteBuf.class) ? HANDED_OVER : ofArgument(type);
-	}
-
-	private static byte[] array(ByteBuf data) {
-		return (data instanceof ReceivedBytes received && received.isWhole()) ? received.array() : copy(data);
+		return PayloadCodecs.isRaw(type) ? new RawCodec((Class<?>) type, true) : null;
 	}
 
 	private static byte[] copy(ByteBuf data) {
@@ -85,10 +63,6 @@ record RawCodec<T>(Class<T> type, Function<T, ByteBuf> writer, Function<ByteBuf,
 		return ByteBuffer.wrap(ByteBufUtil.getBytes(data));
 	}
 
-	private static ByteBuf keep(ByteBuf data) {
-		return outlivesRelease(data) ? data.retainedSlice() : Unpooled.copiedBuffer(data);
-	}
-
 	private static boolean outlivesRelease(ByteBuf data) {
 		ByteBuf root = data;
 		while (root.unwrap() != null) {
@@ -104,12 +78,23 @@ record RawCodec<T>(Class<T> type, Function<T, ByteBuf> writer, Function<ByteBuf,
 			throw new RpcException(RpcStatus.INTERNAL,
 					"A raw payload cannot be null: send an empty %s.".formatted(this.type.getSimpleName()));
 		}
-		return this.writer.apply(this.type.cast(value));
+		if (this.type.cast(value) instanceof ByteBuf buffer) {
+			return this.handedOver ? buffer : buffer.retainedDuplicate();
+		}
+		// A duplicate is always big-endian and has a separate position
+		return (value instanceof ByteBuffer bytes) ? Unpooled.wrappedBuffer(bytes.duplicate())
+				: Unpooled.wrappedBuffer((byte[]) value);
 	}
 
 	@Override
 	public Object decode(ByteBuf data) {
-		return this.reader.apply(data);
+		if (this.type == byte[].class) {
+			return (data instanceof ReceivedBytes received && received.isWhole()) ? received.array() : copy(data);
+		}
+		if (this.type == ByteBuffer.class) {
+			return view(data);
+		}
+		return outlivesRelease(data) ? data.retainedSlice() : Unpooled.copiedBuffer(data);
 	}
 
 	@Override
