@@ -52,20 +52,15 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 	 * @throws FailureAnalyzedException if one of them cannot be exported
 	 */
 	public static List<Contract> exportedBy(Class<?> serviceType) {
-		List<Class<?>> interfaces = Arrays.stream(ClassUtils.getAllInterfacesForClass(serviceType))
-			.filter((candidate) -> candidate.isAnnotationPresent(RpcContract.class) || !isOfFramework(candidate))
-			.<Class<?>>map((candidate) -> candidate)
+		List<Class<?>> interfaces = List.of(ClassUtils.getAllInterfacesForClass(serviceType));
+		List<Class<?>> types = interfaces.stream()
+			.filter((type) -> type.isAnnotationPresent(RpcContract.class))
 			.toList();
-		List<Class<?>> annotated = interfaces.stream()
-			.filter((candidate) -> candidate.isAnnotationPresent(RpcContract.class))
-			.toList();
-		if (!annotated.isEmpty()) {
-			return annotated.stream().map((type) -> of(type, serviceType)).toList();
+		if (types.isEmpty()) {
+			types = interfaces.stream().filter((type) -> !isOfFramework(type) && !candidates(type).isEmpty()).toList();
 		}
-		List<Class<?>> callable = interfaces.stream().filter((candidate) -> !candidates(candidate).isEmpty()).toList();
-		return ((!callable.isEmpty()) ? callable : List.<Class<?>>of(serviceType)).stream()
-			.map((type) -> of(type, serviceType))
-			.toList();
+		return types.isEmpty() ? List.of(of(serviceType))
+				: types.stream().map((type) -> of(type, serviceType)).toList();
 	}
 
 	/**
@@ -115,7 +110,10 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 					"Versions start at 1: correct @RpcContract(version = …).");
 		}
 		NonBlockingMethods.requireNoneOnInterfaces(type);
-		Map<String, Method> methods = methods(type, name);
+		Map<String, Method> methods = new TreeMap<>();
+		for (Method method : candidates(type)) {
+			methods.merge(method.getName(), method, (other, added) -> moreSpecific(other, added, name));
+		}
 		if (methods.isEmpty()) {
 			throw new FailureAnalyzedException(
 					"The contract '%s' of %s has no method to call.".formatted(name, type.getName()),
@@ -175,19 +173,11 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 		return (annotation != null) ? annotation.version() : 1;
 	}
 
-	private static Map<String, Method> methods(Class<?> type, String contract) {
-		Map<String, Method> methods = new TreeMap<>();
-		for (Method method : candidates(type)) {
-			methods.merge(method.getName(), method, (other, added) -> moreSpecific(other, added, contract));
-		}
-		return methods;
-	}
-
 	private static List<Method> candidates(Class<?> type) {
 		return Arrays.stream(type.getMethods())
-			.filter((method) -> !Modifier.isStatic(method.getModifiers()) && !method.isDefault())
-			.filter((method) -> !method.isBridge() && !method.isSynthetic() && !ReflectionUtils.isObjectMethod(method))
-			.filter((method) -> !ContainerMethods.isCallback(method, type))
+			.filter((method) -> !Modifier.isStatic(method.getModifiers()) && !method.isDefault() && !method.isBridge()
+					&& !method.isSynthetic() && !ReflectionUtils.isObjectMethod(method)
+					&& !ContainerMethods.isCallback(method, type))
 			.sorted(Comparator.comparing(Method::toGenericString))
 			.toList();
 	}

@@ -3,6 +3,7 @@ package io.rpcnet.internal.contract;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -43,9 +44,7 @@ public final class NonBlockingMethods {
 	 */
 	public static Set<ContractMethod> find(Class<?> service, @Nullable Method factory, List<Contract> contracts) {
 		requireNoneOnInterfaces(service);
-		List<AnnotatedElement> places = Stream
-			.concat(annotatedIn(service), Stream.ofNullable(factory).filter(NonBlockingMethods::isAnnotated))
-			.toList();
+		List<AnnotatedElement> places = annotatedIn(service, factory);
 		if (places.isEmpty()) {
 			return Set.of();
 		}
@@ -57,12 +56,13 @@ public final class NonBlockingMethods {
 
 	static void requireNoneOnInterfaces(Class<?> type) {
 		for (Class<?> implemented : ClassUtils.getAllInterfacesForClassAsSet(type)) {
-			annotatedIn(implemented).findFirst().ifPresent((place) -> {
+			List<AnnotatedElement> places = annotatedIn(implemented, null);
+			if (!places.isEmpty()) {
 				throw new FailureAnalyzedException(
 						"@RpcNonBlocking on %s has no effect, because it describes an implementation, not an interface."
-							.formatted(describe(place)),
+							.formatted(describe(places.get(0))),
 						"Move the annotation to the class of the service, or to its method.");
-			});
+			}
 			Arrays.stream(implemented.getInterfaces()).forEach(NonBlockingMethods::requireNoneOnInterfaces);
 		}
 	}
@@ -70,18 +70,30 @@ public final class NonBlockingMethods {
 	/**
 	 * Return the annotated classes and methods among a type and its superclasses, except
 	 * for {@code @Bean} methods, whose annotation belongs to the bean that they create.
+	 * @param factory the {@code @Bean} method that creates the type, which is also
+	 * checked, or null
 	 */
-	public static Stream<AnnotatedElement> annotatedIn(Class<?> type) {
-		return Supertypes.classes(type)
-			.filter((each) -> !Contract.isOfFramework(each))
-			.flatMap((each) -> Stream.<AnnotatedElement>concat(Stream.of(each),
-					Arrays.stream(ReflectionUtils.getDeclaredMethods(each))
-						.filter((method) -> !method.isSynthetic() && method.getDeclaringClass() == each)))
-			.filter((place) -> isAnnotated(place) && !MergedAnnotations.from(place).isPresent(Bean.class));
+	public static List<AnnotatedElement> annotatedIn(@Nullable Class<?> type, @Nullable Method factory) {
+		List<AnnotatedElement> places = new ArrayList<>();
+		for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+			if (!Contract.isOfFramework(each)) {
+				places.add(each);
+				for (Method method : ReflectionUtils.getDeclaredMethods(each)) {
+					if (!method.isSynthetic() && method.getDeclaringClass() == each) {
+						places.add(method);
+					}
+				}
+			}
+		}
+		places.removeIf((place) -> !isAnnotated(place) || MergedAnnotations.from(place).isPresent(Bean.class));
+		if (factory != null && isAnnotated(factory)) {
+			places.add(factory);
+		}
+		return places;
 	}
 
 	/** Return whether a class or method itself has the annotation. */
-	public static boolean isAnnotated(AnnotatedElement place) {
+	private static boolean isAnnotated(AnnotatedElement place) {
 		return MergedAnnotations.from(place).isPresent(RpcNonBlocking.class);
 	}
 

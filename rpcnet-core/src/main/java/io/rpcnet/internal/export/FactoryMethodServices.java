@@ -2,10 +2,8 @@ package io.rpcnet.internal.export;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
@@ -37,20 +35,17 @@ public final class FactoryMethodServices {
 	}
 
 	/**
-	 * Return the services that are not recognizable by their bean's type.
-	 * @param beans the bean factory of the application
-	 * @return the names of the services' beans
+	 * Return whether a bean is a service that is not recognizable by its type.
 	 */
-	public static Stream<String> in(ConfigurableListableBeanFactory beans) {
-		return among(Arrays.stream(beans.getBeanDefinitionNames()), beans);
-	}
-
-	static Stream<String> among(Stream<String> names, ConfigurableListableBeanFactory beans) {
-		return names.filter((name) -> {
-			MethodMetadata method = factoryMethod(beans, name);
-			return method != null && !isOfLibrary(method.getDeclaringClassName())
-					&& makesService(method, beans.getType(name, false), beans.getBeanClassLoader());
-		});
+	static boolean isCreatedAsService(ConfigurableListableBeanFactory beans, String name) {
+		MethodMetadata method = factoryMethod(beans, name);
+		if (method == null || isOfLibrary(method.getDeclaringClassName())) {
+			return false;
+		}
+		Class<?> returned = beans.getType(name, false);
+		ClassLoader loader = beans.getBeanClassLoader();
+		return returned != null && !ClassUtils.isPrimitiveOrWrapper(returned) && !isService(returned)
+				&& typesMadeBy(method, loader).stream().anyMatch((made) -> isService(made, returned, loader));
 	}
 
 	private static @Nullable MethodMetadata factoryMethod(ConfigurableListableBeanFactory beans, String name) {
@@ -91,12 +86,6 @@ public final class FactoryMethodServices {
 		boolean ours = declaring.startsWith("io.rpcnet.")
 				&& (declaring.endsWith("AutoConfiguration") || declaring.contains("AutoConfiguration$"));
 		return ours || Contract.isOfFramework(declaring);
-	}
-
-	private static boolean makesService(MethodMetadata method, @Nullable Class<?> returned,
-			@Nullable ClassLoader loader) {
-		return returned != null && !ClassUtils.isPrimitiveOrWrapper(returned) && !isService(returned)
-				&& typesMadeBy(method, loader).stream().anyMatch((name) -> isService(name, returned, loader));
 	}
 
 	private static boolean isService(String name, Class<?> returned, @Nullable ClassLoader loader) {

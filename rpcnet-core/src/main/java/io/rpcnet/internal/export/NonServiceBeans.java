@@ -3,7 +3,6 @@ package io.rpcnet.internal.export;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.stream.Stream;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -26,40 +25,35 @@ public final class NonServiceBeans {
 	 */
 	public static void check(ConfigurableListableBeanFactory beans, List<ServiceBean> services) {
 		for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
-			annotated(name, beans).filter((place) -> services.stream().noneMatch((service) -> has(service, place)))
-				.findFirst()
-				.ifPresent((place) -> {
+			for (AnnotatedElement place : annotated(name, beans)) {
+				if (services.stream().noneMatch((service) -> has(service, place))) {
 					throw new FailureAnalyzedException(
 							"@RpcNonBlocking on %s has no effect, because the bean '%s' is not a service."
 								.formatted(NonBlockingMethods.describe(place), name),
 							"Add @RpcService to the bean, move the annotation to the service that calls it, or remove it.");
-				});
+				}
+			}
 		}
 	}
 
-	private static Stream<AnnotatedElement> annotated(String name, ConfigurableListableBeanFactory beans) {
+	private static List<AnnotatedElement> annotated(String name, ConfigurableListableBeanFactory beans) {
 		// Listing the methods of these beans would load classes that are never used
 		if (beans.containsBeanDefinition(name) && FactoryMethodServices.isOfLibrary(beans, name)) {
-			return Stream.empty();
+			return List.of();
 		}
 		Class<?> type = beans.getType(name, false);
 		Method factory = ServiceBeans.factory(name, beans);
 		try {
-			return Stream
-				.concat(Stream.ofNullable(type).flatMap(NonBlockingMethods::annotatedIn),
-						Stream.ofNullable(factory).filter(NonBlockingMethods::isAnnotated))
-				.toList()
-				.stream();
+			return NonBlockingMethods.annotatedIn(type, factory);
 		}
 		catch (IllegalStateException ex) {
 			// The methods of a lazy bean may refer to classes that are absent
-			return Stream.empty();
+			return List.of();
 		}
 	}
 
 	private static boolean has(ServiceBean service, AnnotatedElement place) {
-		return place.equals(service.factory())
-				|| NonBlockingMethods.annotatedIn(service.type().get()).anyMatch(place::equals);
+		return NonBlockingMethods.annotatedIn(service.type().get(), service.factory()).contains(place);
 	}
 
 }

@@ -1,9 +1,10 @@
 package io.rpcnet.internal.export;
 
 import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -26,19 +27,26 @@ public final class ServiceBeans {
 	 * proxy, because the target may be another one at the next call.
 	 */
 	public static List<ServiceBean> in(ConfigurableListableBeanFactory beans) {
-		return Stream.concat(ServiceSearch.annotated(beans).stream(), FactoryMethodServices.in(beans))
-			.map((name) -> ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name)
-			.distinct()
-			.map((name) -> service(name, beans))
-			.filter(Objects::nonNull)
-			.toList();
+		Map<String, ServiceBean> services = new LinkedHashMap<>();
+		for (String name : ServiceSearch.annotated(beans)) {
+			add(name, beans, services);
+		}
+		for (String name : beans.getBeanDefinitionNames()) {
+			if (FactoryMethodServices.isCreatedAsService(beans, name)) {
+				add(name, beans, services);
+			}
+		}
+		return List.copyOf(services.values());
 	}
 
-	private static @Nullable ServiceBean service(String name, ConfigurableListableBeanFactory beans) {
-		Object bean = beans.getBean(name);
+	private static void add(String found, ConfigurableListableBeanFactory beans, Map<String, ServiceBean> services) {
+		String name = ScopedProxyUtils.isScopedTarget(found) ? ScopedProxyUtils.getOriginalBeanName(found) : found;
+		Object bean = services.containsKey(name) ? null : beans.getBean(name);
 		// The bean of a method that returned null equals null
-		return Objects.equals(bean, null) ? null
-				: new ServiceBean(name, bean, () -> new ServiceTypes(beans).of(name, bean), factory(name, beans));
+		if (bean != null && !Objects.equals(bean, null)) {
+			services.put(name,
+					new ServiceBean(name, bean, () -> new ServiceTypes(beans).of(name, bean), factory(name, beans)));
+		}
 	}
 
 	static @Nullable Method factory(String name, ConfigurableListableBeanFactory beans) {

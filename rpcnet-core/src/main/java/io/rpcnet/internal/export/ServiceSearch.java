@@ -59,7 +59,7 @@ public final class ServiceSearch {
 				.filter((name) -> !FactoryMethodServices.isOfLibrary(this.beans, name))
 				.toList();
 			this.found = (!first && added.stream().anyMatch((name) -> isService(name, this.beans)))
-					|| FactoryMethodServices.among(added.stream(), this.beans).findAny().isPresent();
+					|| added.stream().anyMatch((name) -> FactoryMethodServices.isCreatedAsService(this.beans, name));
 		}
 		return this.found;
 	}
