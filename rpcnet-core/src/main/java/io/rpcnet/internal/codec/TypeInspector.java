@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.JavaType;
@@ -66,11 +67,9 @@ record TypeInspector(ObjectMapper mapper) {
 							+ "it the only parameter, the item of a stream or the result, or use a record instead")
 						.formatted(raw.getName(), PayloadCodecs.PROTOBUF));
 		}
-		if (raw.getName().equals(HTTP_RESPONSE)) {
-			throw new IllegalArgumentException(
-					"ResponseEntity is an HTTP response. Return only its body, and throw an RpcException instead of "
-							+ "returning an error status");
-		}
+		Assert.isTrue(!raw.getName().equals(HTTP_RESPONSE),
+				"ResponseEntity is an HTTP response. Return only its body, and throw an RpcException instead of "
+						+ "returning an error status");
 		inspect(type.getKeyType(), seen);
 		inspect(type.getContentType(), seen);
 		type.getBindings().getTypeParameters().forEach((parameter) -> inspect(parameter, seen));

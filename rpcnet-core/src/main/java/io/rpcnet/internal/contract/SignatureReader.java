@@ -29,6 +29,7 @@ import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcContext;
@@ -88,9 +89,8 @@ final class SignatureReader {
 	}
 
 	ContractMethod read() {
-		if (this.route.getBytes(StandardCharsets.UTF_8).length > MAX_ROUTE_BYTES) {
-			throw rejected("its route is longer than 255 bytes", "Shorten the name of the contract or of the method.");
-		}
+		rejectIf(this.route.getBytes(StandardCharsets.UTF_8).length > MAX_ROUTE_BYTES,
+				"its route is longer than 255 bytes", "Shorten the name of the contract or of the method.");
 		rejectUnknownKotlin();
 		int parameters = this.method.getParameterCount() - (this.suspending ? 1 : 0);
 		for (int position = 0; position < parameters; position++) {
@@ -107,10 +107,9 @@ final class SignatureReader {
 	}
 
 	private void rejectUnknownKotlin() {
-		if (MANGLED_NAME.matcher(this.method.getName()).matches()) {
-			throw rejected("Kotlin's compiler renamed it because of a value class in its signature",
-					"Use the type that the value class wraps.");
-		}
+		rejectIf(MANGLED_NAME.matcher(this.method.getName()).matches(),
+				"Kotlin's compiler renamed it because of a value class in its signature",
+				"Use the type that the value class wraps.");
 		if (!coroutinesPresent && (this.suspending || isFlow(this.method.getReturnType())
 				|| Arrays.stream(this.method.getParameterTypes()).anyMatch(SignatureReader::isFlow))) {
 			throw rejected("it is a suspend function or uses a Flow, which requires Kotlin's bridge to Reactor",
@@ -126,21 +125,17 @@ final class SignatureReader {
 		ResolvableType parameter = ResolvableType.forMethodParameter(this.method, position, this.type);
 		ReactiveAdapter adapter = adapters.getAdapter(parameter.toClass());
 		if (parameter.toClass() == RpcContext.class) {
-			if (this.contextPosition >= 0) {
-				throw rejected("it has more than one RpcContext", "Keep only one of these parameters.");
-			}
+			rejectIf(this.contextPosition >= 0, "it has more than one RpcContext",
+					"Keep only one of these parameters.");
 			this.contextPosition = position;
 		}
 		else if (Principal.class.isAssignableFrom(parameter.toClass())) {
-			if (this.callerPosition >= 0) {
-				throw rejected("it has more than one parameter for the caller", "Keep only one of these parameters.");
-			}
+			rejectIf(this.callerPosition >= 0, "it has more than one parameter for the caller",
+					"Keep only one of these parameters.");
 			this.callerPosition = position;
 		}
 		else if (adapter != null && adapter.isMultiValue() && !isSubtype(parameter.toClass(), adapter)) {
-			if (this.stream != null) {
-				throw rejected("it has more than one stream as a parameter", "Merge them into one.");
-			}
+			rejectIf(this.stream != null, "it has more than one stream as a parameter", "Merge them into one.");
 			this.stream = new Stream(position, concrete(parameter.getGeneric(0), "the items of parameter " + position),
 					adapter);
 		}
@@ -155,10 +150,8 @@ final class SignatureReader {
 			throw rejected("parameter %d is a %s".formatted(position, raw.getSimpleName()),
 					"Declare the plain value, or a Flux of values as the last parameter.");
 		}
-		if (this.stream != null) {
-			throw rejected("a value follows its stream parameter",
-					"Make the stream the last parameter: the values before it are sent first.");
-		}
+		rejectIf(this.stream != null, "a value follows its stream parameter",
+				"Make the stream the last parameter: the values before it are sent first.");
 		java.lang.reflect.Parameter declared = this.method.getParameters()[position];
 		boolean required = isRequired(declared);
 		// Only kotlin-reflect reports which parameters have a default value. It is
@@ -228,11 +221,10 @@ final class SignatureReader {
 
 	private Interaction interaction(Result result, @Nullable RpcMethod annotation) {
 		if (annotation != null && annotation.oneway()) {
-			if (result.type() != null || result.many() || this.stream != null) {
-				throw rejected("it is declared oneway, but takes a stream or has a result",
-						"Return void, Mono<Void> or CompletableFuture<Void> and declare plain values "
-								+ "as parameters, or remove @RpcMethod(oneway = true).");
-			}
+			rejectIf(result.type() != null || result.many() || this.stream != null,
+					"it is declared oneway, but takes a stream or has a result",
+					"Return void, Mono<Void> or CompletableFuture<Void> and declare plain values "
+							+ "as parameters, or remove @RpcMethod(oneway = true).");
 			return Interaction.FIRE_AND_FORGET;
 		}
 		if (this.stream != null) {
@@ -281,18 +273,14 @@ final class SignatureReader {
 		ResolvableType[] generics = candidate.getGenerics();
 		ResolvableType[] arguments = new ResolvableType[generics.length];
 		for (int i = 0; i < generics.length; i++) {
-			Type argument = isOfRawType(candidate, generics[i], raw) ? bound(raw.getTypeParameters()[i], depth + 1)
-					: argument(generics[i], raw.getTypeParameters()[i], depth + 1);
+			Type argument = (isOfRawType(candidate, generics[i], raw) || isUnbounded(generics[i].getType()))
+					? bound(raw.getTypeParameters()[i], depth + 1) : known(generics[i], depth + 1);
 			if (argument == null) {
 				return null;
 			}
 			arguments[i] = ResolvableType.forType(argument);
 		}
 		return (arguments.length > 0) ? ResolvableType.forClassWithGenerics(raw, arguments).getType() : raw;
-	}
-
-	private static @Nullable Type argument(ResolvableType argument, TypeVariable<?> variable, int depth) {
-		return isUnbounded(argument.getType()) ? bound(variable, depth) : known(argument, depth);
 	}
 
 	private static @Nullable Type bound(TypeVariable<?> variable, int depth) {
@@ -325,9 +313,7 @@ final class SignatureReader {
 		}
 		try {
 			Duration timeout = DurationFormatterUtils.detectAndParse(annotation.timeout());
-			if (timeout.isNegative() || timeout.isZero()) {
-				throw new IllegalArgumentException("not positive");
-			}
+			Assert.isTrue(!timeout.isNegative() && !timeout.isZero(), "not positive");
 			return timeout;
 		}
 		catch (IllegalArgumentException ex) {
@@ -343,6 +329,12 @@ final class SignatureReader {
 	private static boolean isUnsupported(Class<?> raw) {
 		boolean foreignFuture = Future.class.isAssignableFrom(raw) && raw != CompletableFuture.class;
 		return foreignFuture || BaseStream.class.isAssignableFrom(raw);
+	}
+
+	private void rejectIf(boolean condition, String reason, String action) {
+		if (condition) {
+			throw rejected(reason, action);
+		}
 	}
 
 	private FailureAnalyzedException rejected(String reason, String action) {

@@ -11,6 +11,7 @@ import org.springframework.aop.target.AbstractBeanFactoryBasedTargetSource;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -54,9 +55,7 @@ record ServiceTypes(ConfigurableListableBeanFactory beans) {
 	private Class<?> typeOfTarget(String name, TargetSource source) {
 		try {
 			Object target = source.getTarget();
-			if (target == null) {
-				throw new IllegalStateException("The target source has no target");
-			}
+			Assert.state(target != null, "The target source has no target");
 			try {
 				return of(name, target);
 			}

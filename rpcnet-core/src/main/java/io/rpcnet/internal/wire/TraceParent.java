@@ -3,6 +3,7 @@ package io.rpcnet.internal.wire;
 import java.util.HexFormat;
 
 import io.netty.buffer.ByteBuf;
+import org.springframework.util.Assert;
 
 /**
  * The position of a call in a trace, given by the caller's span.
@@ -82,9 +83,8 @@ public record TraceParent(long traceIdHigh, long traceIdLow, long spanId, int fl
 	 */
 	public static TraceParent of(String traceId, String spanId, int flags) {
 		int low = traceId.length() - 2 * Long.BYTES;
-		if ((low != 0 && low != 2 * Long.BYTES) || spanId.length() != 2 * Long.BYTES) {
-			throw new IllegalArgumentException("A trace id must have 16 or 32 hexadecimal digits, and a span id 16");
-		}
+		Assert.isTrue((low == 0 || low == 2 * Long.BYTES) && spanId.length() == 2 * Long.BYTES,
+				"A trace id must have 16 or 32 hexadecimal digits, and a span id 16");
 		return new TraceParent((low != 0) ? HexFormat.fromHexDigitsToLong(traceId, 0, low) : 0,
 				HexFormat.fromHexDigitsToLong(traceId, low, traceId.length()), HexFormat.fromHexDigitsToLong(spanId),
 				flags);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
+import org.springframework.util.Assert;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
 
@@ -70,29 +71,23 @@ public final class SealedTypes {
 	}
 
 	private static void requireNoOtherNames(Class<?> type) {
-		if (type.isAnnotationPresent(JsonSubTypes.class)) {
-			throw new IllegalArgumentException(
-					("%s is sealed and has @JsonSubTypes, but no @JsonTypeInfo that defines how to "
-							+ "distinguish the subtypes. Add @JsonTypeInfo, or remove @JsonSubTypes and "
-							+ "name the permitted types with @JsonTypeName")
-						.formatted(type.getName()));
-		}
+		Assert.isTrue(!type.isAnnotationPresent(JsonSubTypes.class),
+				() -> ("%s is sealed and has @JsonSubTypes, but no @JsonTypeInfo that defines how to "
+						+ "distinguish the subtypes. Add @JsonTypeInfo, or remove @JsonSubTypes and "
+						+ "name the permitted types with @JsonTypeName")
+					.formatted(type.getName()));
 	}
 
 	private static void requireObject(Class<?> subtype, Class<?> base) {
 		String reason = subtype.isEnum() ? "an enum" : hasJsonValue(subtype) ? "written by @JsonValue" : "";
-		if (!reason.isEmpty()) {
-			throw new IllegalArgumentException(
-					("%s, permitted by the sealed type %s, is %s. It is not sent as an object, so it cannot have "
-							+ "the property '%s'. Permit a record with one component instead")
-						.formatted(subtype.getName(), base.getName(), reason, PROPERTY));
-		}
-		if (!subtype.isSealed() && !Modifier.isFinal(subtype.getModifiers())) {
-			throw new IllegalArgumentException(
-					("%s, permitted by the sealed type %s, is non-sealed, so its subtypes are not known. Make it "
-							+ "final, sealed or a record")
-						.formatted(subtype.getName(), base.getName()));
-		}
+		Assert.isTrue(reason.isEmpty(),
+				() -> ("%s, permitted by the sealed type %s, is %s. It is not sent as an object, so it cannot have "
+						+ "the property '%s'. Permit a record with one component instead")
+					.formatted(subtype.getName(), base.getName(), reason, PROPERTY));
+		Assert.isTrue(subtype.isSealed() || Modifier.isFinal(subtype.getModifiers()),
+				() -> ("%s, permitted by the sealed type %s, is non-sealed, so its subtypes are not known. Make it "
+						+ "final, sealed or a record")
+					.formatted(subtype.getName(), base.getName()));
 	}
 
 	private static void requireOwnName(Map<String, Class<?>> names, Class<?> subtype, Class<?> base) {
