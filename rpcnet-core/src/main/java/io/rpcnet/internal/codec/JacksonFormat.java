@@ -54,7 +54,7 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 
 	/** Return the reader of the value with an index in the payload. */
 	ObjectReader reader(JavaType type, int index) {
-		ObjectReader reader = UnknownFields.reader(this.mapper.readerFor(type), this.names.contract());
+		ObjectReader reader = this.mapper.readerFor(type).withAttribute(UnknownFields.CONTRACT, this.names.contract());
 		return this.names.result() ? reader
 				: reader.withView(view(index)).withAttribute(PageSizes.class, this.application.pageSizes());
 	}

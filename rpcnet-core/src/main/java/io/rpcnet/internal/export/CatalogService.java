@@ -80,12 +80,9 @@ public final class CatalogService implements Catalog {
 			return new Services(own, List.of());
 		}
 		byte[] response = this.other.ask(name, context);
-		return new Services((response != null)
-				? named(name, this.json.get().readValue(response, Services.class).contracts()) : List.of(), List.of());
-	}
-
-	private static List<ContractEntry> named(String name, List<ContractEntry> contracts) {
-		return contracts.stream().filter((contract) -> contract.name().equals(name)).toList();
+		List<ContractEntry> others = (response != null)
+				? this.json.get().readValue(response, Services.class).contracts() : List.of();
+		return new Services(others.stream().filter((contract) -> contract.name().equals(name)).toList(), List.of());
 	}
 
 	/** Return the description of a contract of this node, which must not be changed. */

@@ -148,9 +148,8 @@ final class ReceivedFrames extends Flux<ByteBuf> implements Subscription {
 		this.over = true;
 		this.failure = cause;
 		this.waiting.clear();
-		CoreSubscriber<? super ByteBuf> target = this.subscriber;
-		if (target != null) {
-			tellEnd(target);
+		if (this.subscriber != null) {
+			tellEnd(this.subscriber);
 		}
 	}
 

@@ -203,19 +203,17 @@ public final class RequestResponseRequester implements StreamHandler {
 				fail(new NotExecutedException("The connection was lost before the call was sent.", null));
 				return;
 			}
-			int id;
 			try {
-				id = nextStreamId();
+				this.streamId = nextStreamId();
 			}
 			catch (RuntimeException ex) {
 				fail(reactor.core.Exceptions.unwrap(ex));
 				return;
 			}
-			this.streamId = id;
 			if (STATE.compareAndSet(this, REQUESTED, SENT)) {
-				RequestResponseRequester.this.open.put(id, this);
+				RequestResponseRequester.this.open.put(this.streamId, this);
 				ByteBuf metadata = this.payload.hasMetadata() ? this.payload.metadata() : null;
-				RequestResponseRequester.this.sender.append(id,
+				RequestResponseRequester.this.sender.append(this.streamId,
 						FrameShape.REQUEST_RESPONSE | ((metadata != null) ? FrameHeaderCodec.FLAGS_M : 0), metadata,
 						this.payload.data());
 			}
@@ -248,10 +246,10 @@ public final class RequestResponseRequester implements StreamHandler {
 		}
 
 		private void add(ByteBuf frame) {
-			CompositeByteBuf known = this.fragments;
-			CompositeByteBuf all = (known != null) ? known : FrameAllocator.INSTANCE.compositeBuffer();
-			this.fragments = all;
-			all.addComponent(true, FramePayloads.data(frame));
+			if (this.fragments == null) {
+				this.fragments = FrameAllocator.INSTANCE.compositeBuffer();
+			}
+			this.fragments.addComponent(true, FramePayloads.data(frame));
 		}
 
 		private void complete(@Nullable Payload response) {

@@ -3,6 +3,7 @@ package io.rpcnet.internal.schema;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import tools.jackson.databind.AnnotationIntrospector;
@@ -30,7 +31,7 @@ final class EnumSchemas {
 	static void refer(SchemaWriter writer, JavaType type, UseSite site, ObjectNode schema) {
 		boolean anyCase = site.has(JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
 				|| site.has(JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_VALUES);
-		writer.refer(schema, type, anyCase, (definition) -> {
+		writer.refer(schema, type, anyCase, Set.of(), (definition) -> {
 			describe(writer.mapper(), type, definition);
 			if (anyCase) {
 				definition.put(Keywords.CASE_INSENSITIVE, true);

@@ -64,17 +64,13 @@ final class ObjectSchema extends JsonObjectFormatVisitor.Base {
 	}
 
 	/**
-	 * State that the case of property names is ignored, if the place of use or the class
-	 * says so.
+	 * Add the properties.
+	 * @param anyCase whether the place of use ignores the case of their names
 	 */
-	ObjectSchema inAnyCase(boolean whereUsed) {
-		if (whereUsed || this.accepted.isCaseInsensitive()) {
+	void describe(JsonFormatVisitable serializer, boolean anyCase) {
+		if (anyCase || this.accepted.isCaseInsensitive()) {
 			this.definition.put(Keywords.CASE_INSENSITIVE, true);
 		}
-		return this;
-	}
-
-	void describe(JsonFormatVisitable serializer) {
 		serializer.acceptJsonFormatVisitor(new JsonFormatVisitorWrapper.Base(getContext()) {
 
 			@Override

@@ -161,7 +161,7 @@ record SchemaWriter(ObjectMapper mapper, ConstraintReader constraints, Definitio
 			propertyNames(found).forEach(omitted::remove);
 			boolean anyCase = site.has(JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_PROPERTIES);
 			refer(schema, type, List.of((different && member != null) ? member : "", anyCase), omitted,
-					(definition) -> new ObjectSchema(this, type, definition).inAnyCase(anyCase).describe(found));
+					(definition) -> new ObjectSchema(this, type, definition).describe(found, anyCase));
 		}), type);
 		JavaType converted = (schema.isEmpty() && found instanceof StdConvertingSerializer) ? ofValueClass(type, member)
 				: null;
@@ -197,14 +197,10 @@ record SchemaWriter(ObjectMapper mapper, ConstraintReader constraints, Definitio
 	/**
 	 * Make a schema refer to the definition of a type.
 	 * @param variant what makes this use of the type differ from others
+	 * @param omitted the properties that this use leaves out
 	 * @param describe fills in the definition later, if it is new
 	 */
-	void refer(ObjectNode schema, JavaType type, Object variant, Consumer<ObjectNode> describe) {
-		refer(schema, type, variant, Set.of(), describe);
-	}
-
-	private void refer(ObjectNode schema, JavaType type, Object variant, Set<String> omitted,
-			Consumer<ObjectNode> describe) {
+	void refer(ObjectNode schema, JavaType type, Object variant, Set<String> omitted, Consumer<ObjectNode> describe) {
 		Class<?> view = type.isEnumType() ? null : this.context.getActiveView();
 		String reference = this.definitions.refer(type, Arrays.asList(variant, omitted, view), (definition) -> {
 			orAnything(type, definition, () -> describe.accept(definition));

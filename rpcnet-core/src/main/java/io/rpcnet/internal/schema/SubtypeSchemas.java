@@ -3,6 +3,7 @@ package io.rpcnet.internal.schema;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -35,7 +36,7 @@ record SubtypeSchemas(SchemaWriter writer, JavaType type, TypeSerializer typeNam
 			referToSubtype(subtypes.get(0), schema);
 		}
 		else {
-			this.writer.refer(schema, this.type, List.of(this.typeNames.getPropertyName(), subtypes),
+			this.writer.refer(schema, this.type, List.of(this.typeNames.getPropertyName(), subtypes), Set.of(),
 					(definition) -> describe(subtypes, definition));
 		}
 	}
@@ -69,11 +70,10 @@ record SubtypeSchemas(SchemaWriter writer, JavaType type, TypeSerializer typeNam
 		SerializationContext context = this.writer.context();
 		JavaType specialized = context.constructSpecializedType(this.type, subtype);
 		String property = this.typeNames.getPropertyName();
-		this.writer.refer(schema, specialized, List.of(property, name(subtype)),
+		this.writer.refer(schema, specialized, List.of(property, name(subtype)), Set.of(),
 				(definition) -> new ObjectSchema(this.writer, specialized, definition)
 					.discriminatedBy(property, name(subtype), !isDefault(subtype))
-					.inAnyCase(false)
-					.describe(context.findContentValueSerializer(specialized, null)));
+					.describe(context.findContentValueSerializer(specialized, null), false));
 	}
 
 	private String name(Class<?> subtype) {

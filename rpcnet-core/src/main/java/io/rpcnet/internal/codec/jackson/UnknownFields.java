@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ReflectionUtils;
@@ -15,7 +14,6 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationContext;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
@@ -35,7 +33,8 @@ public final class UnknownFields extends DeserializationProblemHandler {
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.codec.UnknownFields");
 
-	private static final Object CONTRACT = UnknownFields.class;
+	/** The reader attribute with the name of the contract, if it is known. */
+	public static final Object CONTRACT = UnknownFields.class;
 
 	// Any peer can send any names
 	private static final int MAX_NAMES = 50;
@@ -43,14 +42,6 @@ public final class UnknownFields extends DeserializationProblemHandler {
 	private static final int LONGEST_NAME = 100;
 
 	private final Map<Class<?>, Set<String>> known = new ConcurrentHashMap<>();
-
-	/**
-	 * Prepare to read payloads of a contract.
-	 * @param contract the name of the contract, or null if it is not known
-	 */
-	public static ObjectReader reader(ObjectReader reader, @Nullable String contract) {
-		return (contract != null) ? reader.withAttribute(CONTRACT, contract) : reader;
-	}
 
 	@Override
 	public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
