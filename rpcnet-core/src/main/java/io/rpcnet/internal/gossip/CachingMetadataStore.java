@@ -10,9 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
+import io.scalecube.cluster.ClusterConfig;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
-import io.scalecube.cluster.metadata.MetadataStore;
+import io.scalecube.cluster.metadata.MetadataStoreImpl;
+import io.scalecube.cluster.transport.api.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -33,7 +35,7 @@ import io.rpcnet.internal.log.WarningThrottle;
  * sent after its fetch, so a fetch that finds a request in flight causes one refresh
  * afterwards. Runs on the thread of the engine.
  */
-final class CachingMetadataStore implements MetadataStore {
+final class CachingMetadataStore extends MetadataStoreImpl {
 
 	private static final Logger logger = LoggerFactory.getLogger(CachingMetadataStore.class);
 
@@ -46,8 +48,6 @@ final class CachingMetadataStore implements MetadataStore {
 	private static final Duration MAX_JITTER = Duration.ofSeconds(8);
 
 	private static final Duration PAUSE = Duration.ofSeconds(1);
-
-	private final MetadataStore store;
 
 	private final Scheduler engine;
 
@@ -64,15 +64,15 @@ final class CachingMetadataStore implements MetadataStore {
 
 	/**
 	 * Create a store.
-	 * @param store stores the metadata, and requests it without retries
+	 * @param config contains the metadata of this node, and the timeout of a request
 	 * @param engine the thread of the engine
 	 * @param left tests whether a new member has left again, so that its request must
 	 * fail
 	 * @param listener receives changes of members
 	 */
-	CachingMetadataStore(MetadataStore store, Scheduler engine, Predicate<Member> left,
-			Consumer<MembershipEvent> listener) {
-		this.store = store;
+	CachingMetadataStore(Member self, Transport transport, ClusterConfig config, Scheduler engine,
+			Predicate<Member> left, Consumer<MembershipEvent> listener) {
+		super(self, transport, config.metadata(), config, engine);
 		this.engine = engine;
 		this.left = left;
 		this.listener = listener;
@@ -81,7 +81,7 @@ final class CachingMetadataStore implements MetadataStore {
 	@Override
 	public Mono<ByteBuffer> fetchMetadata(Member member) {
 		return Mono.defer(() -> {
-			Optional<ByteBuffer> known = this.store.metadata(member);
+			Optional<ByteBuffer> known = metadata(member);
 			if (known.isEmpty()) {
 				return this.strangers.computeIfAbsent(member, FirstRequest::new).share();
 			}
@@ -119,15 +119,15 @@ final class CachingMetadataStore implements MetadataStore {
 	private void refresh(Member member) {
 		if (this.requested.replace(member, true) == null) {
 			this.requested.put(member, false);
-			this.store.fetchMetadata(member)
-				.subscribe((response) -> responded(member, response), (ex) -> failed(member, ex));
+			super.fetchMetadata(member).subscribe((response) -> responded(member, response),
+					(ex) -> failed(member, ex));
 		}
 	}
 
 	private void responded(Member member, ByteBuffer response) {
 		boolean changedSince = Boolean.TRUE.equals(this.requested.remove(member));
-		this.store.metadata(member).ifPresent((before) -> {
-			this.store.updateMetadata(member, response);
+		metadata(member).ifPresent((before) -> {
+			updateMetadata(member, response);
 			if (!response.equals(before)) {
 				this.listener
 					.accept(MembershipEvent.createUpdated(member, before, response, System.currentTimeMillis()));
@@ -139,7 +139,7 @@ final class CachingMetadataStore implements MetadataStore {
 	}
 
 	private void failed(Member member, Throwable cause) {
-		if (this.store.metadata(member).isPresent()) {
+		if (metadata(member).isPresent()) {
 			warn(member, cause);
 			this.engine.schedule(() -> retry(member), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
 		}
@@ -150,7 +150,7 @@ final class CachingMetadataStore implements MetadataStore {
 
 	private void retry(Member member) {
 		this.requested.remove(member);
-		if (this.store.metadata(member).isPresent()) {
+		if (metadata(member).isPresent()) {
 			refresh(member);
 		}
 	}
@@ -158,41 +158,6 @@ final class CachingMetadataStore implements MetadataStore {
 	private void warn(Member member, Throwable cause) {
 		this.warnings.warn("The node at {} does not respond to requests for its metadata: {}", member.address(),
 				Printable.text(cause.getMessage()));
-	}
-
-	@Override
-	public void start() {
-		this.store.start();
-	}
-
-	@Override
-	public void stop() {
-		this.store.stop();
-	}
-
-	@Override
-	public <T> Optional<T> metadata() {
-		return this.store.metadata();
-	}
-
-	@Override
-	public Optional<ByteBuffer> metadata(Member member) {
-		return this.store.metadata(member);
-	}
-
-	@Override
-	public void updateMetadata(Object metadata) {
-		this.store.updateMetadata(metadata);
-	}
-
-	@Override
-	public ByteBuffer updateMetadata(Member member, ByteBuffer metadata) {
-		return this.store.updateMetadata(member, metadata);
-	}
-
-	@Override
-	public ByteBuffer removeMetadata(Member member) {
-		return this.store.removeMetadata(member);
 	}
 
 	/**
@@ -228,7 +193,7 @@ final class CachingMetadataStore implements MetadataStore {
 
 		private Mono<ByteBuffer> send(Member member) {
 			this.outdated = false;
-			return CachingMetadataStore.this.store.fetchMetadata(member);
+			return CachingMetadataStore.super.fetchMetadata(member);
 		}
 
 		private void refreshIfOutdated(Member member) {

@@ -19,8 +19,6 @@ import io.scalecube.cluster.gossip.GossipProtocol;
 import io.scalecube.cluster.gossip.GossipProtocolImpl;
 import io.scalecube.cluster.membership.MembershipEvent;
 import io.scalecube.cluster.membership.MembershipProtocolImpl;
-import io.scalecube.cluster.metadata.MetadataStore;
-import io.scalecube.cluster.metadata.MetadataStoreImpl;
 import io.scalecube.cluster.transport.api.Message;
 import io.scalecube.cluster.transport.api.Transport;
 import org.slf4j.Logger;
@@ -125,9 +123,8 @@ public final class ScaleCubeProtocol {
 				(ping, delay, unit) -> this.rounds.after(Rounds.in(delay, unit), ping));
 		this.detector = detector(config, stretched);
 		this.gossip = gossip(config);
-		MetadataStore store = new MetadataStoreImpl(this.self, new SenderTransport(transport, "sc/metadata/"),
-				config.metadata(), config, stretched);
-		this.metadata = new CachingMetadataStore(store, stretched, knownMembers::hasLeft, this::changed);
+		this.metadata = new CachingMetadataStore(this.self, new SenderTransport(transport, "sc/metadata/"), config,
+				stretched, knownMembers::hasLeft, this::changed);
 		this.membership = new MembershipProtocolImpl(this.self, new SenderTransport(transport, "sc/membership/"),
 				this.detector, this.gossip, this.metadata, config,
 				new FixedDelayScheduler(this.engine, this::expire, this::nextSync));

@@ -5,22 +5,24 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
+import io.scalecube.cluster.ClusterConfig;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
-import io.scalecube.cluster.metadata.MetadataStore;
+import io.scalecube.cluster.transport.api.Message;
+import io.scalecube.cluster.transport.api.Transport;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link CachingMetadataStore}.
@@ -35,12 +37,12 @@ class CachingMetadataStoreTests {
 
 	private final VirtualTimeScheduler clock = VirtualTimeScheduler.create();
 
-	private final Store store = new Store();
+	private final Peers peers = new Peers();
 
 	private final List<MembershipEvent> changes = new ArrayList<>();
 
-	private final CachingMetadataStore metadata = new CachingMetadataStore(this.store, this.clock, (any) -> false,
-			this.changes::add);
+	private final CachingMetadataStore metadata = new CachingMetadataStore(member(100), this.peers.transport(),
+			ClusterConfig.defaultLanConfig(), this.clock, (any) -> false, this.changes::add);
 
 	private final List<ByteBuffer> answers = new ArrayList<>();
 
@@ -49,8 +51,8 @@ class CachingMetadataStoreTests {
 		this.metadata.updateMetadata(member, before);
 		fetch(member);
 		assertThat(this.answers).containsExactly(before);
-		assertThat(this.store.questions).hasSize(1);
-		this.store.answer(before);
+		assertThat(this.peers.questions).hasSize(1);
+		this.peers.answer(before);
 		assertThat(this.changes).isEmpty();
 	}
 
@@ -58,7 +60,7 @@ class CachingMetadataStoreTests {
 	void changeIsReportedWhenTheMemberResponds() {
 		this.metadata.updateMetadata(member, before);
 		fetch(member);
-		this.store.answer(after);
+		this.peers.answer(after);
 		assertThat(this.changes).singleElement()
 			.satisfies((event) -> assertThat(event.isUpdated()).isTrue())
 			.satisfies((event) -> assertThat(event.newMetadata()).isEqualTo(after));
@@ -70,11 +72,11 @@ class CachingMetadataStoreTests {
 		this.metadata.updateMetadata(member, before);
 		fetch(member);
 		for (int i = 0; i < 5; i++) {
-			this.store.fail();
-			assertThat(this.store.questions).isEmpty();
+			this.peers.fail();
+			assertThat(this.peers.questions).isEmpty();
 			this.clock.advanceTimeBy(Duration.ofSeconds(1));
 		}
-		this.store.answer(after);
+		this.peers.answer(after);
 		assertThat(this.changes).hasSize(1);
 	}
 
@@ -82,10 +84,10 @@ class CachingMetadataStoreTests {
 	void memberThatHasGoneIsNotAskedAgain() {
 		this.metadata.updateMetadata(member, before);
 		fetch(member);
-		this.store.fail();
+		this.peers.fail();
 		this.metadata.removeMetadata(member);
 		this.clock.advanceTimeBy(Duration.ofSeconds(5));
-		assertThat(this.store.questions).isEmpty();
+		assertThat(this.peers.questions).isEmpty();
 	}
 
 	@Test
@@ -94,11 +96,11 @@ class CachingMetadataStoreTests {
 		fetch(member);
 		fetch(member);
 		fetch(member);
-		assertThat(this.store.questions).hasSize(1);
-		this.store.answer(before);
-		assertThat(this.store.questions).hasSize(1);
-		this.store.answer(after);
-		assertThat(this.store.questions).isEmpty();
+		assertThat(this.peers.questions).hasSize(1);
+		this.peers.answer(before);
+		assertThat(this.peers.questions).hasSize(1);
+		this.peers.answer(after);
+		assertThat(this.peers.questions).isEmpty();
 		assertThat(this.changes).hasSize(1);
 	}
 
@@ -108,8 +110,8 @@ class CachingMetadataStoreTests {
 		fetch(member);
 		this.clock.advanceTimeBy(Duration.ZERO);
 		assertThat(this.answers).isEmpty();
-		assertThat(this.store.questions).hasSize(1);
-		this.store.answer(after);
+		assertThat(this.peers.questions).hasSize(1);
+		this.peers.answer(after);
 		assertThat(this.answers).containsExactly(after, after);
 	}
 
@@ -119,20 +121,20 @@ class CachingMetadataStoreTests {
 		this.clock.advanceTimeBy(Duration.ZERO);
 		fetch(member);
 		fetch(member);
-		this.store.answer(before);
+		this.peers.answer(before);
 		this.metadata.updateMetadata(member, before);
-		this.store.answer(after);
+		this.peers.answer(after);
 		assertThat(this.changes).extracting(MembershipEvent::newMetadata).containsExactly(after);
-		assertThat(this.store.questions).isEmpty();
+		assertThat(this.peers.questions).isEmpty();
 	}
 
 	@Test
 	void manyStrangersAreAskedWithinTwoSeconds() {
 		IntStream.range(0, 50).forEach((number) -> fetch(member(number)));
 		this.clock.advanceTimeBy(Duration.ZERO);
-		assertThat(this.store.questions).hasSizeLessThan(25);
+		assertThat(this.peers.questions).hasSizeLessThan(25);
 		this.clock.advanceTimeBy(Duration.ofSeconds(2));
-		assertThat(this.store.questions).hasSize(50);
+		assertThat(this.peers.questions).hasSize(50);
 	}
 
 	private void fetch(Member asked) {
@@ -144,11 +146,9 @@ class CachingMetadataStoreTests {
 	}
 
 	/**
-	 * A store whose questions the test answers.
+	 * The other members, whose responses the test supplies.
 	 */
-	private static final class Store implements MetadataStore {
-
-		private final Map<Member, ByteBuffer> known = new HashMap<>();
+	private static final class Peers {
 
 		private final Deque<Sinks.One<ByteBuffer>> questions = new ArrayDeque<>();
 
@@ -160,45 +160,17 @@ class CachingMetadataStoreTests {
 			this.questions.remove().tryEmitError(new TimeoutException("late"));
 		}
 
-		@Override
-		public Mono<ByteBuffer> fetchMetadata(Member member) {
-			return Mono.defer(() -> {
-				Sinks.One<ByteBuffer> question = Sinks.one();
-				this.questions.add(question);
-				return question.asMono();
-			});
+		private Transport transport() {
+			Transport transport = mock();
+			given(transport.requestResponse(any(), any())).willReturn(Mono.defer(this::ask));
+			return transport;
 		}
 
-		@Override
-		public Optional<ByteBuffer> metadata(Member member) {
-			return Optional.ofNullable(this.known.get(member));
-		}
-
-		@Override
-		public ByteBuffer updateMetadata(Member member, ByteBuffer metadata) {
-			return this.known.put(member, metadata);
-		}
-
-		@Override
-		public ByteBuffer removeMetadata(Member member) {
-			return this.known.remove(member);
-		}
-
-		@Override
-		public <T> Optional<T> metadata() {
-			return Optional.empty();
-		}
-
-		@Override
-		public void updateMetadata(Object metadata) {
-		}
-
-		@Override
-		public void start() {
-		}
-
-		@Override
-		public void stop() {
+		private Mono<Message> ask() {
+			Sinks.One<ByteBuffer> question = Sinks.one();
+			this.questions.add(question);
+			return question.asMono()
+				.flatMap((answer) -> Mono.fromCallable(() -> GossipCodec.metadataResponse(member, answer.array())));
 		}
 
 	}
