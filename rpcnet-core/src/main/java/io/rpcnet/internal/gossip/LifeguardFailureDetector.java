@@ -5,9 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import io.scalecube.cluster.Member;
-import io.scalecube.cluster.fdetector.FailureDetector;
 import io.scalecube.cluster.fdetector.FailureDetectorEvent;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -19,12 +17,10 @@ import reactor.core.publisher.Mono;
  * @see "A. Dadgar, J. Phillips, J. Currey, Lifeguard: Local Health Awareness for More
  * Accurate Failure Detection, 2018"
  */
-final class LifeguardFailureDetector implements FailureDetector {
+final class LifeguardFailureDetector {
 
 	/** How many rounds a slow member gets to respond before it is suspected. */
 	static final int GRACE = 2;
-
-	private final FailureDetector detector;
 
 	private final Rounds rounds;
 
@@ -36,31 +32,15 @@ final class LifeguardFailureDetector implements FailureDetector {
 
 	private final Set<Member> doubtful = new HashSet<>();
 
-	LifeguardFailureDetector(FailureDetector detector, Rounds rounds, LivenessTracker liveness, Suspicions suspicions,
-			Consumer<Member> probe) {
-		this.detector = detector;
+	LifeguardFailureDetector(Rounds rounds, LivenessTracker liveness, Suspicions suspicions, Consumer<Member> probe) {
 		this.rounds = rounds;
 		this.liveness = liveness;
 		this.suspicions = suspicions;
 		this.probe = probe;
 	}
 
-	@Override
-	public void start() {
-		this.detector.start();
-	}
-
-	@Override
-	public void stop() {
-		this.detector.stop();
-	}
-
-	@Override
-	public Flux<FailureDetectorEvent> listen() {
-		return this.detector.listen().flatMap(this::judge);
-	}
-
-	private Mono<FailureDetectorEvent> judge(FailureDetectorEvent event) {
+	/** Pass on, delay or suppress an event of the engine's detector. */
+	Mono<FailureDetectorEvent> judge(FailureDetectorEvent event) {
 		Member member = event.member();
 		switch (event.status()) {
 			case SUSPECT -> {

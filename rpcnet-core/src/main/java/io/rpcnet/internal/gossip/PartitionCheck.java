@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.scalecube.cluster.Member;
@@ -13,6 +14,7 @@ import io.scalecube.cluster.fdetector.FailureDetectorEvent;
 import io.scalecube.cluster.membership.MemberStatus;
 import org.springframework.beans.BeanUtils;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
@@ -42,6 +44,8 @@ final class PartitionCheck implements FailureDetector {
 
 	private final FailureDetector detector;
 
+	private final Function<FailureDetectorEvent, Mono<FailureDetectorEvent>> filter;
+
 	private final Rounds rounds;
 
 	private final LivenessTracker liveness;
@@ -64,12 +68,14 @@ final class PartitionCheck implements FailureDetector {
 	/**
 	 * Create a check.
 	 * @param detector probes one member at a time
+	 * @param filter delays or suppresses the events of the detector
 	 * @param members returns the other members
 	 * @param probe sends a request to a member, without waiting for the response
 	 */
-	PartitionCheck(FailureDetector detector, Rounds rounds, LivenessTracker liveness,
-			Supplier<Collection<Member>> members, Consumer<Member> probe) {
+	PartitionCheck(FailureDetector detector, Function<FailureDetectorEvent, Mono<FailureDetectorEvent>> filter,
+			Rounds rounds, LivenessTracker liveness, Supplier<Collection<Member>> members, Consumer<Member> probe) {
 		this.detector = detector;
+		this.filter = filter;
 		this.rounds = rounds;
 		this.liveness = liveness;
 		this.members = members;
@@ -88,7 +94,8 @@ final class PartitionCheck implements FailureDetector {
 
 	@Override
 	public Flux<FailureDetectorEvent> listen() {
-		return this.detector.listen().doOnNext(this::probed).mergeWith(this.failures.asFlux().onBackpressureBuffer());
+		Flux<FailureDetectorEvent> probes = this.detector.listen().flatMap(this.filter).doOnNext(this::probed);
+		return probes.mergeWith(this.failures.asFlux().onBackpressureBuffer());
 	}
 
 	private void probed(FailureDetectorEvent event) {

@@ -139,9 +139,9 @@ public final class ScaleCubeProtocol {
 	private PartitionCheck detector(ClusterConfig config, Scheduler scheduler) {
 		FailureDetector pings = new FailureDetectorImpl(this.self, new SenderTransport(this.transport, "sc/fdetector/"),
 				changes(), config.failureDetectorConfig(), scheduler);
-		return new PartitionCheck(new LifeguardFailureDetector(pings, this.rounds, this.liveness,
-				this.knownMembers.suspicions(), this::probe), this.rounds, this.liveness, this::otherMembers,
-				this::probe);
+		LifeguardFailureDetector lifeguard = new LifeguardFailureDetector(this.rounds, this.liveness,
+				this.knownMembers.suspicions(), this::probe);
+		return new PartitionCheck(pings, lifeguard::judge, this.rounds, this.liveness, this::otherMembers, this::probe);
 	}
 
 	private GossipProtocol gossip(ClusterConfig config) {

@@ -35,8 +35,8 @@ class LifeguardFailureDetectorTests {
 	void listen() {
 		this.liveness.joined(member);
 		rounds(4);
-		new LifeguardFailureDetector(this.detector, this.rounds, this.liveness, this.suspicions, this.probed::add)
-			.listen()
+		this.detector.listen()
+			.flatMap(new LifeguardFailureDetector(this.rounds, this.liveness, this.suspicions, this.probed::add)::judge)
 			.subscribe((event) -> this.passed.add(event.status()));
 	}
 

@@ -8,6 +8,7 @@ import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MemberStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,8 +32,8 @@ class PartitionCheckTests {
 
 	private final List<Member> dead = new ArrayList<>();
 
-	private final PartitionCheck check = new PartitionCheck(this.detector, this.rounds, this.liveness, () -> members,
-			this.probed::add);
+	private final PartitionCheck check = new PartitionCheck(this.detector, Mono::just, this.rounds, this.liveness,
+			() -> members, this.probed::add);
 
 	@BeforeEach
 	void listen() {
