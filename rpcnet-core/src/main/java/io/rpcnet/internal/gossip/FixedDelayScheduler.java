@@ -28,9 +28,22 @@ record FixedDelayScheduler(Scheduler scheduler, Timer timer, Timer repeater) imp
 
 	@Override
 	public Disposable schedulePeriodically(Runnable task, long initialDelay, long period, TimeUnit unit) {
-		Repetition repetition = new Repetition(task, period, unit);
-		repetition.plan(initialDelay);
-		return repetition;
+		Disposable.Swap next = Disposables.swap();
+		repeat(task, initialDelay, period, unit, next);
+		return next;
+	}
+
+	private void repeat(Runnable task, long delay, long period, TimeUnit unit, Disposable.Swap next) {
+		next.update(this.repeater.schedule(() -> {
+			try {
+				task.run();
+			}
+			finally {
+				if (!next.isDisposed()) {
+					Rounds.unlessClosed(() -> repeat(task, period, period, unit, next));
+				}
+			}
+		}, delay, unit));
 	}
 
 	@Override
@@ -54,50 +67,6 @@ record FixedDelayScheduler(Scheduler scheduler, Timer timer, Timer repeater) imp
 	interface Timer {
 
 		Disposable schedule(Runnable task, long delay, TimeUnit unit);
-
-	}
-
-	private final class Repetition implements Runnable, Disposable {
-
-		private final Runnable task;
-
-		private final long period;
-
-		private final TimeUnit unit;
-
-		private final Disposable.Swap next = Disposables.swap();
-
-		private Repetition(Runnable task, long period, TimeUnit unit) {
-			this.task = task;
-			this.period = period;
-			this.unit = unit;
-		}
-
-		private void plan(long delay) {
-			this.next.update(FixedDelayScheduler.this.repeater.schedule(this, delay, this.unit));
-		}
-
-		@Override
-		public void run() {
-			try {
-				this.task.run();
-			}
-			finally {
-				if (!this.next.isDisposed()) {
-					Rounds.unlessClosed(() -> plan(this.period));
-				}
-			}
-		}
-
-		@Override
-		public void dispose() {
-			this.next.dispose();
-		}
-
-		@Override
-		public boolean isDisposed() {
-			return this.next.isDisposed();
-		}
 
 	}
 
