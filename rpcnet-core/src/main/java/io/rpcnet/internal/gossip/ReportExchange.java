@@ -31,8 +31,12 @@ import io.rpcnet.internal.tls.CertificateNames;
  * The messages are a metadata request and its response, with one more header. Released
  * nodes would close the connection after a new kind of message. They ignore the header,
  * and respond without it.
+ *
+ * @param transport sends and receives the messages
+ * @param self this node
+ * @param members finds a member by its gossip address
  */
-public final class ReportExchange {
+public record ReportExchange(GossipNetwork transport, Member self, Function<String, Optional<Member>> members) {
 
 	/** Has the query in a request, and is empty in a response. */
 	private static final String REPORT = "report";
@@ -49,18 +53,6 @@ public final class ReportExchange {
 	private static final int MAX_WAITING = 8;
 
 	private static final int MAX_INFLATED = 512 * 1024;
-
-	private final GossipNetwork transport;
-
-	private final Member self;
-
-	private final Function<String, Optional<Member>> members;
-
-	ReportExchange(GossipNetwork transport, Member self, Function<String, Optional<Member>> members) {
-		this.transport = transport;
-		this.self = self;
-		this.members = members;
-	}
 
 	static boolean isReport(Message message) {
 		return message.header(REPORT) != null;
