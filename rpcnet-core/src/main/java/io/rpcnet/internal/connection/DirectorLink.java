@@ -46,7 +46,7 @@ final class DirectorLink {
 
 	private final ServerTransport.ConnectionAcceptor acceptor;
 
-	private final Listener listener;
+	private final DirectorLinks links;
 
 	/** What the director has announced last, or null until it has confirmed. */
 	private volatile Attachment.@Nullable Confirmation confirmation;
@@ -57,21 +57,22 @@ final class DirectorLink {
 
 	private int unresponsiveChecks;
 
-	private DirectorLink(FrameConnection connection, ServerTransport.ConnectionAcceptor acceptor, Listener listener,
+	private DirectorLink(FrameConnection connection, ServerTransport.ConnectionAcceptor acceptor, DirectorLinks links,
 			byte[] description) {
 		this.connection = connection;
 		this.acceptor = acceptor;
-		this.listener = listener;
+		this.links = links;
 		this.description = description;
 	}
 
 	/**
 	 * Ask the director at the other end of a new connection to attach this worker.
 	 * @param acceptor receives the connection if the director agrees
+	 * @param links receives the events of this link, on its event loop
 	 */
 	static DirectorLink open(FrameConnection connection, Attachment request, AttachedRpcServer.Settings settings,
-			ServerTransport.ConnectionAcceptor acceptor, Listener listener) {
-		DirectorLink link = new DirectorLink(connection, acceptor, listener, request.node());
+			ServerTransport.ConnectionAcceptor acceptor, DirectorLinks links) {
+		DirectorLink link = new DirectorLink(connection, acceptor, links, request.node());
 		connection.precede(new FirstFrame(link::isRejection));
 		connection.sendFrame(0,
 				SetupFrameCodec.encode(connection.alloc(), false, KEEPALIVE_MILLIS, LIFETIME_MILLIS,
@@ -83,7 +84,7 @@ final class DirectorLink {
 
 	private void closeIfUnconfirmed() {
 		if (this.confirmation == null) {
-			this.listener.rejected(this,
+			this.links.rejected(this,
 					"it has not responded. Check that 'rpcnet.node.attach-to' specifies its RPC port, not the "
 							+ "gossip port. Directors of earlier versions do not accept attached workers");
 			this.connection.dispose();
@@ -98,10 +99,10 @@ final class DirectorLink {
 		}
 		if (FrameHeaderCodec.frameType(frame) == FrameType.ERROR) {
 			if (Attachment.KNOWN.equals(ErrorFrameCodec.dataUtf8(frame))) {
-				this.listener.redundant();
+				this.links.redundant();
 			}
 			else if (Exceptions.from(0, frame) instanceof RSocketErrorException rejection) {
-				this.listener.rejected(this, String.valueOf(WireErrors.message(rejection)));
+				this.links.rejected(this, String.valueOf(WireErrors.message(rejection)));
 			}
 		}
 		context.close();
@@ -117,14 +118,14 @@ final class DirectorLink {
 				.put(DirectorLink.class, this))
 			.subscribe(null, (failure) -> this.connection.dispose());
 		UnresponsivePeerDetector.start(this.connection, this::checkResponsiveness);
-		this.listener.confirmed(this);
+		this.links.confirmed(this);
 	}
 
 	private void received(String director, ByteBuf notice) {
 		Attachment.Confirmation changed = Attachment.Confirmation.decode(notice);
 		if (changed != null && changed.director().equals(director)) {
 			this.confirmation = changed;
-			this.listener.changed();
+			this.links.changed();
 		}
 		else if (DrainNotice.isExpiry(notice)) {
 			expire();
@@ -147,7 +148,7 @@ final class DirectorLink {
 	boolean expire() {
 		if (!this.expiring) {
 			this.expiring = true;
-			this.listener.changed();
+			this.links.changed();
 		}
 		return true;
 	}
@@ -191,23 +192,6 @@ final class DirectorLink {
 
 	FrameConnection connection() {
 		return this.connection;
-	}
-
-	/** Receives the events of links, on their event loops. */
-	interface Listener {
-
-		/** The director has attached this worker. */
-		void confirmed(DirectorLink link);
-
-		/** The director does not attach this worker. */
-		void rejected(DirectorLink link, String reason);
-
-		/** The connection has reached a director to which this worker is attached. */
-		void redundant();
-
-		/** The directors have changed, or a link needs a successor. */
-		void changed();
-
 	}
 
 }

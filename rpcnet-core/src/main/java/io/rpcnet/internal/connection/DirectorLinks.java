@@ -35,7 +35,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * <p>
  * One attempt runs at a time. Attempts are planned on the event loop of the timer.
  */
-final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, DirectorLink.Listener {
+final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint {
 
 	private static final Logger logger = LoggerFactory.getLogger(AttachedRpcServer.class);
 
@@ -181,8 +181,8 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, Dire
 			.collect(Collectors.toUnmodifiableSet());
 	}
 
-	@Override
-	public void confirmed(DirectorLink link) {
+	/** Record that a director has attached this worker. */
+	void confirmed(DirectorLink link) {
 		DirectorLink earlier = this.current.put(link.confirmation().director(), link);
 		if (earlier != null) {
 			logger.debug("Replaced the connection to the director at {}", link.connection().remoteAddress());
@@ -202,19 +202,19 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint, Dire
 		});
 	}
 
-	@Override
-	public void rejected(DirectorLink link, String reason) {
+	/** Report that a director does not attach this worker. */
+	void rejected(DirectorLink link, String reason) {
 		this.warnings.warn("The director at {} did not accept this worker: {}", link.connection().remoteAddress(),
 				Printable.text(reason));
 	}
 
-	@Override
-	public void redundant() {
+	/** Count a connection to a director to which this worker is already attached. */
+	void redundant() {
 		execute(() -> this.repeats++);
 	}
 
-	@Override
-	public void changed() {
+	/** React when the directors have changed, or a link needs a successor. */
+	void changed() {
 		execute(() -> {
 			if (isIncomplete()) {
 				this.backoff = new Backoff();
