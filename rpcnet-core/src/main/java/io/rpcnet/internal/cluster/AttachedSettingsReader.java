@@ -9,6 +9,7 @@ import org.springframework.core.env.Environment;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 
@@ -33,10 +34,8 @@ public final class AttachedSettingsReader {
 							+ "or a member of their cluster, not both.");
 		}
 		String role = environment.getProperty("rpcnet.node.role");
-		if (role != null && !role.equalsIgnoreCase("worker")) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.node.role", role,
-					"It must be 'worker', because '%s' is set.".formatted(KEY));
-		}
+		PropertyChecks.require(role == null || role.equalsIgnoreCase("worker"), "rpcnet.node.role", role,
+				"It must be 'worker', because '%s' is set.".formatted(KEY));
 	}
 
 	/**

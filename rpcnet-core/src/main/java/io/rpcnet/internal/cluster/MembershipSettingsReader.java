@@ -1,17 +1,18 @@
 package io.rpcnet.internal.cluster;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.ClusterProperties.OnMinority;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.tls.TlsContext;
 
@@ -39,17 +40,13 @@ public final class MembershipSettingsReader {
 			EarlierMembers earlier, Function<InetSocketAddress, List<HostAndPort>> neighbours) {
 		check("port", cluster.port(), 0);
 		check("advertised-port", cluster.advertisedPort(), 1);
-		if (cluster.advertisedAddress() != null && !AdvertisedAddress.isHost(cluster.advertisedAddress())) {
-			throw invalid("advertised-address", cluster.advertisedAddress(),
-					"Expected a host name or an IP address, without a port.");
-		}
-		if (!NAMESPACE.matcher(cluster.namespace()).matches()) {
-			throw invalid("namespace", cluster.namespace(),
-					"Expected 2 to 64 letters, digits, '.', '_' or '-', beginning and ending with a letter or digit.");
-		}
-		if (cluster.startupTimeout().isNegative() || cluster.startupTimeout().isZero()) {
-			throw invalid("startup-timeout", cluster.startupTimeout(), "Expected a duration longer than zero.");
-		}
+		String host = cluster.advertisedAddress();
+		require(host == null || AdvertisedAddress.isHost(host), "advertised-address", host,
+				"Expected a host name or an IP address, without a port.");
+		require(NAMESPACE.matcher(cluster.namespace()).matches(), "namespace", cluster.namespace(),
+				"Expected 2 to 64 letters, digits, '.', '_' or '-', beginning and ending with a letter or digit.");
+		require(cluster.startupTimeout().compareTo(Duration.ZERO) > 0, "startup-timeout", cluster.startupTimeout(),
+				"Expected a duration longer than zero.");
 		check(cluster.readiness());
 		checkExpected(cluster);
 		int listened = (cluster.port() != null) ? cluster.port() : DEFAULT_PORT;
@@ -61,45 +58,36 @@ public final class MembershipSettingsReader {
 	}
 
 	private static void check(String name, @Nullable Integer port, int least) {
-		if (port != null && (port < least || port > MAX_PORT)) {
-			throw invalid(name, port, "Expected a port from %d to %d.".formatted(least, MAX_PORT));
-		}
+		require(port == null || (port >= least && port <= MAX_PORT), name, port,
+				"Expected a port from %d to %d.".formatted(least, MAX_PORT));
 	}
 
 	private static void checkExpected(ClusterProperties cluster) {
 		int size = cluster.expectedSize();
-		if (size < 0) {
-			throw invalid("expected-size", size, "Expected the number of nodes, or 0 if it is not known.");
-		}
-		if (cluster.onMinority() == OnMinority.OUT_OF_SERVICE && (size < 3 || size % 2 == 0)) {
-			throw invalid("expected-size", size,
-					"With 'rpcnet.cluster.on-minority' set to 'out-of-service', expected an odd number of "
-							+ "3 or more: with two nodes, a crash of either would take both out of service. To get "
-							+ "only a warning, set 'rpcnet.cluster.on-minority' to 'report'.");
-		}
+		require(size >= 0, "expected-size", size, "Expected the number of nodes, or 0 if it is not known.");
+		require(cluster.onMinority() != OnMinority.OUT_OF_SERVICE || (size >= 3 && size % 2 == 1), "expected-size",
+				size,
+				"With 'rpcnet.cluster.on-minority' set to 'out-of-service', expected an odd number of "
+						+ "3 or more: with two nodes, a crash of either would take both out of service. To get "
+						+ "only a warning, set 'rpcnet.cluster.on-minority' to 'report'.");
 	}
 
-	private static InvalidConfigurationPropertyValueException invalid(String name, Object value, String reason) {
-		return new InvalidConfigurationPropertyValueException("rpcnet.cluster." + name, value, reason);
+	private static void require(boolean valid, String name, @Nullable Object value, String reason) {
+		PropertyChecks.require(valid, "rpcnet.cluster." + name, value, reason);
 	}
 
 	/**
 	 * Reject impossible readiness properties, which nodes without a cluster also have.
 	 */
 	public static void check(ClusterProperties.Readiness settings) {
-		if (settings.minWorkers() != null && settings.minWorkers() < 0) {
-			throw invalid("readiness.min-workers", settings.minWorkers(), "Expected 0 or more.");
+		require(settings.minWorkers() == null || settings.minWorkers() >= 0, "readiness.min-workers",
+				settings.minWorkers(), "Expected 0 or more.");
+		require(!settings.damping().isNegative(), "readiness.damping", settings.damping(),
+				"Expected a duration of 0 or longer.");
+		for (String name : settings.requiredContracts()) {
+			require(!RelaxedName.of(name).letters().isEmpty(), "readiness.required-contracts", name,
+					"Expected contract names, such as 'text.WordCount'.");
 		}
-		if (settings.damping().isNegative()) {
-			throw invalid("readiness.damping", settings.damping(), "Expected a duration of 0 or longer.");
-		}
-		settings.requiredContracts()
-			.stream()
-			.filter((name) -> RelaxedName.of(name).letters().isEmpty())
-			.forEach((name) -> {
-				throw invalid("readiness.required-contracts", name,
-						"Expected contract names, such as 'text.WordCount'.");
-			});
 	}
 
 }

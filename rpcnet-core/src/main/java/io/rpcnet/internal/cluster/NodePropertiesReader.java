@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.settings.PropertyChecks;
 
 /**
  * Reads the properties of this node, and rejects impossible values.
@@ -36,20 +36,15 @@ public final class NodePropertiesReader {
 
 	static Node read(NodeProperties node, String id, String application, @Nullable String version) {
 		String shown = (node.label() != null) ? node.label() : defaultLabel(application, id);
-		if (!isLabel(shown)) {
-			throw (node.label() != null) ? invalid("label", shown, PRINTABLE.formatted(MAX_LABEL))
-					: new InvalidConfigurationPropertyValueException("spring.application.name", application, PRINTABLE
-						.formatted(MAX_LABEL - SHORT_ID - 1)
-							+ " The label of the node starts with this name, unless 'rpcnet.node.label' is set.");
-		}
-		if (!isWeight(node.weight())) {
-			throw invalid("weight", node.weight(), WEIGHT);
-		}
-		node.tags().forEach((name, value) -> {
-			if (!isTag(name, value)) {
-				throw invalid("tags." + name, value, TAGS);
-			}
-		});
+		PropertyChecks.require(node.label() == null || isLabel(shown), "rpcnet.node.label", shown,
+				PRINTABLE.formatted(MAX_LABEL));
+		PropertyChecks.require(isLabel(shown), "spring.application.name", application,
+				PRINTABLE.formatted(MAX_LABEL - SHORT_ID - 1)
+						+ " The label of the node starts with this name, unless 'rpcnet.node.label' is set.");
+		PropertyChecks.require(isWeight(node.weight()), "rpcnet.node.weight", node.weight(), WEIGHT);
+		node.tags()
+			.forEach((name, value) -> PropertyChecks.require(isTag(name, value), "rpcnet.node.tags." + name, value,
+					TAGS));
 		return Node.builder(id, shown)
 			.role(node.role())
 			.state(NodeState.STARTING)
@@ -100,10 +95,6 @@ public final class NodePropertiesReader {
 	 */
 	public static boolean isTag(String name, String value) {
 		return TAG.matcher(name).matches() && TAG.matcher(value).matches();
-	}
-
-	private static InvalidConfigurationPropertyValueException invalid(String name, Object value, String reason) {
-		return new InvalidConfigurationPropertyValueException("rpcnet.node." + name, value, reason);
 	}
 
 }
