@@ -119,7 +119,7 @@ public final class TlsContexts implements AutoCloseable {
 	public TlsContext getForClient(String side, String prefix, @Nullable String bundle, List<String> identities) {
 		Use use = find(side, prefix, bundle, new Admission(null, identities(prefix, identities)));
 		if (identities.isEmpty()) {
-			new BundleCheck(use.bundle(), this.opened.get(use.bundle()), this.files).warnIfAnyServerIsTrusted(side);
+			use.diagnosis().warnIfAnyServerIsTrusted(this.opened.get(use.bundle()), side);
 		}
 		return use.context();
 	}
