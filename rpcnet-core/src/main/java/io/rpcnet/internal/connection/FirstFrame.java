@@ -1,5 +1,7 @@
 package io.rpcnet.internal.connection;
 
+import java.util.function.BiPredicate;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,10 +19,15 @@ class FirstFrame extends ChannelInboundHandlerAdapter {
 
 	private final ByteBuf received = Unpooled.buffer();
 
-	private final Look look;
+	private final BiPredicate<ChannelHandlerContext, ByteBuf> callback;
 
-	FirstFrame(Look look) {
-		this.look = look;
+	/**
+	 * Create the handler.
+	 * @param callback returns whether it has handled the frame, so that no other handler
+	 * gets it. The frame is valid only during the call
+	 */
+	FirstFrame(BiPredicate<ChannelHandlerContext, ByteBuf> callback) {
+		this.callback = callback;
 	}
 
 	@Override
@@ -38,7 +45,7 @@ class FirstFrame extends ChannelInboundHandlerAdapter {
 		else if (this.received.readableBytes() >= FrameLengthCodec.FRAME_LENGTH_SIZE + length) {
 			ByteBuf frame = this.received.slice(this.received.readerIndex() + FrameLengthCodec.FRAME_LENGTH_SIZE,
 					length);
-			if (this.look.isTaken(context, frame)) {
+			if (this.callback.test(context, frame)) {
 				context.pipeline().remove(this);
 			}
 			else {
@@ -56,20 +63,6 @@ class FirstFrame extends ChannelInboundHandlerAdapter {
 			context.fireChannelReadComplete();
 		}
 		context.pipeline().remove(this);
-	}
-
-	/**
-	 * Looks at the first frame.
-	 */
-	interface Look {
-
-		/**
-		 * Decide who handles a frame.
-		 * @param frame the frame, valid until this method returns
-		 * @return whether it was handled here, so that no other handler gets it
-		 */
-		boolean isTaken(ChannelHandlerContext context, ByteBuf frame);
-
 	}
 
 }

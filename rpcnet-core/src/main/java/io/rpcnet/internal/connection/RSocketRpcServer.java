@@ -114,9 +114,7 @@ public final class RSocketRpcServer extends AbstractRpcServer<NettyListener> {
 
 	private synchronized NettyListener running() {
 		NettyListener listener = endpoint();
-		if (listener == null) {
-			throw new IllegalStateException("The RPC listener is not running");
-		}
+		Assert.state(listener != null, "The RPC listener is not running");
 		Assert.state(!listener.isDisposed(), "The socket of the RPC listener is closed");
 		return listener;
 	}

@@ -13,6 +13,7 @@ import io.rsocket.RSocket;
 import io.rsocket.core.RSocketConnector;
 import io.rsocket.frame.FrameLengthCodec;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.DroppedOneWayCalls;
@@ -125,9 +126,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 
 	private static HostAndPort target(String address) {
 		HostAndPort target = HostAndPort.parse(address);
-		if (target == null) {
-			throw new IllegalArgumentException("'%s' is not host:port or [IPv6]:port".formatted(address));
-		}
+		Assert.notNull(target, () -> "'%s' is not host:port or [IPv6]:port".formatted(address));
 		return target;
 	}
 

@@ -1,9 +1,9 @@
 package io.rpcnet.internal.jwt;
 
 import java.lang.reflect.Method;
-import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -42,13 +42,8 @@ enum OptionalMethod {
 
 	/** Return the method, or null when the library is absent. */
 	@Nullable Method find(@Nullable ClassLoader classes) {
-		if (!ClassUtils.isPresent(this.type, classes)) {
-			return null;
-		}
-		return Arrays.stream(ClassUtils.resolveClassName(this.type, classes).getMethods())
-			.filter((method) -> method.getName().equals(this.name))
-			.findFirst()
-			.orElse(null);
+		return ClassUtils.isPresent(this.type, classes) ? BeanUtils.findMethodWithMinimalParameters(
+				ClassUtils.resolveClassName(this.type, classes).getMethods(), this.name) : null;
 	}
 
 }

@@ -12,6 +12,8 @@ import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.springframework.util.Assert;
+
 /**
  * Reads a PEM file with a public key or a certificate.
  */
@@ -28,9 +30,7 @@ final class PublicKeyFile {
 	 */
 	static PublicKey read(byte[] content) {
 		Matcher pem = PEM.matcher(new String(content, StandardCharsets.ISO_8859_1));
-		if (!pem.find()) {
-			throw new IllegalArgumentException("it is not a PEM file");
-		}
+		Assert.isTrue(pem.find(), "it is not a PEM file");
 		try {
 			byte[] decoded = Base64.getMimeDecoder().decode(pem.group(2));
 			return switch (pem.group(1)) {

@@ -12,6 +12,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.security.authentication.AbstractAuthenticationToken;
 import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.jwt.ApplicationBeans;
@@ -63,9 +64,7 @@ public final class TokenConverters {
 	@SuppressWarnings("unchecked")
 	private static Mono<AbstractAuthenticationToken> convert(Converter<?, ?> converter, Jwt token) {
 		Object converted = ((Converter<Jwt, ?>) converter).convert(token);
-		if (converted == null) {
-			throw new IllegalStateException("The application's token converter returned null");
-		}
+		Assert.state(converted != null, "The application's token converter returned null");
 		return (converted instanceof Mono<?> later) ? later.cast(AbstractAuthenticationToken.class)
 				: Mono.just((AbstractAuthenticationToken) converted);
 	}

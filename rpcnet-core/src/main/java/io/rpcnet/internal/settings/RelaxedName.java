@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -78,10 +79,7 @@ public record RelaxedName(String letters) {
 	 * and reversals, 1966"
 	 */
 	private int distance(String other) {
-		int[] row = new int[other.length() + 1];
-		for (int j = 0; j < row.length; j++) {
-			row[j] = j;
-		}
+		int[] row = IntStream.rangeClosed(0, other.length()).toArray();
 		for (int i = 1; i <= this.letters.length(); i++) {
 			int diagonal = row[0];
 			row[0] = i;
