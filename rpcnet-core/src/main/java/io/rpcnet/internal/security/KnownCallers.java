@@ -1,6 +1,5 @@
 package io.rpcnet.internal.security;
 
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -46,15 +45,16 @@ final class KnownCallers {
 		this.order.add(token);
 		this.callers.put(token, caller);
 		this.bytes += caller.bytes();
-		for (Iterator<BearerToken> oldest = this.order.iterator(); this.bytes > this.limit && oldest.hasNext();) {
-			forget(oldest.next());
-			oldest.remove();
+		while (this.bytes > this.limit && !this.order.isEmpty()) {
+			remove(this.order.iterator().next());
 		}
 	}
 
 	synchronized void remove(BearerToken token) {
-		if (this.order.remove(token)) {
-			forget(token);
+		KnownCaller caller = this.callers.remove(token);
+		if (caller != null) {
+			this.order.remove(token);
+			this.bytes -= caller.bytes();
 		}
 	}
 
@@ -64,20 +64,12 @@ final class KnownCallers {
 	 * @return whether any callers are left
 	 */
 	synchronized boolean forgetExpired(long now) {
-		this.order.removeIf((token) -> {
-			KnownCaller caller = this.callers.get(token);
-			boolean expired = caller == null || caller.expiresAt() <= now;
-			if (expired) {
-				forget(token);
+		this.callers.forEach((token, caller) -> {
+			if (caller.expiresAt() <= now) {
+				remove(token);
 			}
-			return expired;
 		});
 		return !this.order.isEmpty();
-	}
-
-	private void forget(BearerToken token) {
-		KnownCaller caller = this.callers.remove(token);
-		this.bytes -= (caller != null) ? caller.bytes() : 0;
 	}
 
 }
