@@ -30,7 +30,7 @@ public record RuleSettings(SecurityProperties properties, Supplier<Map<String, S
 
 	public static RuleSettings read(SecurityProperties properties, Environment environment,
 			ConfigurableListableBeanFactory beans) {
-		IdentityKeys.check(environment);
+		SecurityKeys.checkIdentities(environment);
 		// Binds the contracts after the check of the keys, which reports mistakes more
 		// clearly
 		return new RuleSettings(properties, SingletonSupplier

@@ -8,9 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.RelaxedName;
@@ -53,6 +57,33 @@ public final class SecurityKeys {
 	SecurityKeys(List<Written> written, Predicate<String> foreign) {
 		this.written = List.copyOf(written);
 		this.foreign = foreign;
+	}
+
+	/**
+	 * Check the names under {@code rpcnet.security.identities}. Outside brackets Boot
+	 * drops all characters other than letters, digits and dashes, which would turn a
+	 * pattern into another one.
+	 * @throws FailureAnalyzedException if a name needs brackets
+	 */
+	static void checkIdentities(Environment environment) {
+		if (environment instanceof ConfigurableEnvironment configurable) {
+			configurable.getPropertySources()
+				.stream()
+				.filter(EnumerablePropertySource.class::isInstance)
+				.flatMap((source) -> Stream.of(((EnumerablePropertySource<?>) source).getPropertyNames()))
+				.forEach(SecurityKeys::checkIdentity);
+		}
+	}
+
+	private static void checkIdentity(String key) {
+		String prefix = IDENTITIES + ".";
+		if (key.startsWith(prefix) && !key.startsWith(prefix + "[") && key.matches(".*[*/:_].*")) {
+			String name = key.substring(prefix.length()).replaceFirst("\\[\\d+]$", "");
+			throw new FailureAnalyzedException(
+					"The name '%s' under '%s' loses its special characters during property binding.".formatted(name,
+							IDENTITIES),
+					"Put the name in brackets. In YAML, write \"[%s]\".".formatted(name));
+		}
 	}
 
 	/**
