@@ -178,7 +178,7 @@ public final class TokenCallers implements AutoCloseable {
 		Caller caller = new VerifiedCaller(read.authentication(), read.permissions(), token, null);
 		String voucher = caller.voucher();
 		return remember(token,
-				new KnownCaller(caller, voucher, BoundCertificate.of(jwt), DpopTokens.isBound(jwt.getClaims()),
+				new KnownCaller(caller, voucher, KnownCaller.thumbprintOf(jwt), DpopTokens.isBound(jwt.getClaims()),
 						Math.min(end, now + RECHECK_AFTER), end, HeapSize.of(jwt, read, voucher)));
 	}
 
