@@ -1,8 +1,9 @@
 package io.rpcnet.internal.connection;
 
 import java.net.UnknownHostException;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 
 import io.rpcnet.internal.net.HostAndPort;
 
@@ -14,9 +15,7 @@ final class DirectorAddresses {
 
 	private final List<HostAndPort> configured;
 
-	private List<Address> round = List.of();
-
-	private int next;
+	private final Queue<Address> round = new ArrayDeque<>();
 
 	private volatile Object current = "";
 
@@ -26,31 +25,28 @@ final class DirectorAddresses {
 
 	/** Return the next address. Blocks while it resolves names. */
 	synchronized Address next() throws UnknownHostException {
-		if (this.next >= this.round.size()) {
-			this.round = resolve();
-			this.next = 0;
+		if (this.round.isEmpty()) {
+			resolve();
 		}
-		Address address = this.round.get(this.next++);
+		Address address = this.round.remove();
 		this.current = address.resolved();
 		return address;
 	}
 
-	private List<Address> resolve() throws UnknownHostException {
-		List<Address> found = new ArrayList<>();
+	private void resolve() throws UnknownHostException {
 		UnknownHostException failure = null;
 		for (HostAndPort named : this.configured) {
 			try {
-				named.resolve().forEach((address) -> found.add(new Address(named.host(), address)));
+				named.resolve().forEach((address) -> this.round.add(new Address(named.host(), address)));
 			}
 			catch (UnknownHostException ex) {
 				this.current = named;
 				failure = ex;
 			}
 		}
-		if (found.isEmpty() && failure != null) {
+		if (this.round.isEmpty() && failure != null) {
 			throw failure;
 		}
-		return found;
 	}
 
 	/** Return the address or the name that was tried last, for messages. */
