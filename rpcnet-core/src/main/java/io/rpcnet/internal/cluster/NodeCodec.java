@@ -97,7 +97,7 @@ final class NodeCodec implements MetadataCodec {
 
 	private static Description read(byte[] content) {
 		try {
-			return NodeReader.read(Unpooled.wrappedBuffer(content, 1, content.length - 1));
+			return new NodeReader(Unpooled.wrappedBuffer(content, 1, content.length - 1)).read();
 		}
 		catch (UnusualCborException ex) {
 			return Reading.mapper.readValue(content, 1, content.length - 1, Description.class);

@@ -24,38 +24,31 @@ final class NodeReader {
 
 	private final Map<String, String> texts = new HashMap<>();
 
+	private final Map<String, Map<String, String>> maps = new HashMap<>();
+
 	private @Nullable List<NodeContract> contracts;
-
-	private @Nullable Map<String, String> tags;
-
-	private @Nullable Map<String, String> entries;
-
-	private @Nullable Map<String, String> census;
 
 	private @Nullable List<Map<String, String>> lost;
 
 	private int weight;
 
-	private NodeReader(ByteBuf data) {
+	NodeReader(ByteBuf data) {
 		this.in = new CborInput(data);
 	}
 
 	/**
-	 * Decode a description.
+	 * Decode the description.
 	 * @throws UnusualCborException if it has anything else, such as a field that newer
 	 * nodes add
 	 */
-	static NodeCodec.Description read(ByteBuf data) {
-		return new NodeReader(data).read();
-	}
-
-	private NodeCodec.Description read() {
+	NodeCodec.Description read() {
 		readMap(this::readField);
 		this.in.requireEnd();
 		return new NodeCodec.Description(this.texts.get("id"), this.texts.get("label"), this.texts.get("role"),
 				this.texts.get("state"), this.texts.get("zone"), this.texts.get("region"), this.texts.get("rpc"),
-				this.contracts, this.weight, this.texts.get("version"), this.tags, this.texts.get("application"),
-				this.texts.get("web"), this.entries, this.census, this.lost);
+				this.contracts, this.weight, this.texts.get("version"), this.maps.get("tags"),
+				this.texts.get("application"), this.texts.get("web"), this.maps.get("entries"), this.maps.get("census"),
+				this.lost);
 	}
 
 	private void readField(String name) {
@@ -64,9 +57,7 @@ final class NodeReader {
 				this.texts.put(name, this.in.readText());
 			case "contracts" -> this.contracts = readList(this::readContract);
 			case "weight" -> this.weight = readInt();
-			case "tags" -> this.tags = readTexts();
-			case "entries" -> this.entries = readTexts();
-			case "census" -> this.census = readTexts();
+			case "tags", "entries", "census" -> this.maps.put(name, readTexts());
 			case "lost" -> this.lost = readList(this::readTexts);
 			default -> throw UnusualCborException.INSTANCE;
 		}

@@ -99,7 +99,7 @@ class NodeCodecTests {
 	@Test
 	void whatNodesWriteIsReadWithoutJackson() {
 		byte[] written = this.codec.encode(node, census);
-		assertThat(NodeReader.read(Unpooled.wrappedBuffer(written, 1, written.length - 1)).label())
+		assertThat(new NodeReader(Unpooled.wrappedBuffer(written, 1, written.length - 1)).read().label())
 			.isEqualTo(node.label());
 	}
 
