@@ -189,18 +189,14 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		long period = this.keepaliveInterval.toNanos();
 		channel.timer().repeat(() -> {
 			keepalive.check();
-			expireInTime(channel, notices);
+			if (channel.isNearlyUsedUp()) {
+				notices.expire();
+			}
 		}, period, period);
 		return channel.dispatcher()
 			.confirmed()
 			.timeout(CONFIRM_TIMEOUT, RpcScheduler.TIMERS.get())
 			.thenReturn(new RequesterRSocket(rsocket, channel, requester, notices));
-	}
-
-	private static void expireInTime(FrameConnection channel, NoticeReader notices) {
-		if (channel.isNearlyUsedUp()) {
-			notices.expire();
-		}
 	}
 
 	private static @Nullable RequestResponseRequester requester(FrameConnection channel, RSocket rsocket) {

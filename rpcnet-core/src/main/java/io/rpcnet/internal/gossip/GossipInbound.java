@@ -19,6 +19,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.log.Printable;
@@ -61,14 +62,14 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 	private volatile boolean connected;
 
 	GossipInbound(@Nullable TlsContext tls, @Nullable KnownMembers knownMembers, ChannelGroup channels, int limit,
-			Consumer<Message> receiver, WarningThrottle warnings, WarningThrottle objections) {
+			Consumer<Message> receiver, Logger logger) {
 		this.tls = tls;
 		this.knownMembers = knownMembers;
 		this.channels = channels;
 		this.limit = limit;
 		this.receiver = receiver;
-		this.warnings = warnings;
-		this.objections = objections;
+		this.warnings = new WarningThrottle(logger);
+		this.objections = new WarningThrottle(logger);
 	}
 
 	boolean isConnected() {

@@ -32,7 +32,6 @@ import org.springframework.core.NestedExceptionUtils;
 import reactor.core.publisher.BufferOverflowStrategy;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -87,8 +86,6 @@ public final class GossipTransport implements GossipNetwork {
 	private final AddressResolver resolver = new AddressResolver(
 			new UncachedNameResolver(eventLoop(), NameServers.SYSTEM));
 
-	private final WarningThrottle inboundWarnings = new WarningThrottle(logger);
-
 	private final WarningThrottle outboundWarnings = new WarningThrottle(logger);
 
 	private final Map<String, GossipConnection> connections = new ConcurrentHashMap<>();
@@ -119,8 +116,7 @@ public final class GossipTransport implements GossipNetwork {
 	GossipTransport(@Nullable TlsContext tls, @Nullable KnownMembers knownMembers, int maxConnections) {
 		this.tls = tls;
 		this.maxConnections = maxConnections;
-		this.inbound = new GossipInbound(tls, knownMembers, this.channels, maxConnections, this::accept,
-				this.inboundWarnings, new WarningThrottle(logger));
+		this.inbound = new GossipInbound(tls, knownMembers, this.channels, maxConnections, this::accept, logger);
 	}
 
 	@Override
@@ -201,26 +197,22 @@ public final class GossipTransport implements GossipNetwork {
 		return Mono.create((sink) -> {
 			AtomicBoolean cancelled = new AtomicBoolean();
 			sink.onCancel(() -> cancelled.set(true));
-			send(address, message, sink, cancelled);
+			try {
+				GossipConnection connection = getOrOpen(address);
+				connection.send(GossipCodec.encode(message, ByteBufAllocator.DEFAULT), (failure) -> {
+					if (failure == null) {
+						sink.success();
+					}
+					else if (!cancelled.get()) {
+						// Reactor would log an error that no subscriber receives
+						sink.error(failure);
+					}
+				});
+			}
+			catch (IOException ex) {
+				sink.error(ex);
+			}
 		});
-	}
-
-	private void send(String address, Message message, MonoSink<Void> sink, AtomicBoolean cancelled) {
-		try {
-			GossipConnection connection = getOrOpen(address);
-			connection.send(GossipCodec.encode(message, ByteBufAllocator.DEFAULT), (failure) -> {
-				if (failure == null) {
-					sink.success();
-				}
-				else if (!cancelled.get()) {
-					// Reactor would log an error that no subscriber receives
-					sink.error(failure);
-				}
-			});
-		}
-		catch (IOException ex) {
-			sink.error(ex);
-		}
 	}
 
 	private GossipConnection getOrOpen(String address) throws IOException {

@@ -21,42 +21,32 @@ import org.jspecify.annotations.Nullable;
 public record MembershipRecords(List<Object> records, List<Member> members) {
 
 	public static MembershipRecords of(Message message) {
-		Collector collector = new Collector();
+		List<Object> records = new ArrayList<>();
+		List<Member> members = new ArrayList<>();
+		// Reads the records by serializing them, because their class is not public
+		ValueWriter collector = new ValueWriter(OutputStream.nullOutputStream()) {
+
+			@Override
+			public void writeObject(@Nullable Object value) throws IOException {
+				if (value instanceof Member member) {
+					members.add(member);
+				}
+				else if (value instanceof Externalizable object) {
+					if (WireKind.ofValue(object) == WireKind.RECORD) {
+						records.add(object);
+					}
+					object.writeExternal(this);
+				}
+			}
+
+		};
 		try {
 			collector.writeObject(message.data());
 		}
 		catch (IOException ex) {
 			// The transport reports why the message cannot be sent
 		}
-		return new MembershipRecords(collector.records, collector.members);
-	}
-
-	/**
-	 * Reads membership records by serializing them, because their class is not public.
-	 */
-	private static final class Collector extends ValueWriter {
-
-		private final List<Object> records = new ArrayList<>();
-
-		private final List<Member> members = new ArrayList<>();
-
-		Collector() {
-			super(OutputStream.nullOutputStream());
-		}
-
-		@Override
-		public void writeObject(@Nullable Object value) throws IOException {
-			if (value instanceof Member member) {
-				this.members.add(member);
-			}
-			else if (value instanceof Externalizable object) {
-				if (WireKind.ofValue(object) == WireKind.RECORD) {
-					this.records.add(object);
-				}
-				object.writeExternal(this);
-			}
-		}
-
+		return new MembershipRecords(records, members);
 	}
 
 }

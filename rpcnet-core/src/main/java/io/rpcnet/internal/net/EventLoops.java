@@ -96,7 +96,9 @@ public class EventLoops implements Suspendable, AutoCloseable {
 	}
 
 	private static EventLoopGroup newGroup(String name, int size, IoHandlerFactory factory) {
-		return new MultiThreadIoEventLoopGroup(size, threadFactory(name), factory) {
+		AtomicInteger number = new AtomicInteger();
+		ThreadFactory threads = (task) -> new EventLoopThread(task, name + "-" + number.incrementAndGet());
+		return new MultiThreadIoEventLoopGroup(size, threads, factory) {
 
 			@Override
 			protected IoEventLoop newChild(Executor executor, IoHandlerFactory factory, Object... arguments) {
@@ -104,11 +106,6 @@ public class EventLoops implements Suspendable, AutoCloseable {
 			}
 
 		};
-	}
-
-	private static ThreadFactory threadFactory(String name) {
-		AtomicInteger number = new AtomicInteger();
-		return (task) -> new EventLoopThread(task, name + "-" + number.incrementAndGet());
 	}
 
 	/**

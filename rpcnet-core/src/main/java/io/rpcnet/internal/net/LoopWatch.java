@@ -68,19 +68,14 @@ final class LoopWatch {
 	private synchronized void add(Loop loop) {
 		this.loops.add(loop);
 		if (this.looking == null) {
-			this.looking = beginToLook();
-		}
-	}
-
-	private @Nullable Disposable beginToLook() {
-		try {
-			return RpcScheduler.TIMERS.get()
-				.schedulePeriodically(() -> this.loops.forEach(this::look), PERIOD.toMillis(), PERIOD.toMillis(),
-						TimeUnit.MILLISECONDS);
-		}
-		catch (RejectedExecutionException ex) {
-			// The loop runs without warnings rather than not at all
-			return null;
+			try {
+				this.looking = RpcScheduler.TIMERS.get()
+					.schedulePeriodically(() -> this.loops.forEach(this::look), PERIOD.toMillis(), PERIOD.toMillis(),
+							TimeUnit.MILLISECONDS);
+			}
+			catch (RejectedExecutionException ex) {
+				// The loop runs without warnings rather than not at all
+			}
 		}
 	}
 

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.Epoll;
@@ -46,7 +45,8 @@ public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 	 */
 	public List<InetAddress> find(String host) throws UnknownHostException {
 		HostsFileEntriesProvider file = HostsFileEntriesProvider.parser().parseSilently();
-		List<InetAddress> own = entries(file, host.toLowerCase(Locale.ROOT));
+		String name = host.toLowerCase(Locale.ROOT);
+		List<InetAddress> own = file.ipv4Entries().getOrDefault(name, file.ipv6Entries().getOrDefault(name, List.of()));
 		return own.isEmpty() ? ask(host) : own;
 	}
 
@@ -95,11 +95,6 @@ public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 			}
 			return response.getNow();
 		}
-	}
-
-	private static List<InetAddress> entries(HostsFileEntriesProvider file, String host) {
-		Map<String, List<InetAddress>> four = file.ipv4Entries();
-		return four.getOrDefault(host, file.ipv6Entries().getOrDefault(host, List.of()));
 	}
 
 }

@@ -198,18 +198,15 @@ public final class TlsContexts implements AutoCloseable {
 		ClientAuth clientAuth = admission.clientAuth();
 		diagnosis.check(material, clientAuth);
 		TlsMaterial restricted = admission.identities().restrict(material);
-		return NettyThreadLocals
-			.removeAfter(() -> build(diagnosis, (clientAuth != null) ? clientAuth : ClientAuth.NONE, restricted));
-	}
-
-	private TlsContext build(BundleDiagnosis diagnosis, ClientAuth clientAuth, TlsMaterial material) {
-		try {
-			return TlsContext.of(material, clientAuth, this.rejections,
-					this.providers.choose(diagnosis.bundle(), material));
-		}
-		catch (SSLException | GeneralSecurityException | IllegalArgumentException ex) {
-			throw diagnosis.rejected(ex);
-		}
+		return NettyThreadLocals.removeAfter(() -> {
+			try {
+				return TlsContext.of(restricted, (clientAuth != null) ? clientAuth : ClientAuth.NONE, this.rejections,
+						this.providers.choose(diagnosis.bundle(), restricted));
+			}
+			catch (SSLException | GeneralSecurityException | IllegalArgumentException ex) {
+				throw diagnosis.rejected(ex);
+			}
+		});
 	}
 
 	TlsMaterial open(String bundle) {
