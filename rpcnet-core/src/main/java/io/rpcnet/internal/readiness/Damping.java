@@ -35,17 +35,15 @@ final class Damping {
 	 */
 	boolean damp(boolean condition) {
 		if (condition) {
+			this.met = true;
 			this.failingSince = null;
 		}
-		else if (this.met && this.failingSince == null) {
-			this.failingSince = this.clock.getAsLong();
+		else if (this.met) {
+			long now = this.clock.getAsLong();
+			this.failingSince = (this.failingSince != null) ? this.failingSince : now;
+			this.met = now - this.failingSince < this.patience;
 		}
-		this.met = condition || (this.met && !isOver());
 		return this.met;
-	}
-
-	private boolean isOver() {
-		return this.failingSince == null || this.clock.getAsLong() - this.failingSince >= this.patience;
 	}
 
 	/**
@@ -53,7 +51,6 @@ final class Damping {
 	 */
 	void forget() {
 		this.met = false;
-		this.failingSince = null;
 	}
 
 }
