@@ -2,12 +2,17 @@ package io.rpcnet.security;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.web.bind.annotation.RestController;
 
 import io.rpcnet.RpcService;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
@@ -18,23 +23,35 @@ class ExportedControllerTests {
 
 	@Test
 	void controllerBehindAFilterChainNeedsARule() {
-		assertThatRuntimeException().isThrownBy(ExportedControllerTests::start)
+		assertThatRuntimeException().isThrownBy(() -> start(Shop.class))
 			.withMessageContainingAll("[Orders]", "[bypassed-filter-chain]");
+	}
+
+	@Test
+	void preAuthorizeOnEachMethodReplacesARule() {
+		assertThatNoException().isThrownBy(() -> start(SecuredShop.class));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { AnnotatedShop.class, PartlySecuredShop.class })
+	void whenMethodSecurityIsOffOrMissesAMethodThenWarns(Class<?> application) {
+		assertThatRuntimeException().isThrownBy(() -> start(application))
+			.withMessageContaining("[bypassed-filter-chain]");
 	}
 
 	@Test
 	void opaqueTokensAreReported() {
 		String opaque = "--spring.security.oauth2.resourceserver.opaquetoken.";
 		assertThatRuntimeException()
-			.isThrownBy(() -> start("--rpcnet.security.default-rule=permit",
+			.isThrownBy(() -> start(Shop.class, "--rpcnet.security.default-rule=permit",
 					opaque + "introspection-uri=http://127.0.0.1:1", opaque + "client-id=shop",
 					opaque + "client-secret=test"))
 			.withMessageContaining("[unverified-tokens]")
 			.withMessageNotContaining("[bypassed-filter-chain]");
 	}
 
-	private static void start(String... arguments) {
-		new SpringApplicationBuilder(Shop.class)
+	private static void start(Class<?> application, String... arguments) {
+		new SpringApplicationBuilder(application)
 			.properties("server.address=127.0.0.1", "server.port=0", "rpcnet.server.address=127.0.0.1",
 					"rpcnet.server.port=0", "rpcnet.server.ssl.enabled=false", "rpcnet.cluster.enabled=false",
 					"rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext")
@@ -55,6 +72,52 @@ class ExportedControllerTests {
 
 		@Override
 		public int count() {
+			return 1;
+		}
+
+	}
+
+	@RpcService
+	@RestController
+	static class AnnotatedShop extends Shop {
+
+		@Override
+		@PreAuthorize("hasRole('CLERK')")
+		public int count() {
+			return 1;
+		}
+
+	}
+
+	@RpcService
+	@RestController
+	@EnableMethodSecurity
+	static class SecuredShop extends AnnotatedShop {
+
+	}
+
+	interface Refunds {
+
+		int open();
+
+		int closed();
+
+	}
+
+	@RpcService
+	@RestController
+	@EnableMethodSecurity
+	@EnableAutoConfiguration
+	static class PartlySecuredShop implements Refunds {
+
+		@Override
+		@PreAuthorize("hasRole('CLERK')")
+		public int open() {
+			return 1;
+		}
+
+		@Override
+		public int closed() {
 			return 1;
 		}
 

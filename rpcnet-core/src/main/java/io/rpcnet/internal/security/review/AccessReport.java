@@ -114,7 +114,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		}
 		List<String> open = services.stream()
 			.filter((service) -> AnnotatedElementUtils.hasAnnotation(service.service(), Controller.class)
-					&& decided.count(service.contract()) == 0)
+					&& decided.count(service.contract()) == 0 && !MethodSecurity.authorizesAll(service, this.beans))
 			.map((service) -> service.contract().name())
 			.toList();
 		if (!open.isEmpty() && this.settings.defaultRule() == null) {

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.security.review;
 
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,6 +26,11 @@ final class MethodSecurity {
 	private static final List<String> REACTIVE = List.of("_reactiveMethodSecurityConfiguration",
 			"org.springframework.security.config.annotation.method.configuration.ReactiveMethodSecurityConfiguration");
 
+	private static final String PRE_AUTHORIZE = "org.springframework.security.access.prepost.PreAuthorize";
+
+	/** The bean without which {@code @PreAuthorize} has no effect. */
+	private static final String INTERCEPTOR = "preAuthorizeAuthorizationMethodInterceptor";
+
 	private MethodSecurity() {
 	}
 
@@ -47,10 +54,25 @@ final class MethodSecurity {
 					(each) -> each.contract().methods().stream().filter((method) -> isChecked(method, each.service())));
 	}
 
+	/** Return whether {@code @PreAuthorize} is enforced for all methods of a contract. */
+	static boolean authorizesAll(ExportedContract exported, ListableBeanFactory beans) {
+		Stream<Method> handlers = exported.contract()
+			.methods()
+			.stream()
+			.map((method) -> method.handler(exported.service()));
+		return beans.containsBean(INTERCEPTOR)
+				&& handlers.allMatch((handler) -> annotations(handler).isPresent(PRE_AUTHORIZE)
+						|| annotations(handler.getDeclaringClass()).isPresent(PRE_AUTHORIZE));
+	}
+
 	private static boolean isChecked(ContractMethod method, Class<?> service) {
 		return Stream.of(method.handler(service), method.handler(service).getDeclaringClass(), service)
-			.map((element) -> MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
+			.map(MethodSecurity::annotations)
 			.anyMatch((found) -> ANNOTATIONS.stream().anyMatch(found::isPresent));
+	}
+
+	private static MergedAnnotations annotations(AnnotatedElement element) {
+		return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
 	}
 
 }
