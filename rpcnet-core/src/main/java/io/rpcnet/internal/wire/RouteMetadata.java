@@ -130,8 +130,9 @@ public final class RouteMetadata {
 		int header = ITEM_HEADER_BYTES + requestId.length() + ((remaining != ANY_TIME) ? REMAINING_BYTES : 0)
 				+ ((trace != null) ? TRACE_BYTES : 0)
 				+ ((required.length > 0) ? ITEM_HEADER_BYTES + required.length : 0) + destination.items.length;
+		int more = (entries.isEmpty() && token == null) ? 0 : length(entries, token);
 		ByteBuf out = FrameAllocator.INSTANCE
-			.heapBuffer(this.prefix.length + MetadataEntry.LENGTH_BYTES + header + length(entries, token));
+			.heapBuffer(this.prefix.length + MetadataEntry.LENGTH_BYTES + header + more);
 		out.writeBytes(this.prefix).writeMedium(header);
 		if (remaining != ANY_TIME) {
 			out.writeByte(CallMetadata.REMAINING_ITEM).writeByte(Integer.BYTES);
@@ -146,7 +147,9 @@ public final class RouteMetadata {
 		if (required.length > 0) {
 			out.writeByte(CallMetadata.TAGS_ITEM).writeByte(required.length).writeBytes(required);
 		}
-		out.writeBytes(destination.items);
+		if (destination != Destination.THIS_REGION) {
+			out.writeBytes(destination.items);
+		}
 		entries.forEach((mimeType, text) -> writeEntry(out, mimeType, text));
 		if (token != null) {
 			token.writeTo(out);
