@@ -12,7 +12,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
@@ -21,6 +20,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.server.HandlerScope;
+import io.rpcnet.internal.settings.OptionalBeans;
 
 /**
  * Reads {@code rpcnet.server.handlers.open-entity-manager}.
@@ -41,13 +41,13 @@ record HandlerScopeReader(ListableBeanFactory beans) {
 	@Nullable HandlerScope read(HandlerProperties properties, List<Contract> contracts) {
 		Boolean open = properties.openEntityManager();
 		List<ContractMethod> methods = contracts.stream().flatMap((contract) -> contract.methods().stream()).toList();
-		if (open == null && (hasBean(IN_VIEW + "Interceptor") || hasBean(IN_VIEW + "Filter"))) {
+		if (open == null && OptionalBeans.exist(this.beans, IN_VIEW + "Interceptor", IN_VIEW + "Filter")) {
 			warnAboutEntities(methods);
 		}
 		if (open == null || !open) {
 			return null;
 		}
-		HandlerScope scope = hasBean("org.springframework.orm.jpa.EntityManagerFactoryInfo")
+		HandlerScope scope = OptionalBeans.exist(this.beans, "org.springframework.orm.jpa.EntityManagerFactoryInfo")
 				? OpenEntityManager.in(this.beans) : null;
 		if (scope == null) {
 			throw new InvalidConfigurationPropertyValueException(PROPERTY, true,
@@ -55,15 +55,6 @@ record HandlerScopeReader(ListableBeanFactory beans) {
 		}
 		methods.forEach(HandlerScopeReader::warnIfLate);
 		return scope;
-	}
-
-	private boolean hasBean(String type) {
-		try {
-			return this.beans.getBeanNamesForType(ClassUtils.forName(type, null), false, false).length > 0;
-		}
-		catch (ClassNotFoundException | LinkageError ex) {
-			return false;
-		}
 	}
 
 	private static void warnIfLate(ContractMethod method) {

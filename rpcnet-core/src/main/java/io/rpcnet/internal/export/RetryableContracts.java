@@ -8,11 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.settings.OptionalBeans;
 
 /**
  * Warns about {@code @Retryable} in an exported contract. Spring applies it to the
@@ -46,7 +46,7 @@ public record RetryableContracts(List<Contract> contracts, ConfigurableListableB
 				.filter((method) -> has(contract.type(), annotation) || has(method.javaMethod(), annotation))
 				.map(ContractMethod::route)
 				.toList();
-			if (!routes.isEmpty() && hasBean(processor)) {
+			if (!routes.isEmpty() && OptionalBeans.exist(this.beans, processor)) {
 				StartupWarning.MULTIPLIED_RETRIES.reportFor(contract.name(), logger,
 						"@Retryable in the contract of {} applies to the service as well as to its clients, so "
 								+ "the handler is retried within each retry of a caller. Move @Retryable to the method that "
@@ -58,12 +58,6 @@ public record RetryableContracts(List<Contract> contracts, ConfigurableListableB
 
 	private static boolean has(AnnotatedElement element, String annotation) {
 		return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).isPresent(annotation);
-	}
-
-	private boolean hasBean(String type) {
-		ClassLoader loader = this.beans.getBeanClassLoader();
-		return ClassUtils.isPresent(type, loader)
-				&& this.beans.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), false, false).length > 0;
 	}
 
 }

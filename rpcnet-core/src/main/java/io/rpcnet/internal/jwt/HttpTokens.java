@@ -1,12 +1,11 @@
 package io.rpcnet.internal.jwt;
 
-import java.util.stream.Stream;
-
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.ReactiveJwtDecoder;
-import org.springframework.util.ClassUtils;
+
+import io.rpcnet.internal.settings.OptionalBeans;
 
 /**
  * How the application's HTTP endpoints treat tokens. RPC does the same.
@@ -44,21 +43,14 @@ public record HttpTokens(boolean reactive, boolean decodesBySettings, boolean se
 
 	/** Return whether an application has a filter chain of Spring Security. */
 	public static boolean hasFilterChain(ListableBeanFactory beans) {
-		return hasBean(beans, CHAIN, REACTIVE_CHAIN);
+		return OptionalBeans.exist(beans, CHAIN, REACTIVE_CHAIN);
 	}
 
 	/** Return whether the application verifies opaque tokens. */
 	public static boolean hasIntrospector(ListableBeanFactory beans) {
 		String prefix = "org.springframework.security.oauth2.server.resource.introspection.";
-		return hasBean(beans, prefix + "OpaqueTokenIntrospector", prefix + "ReactiveOpaqueTokenIntrospector");
-	}
-
-	private static boolean hasBean(ListableBeanFactory beans, String... types) {
-		ClassLoader loader = HttpTokens.class.getClassLoader();
-		return Stream.of(types)
-			.filter((name) -> ClassUtils.isPresent(name, loader))
-			.anyMatch((name) -> beans.getBeanNamesForType(ClassUtils.resolveClassName(name, loader), true,
-					false).length > 0);
+		return OptionalBeans.exist(beans, prefix + "OpaqueTokenIntrospector",
+				prefix + "ReactiveOpaqueTokenIntrospector");
 	}
 
 	/**
