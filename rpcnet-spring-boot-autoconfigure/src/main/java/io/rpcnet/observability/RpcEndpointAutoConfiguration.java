@@ -35,6 +35,7 @@ import io.rpcnet.internal.operations.Requester;
 import io.rpcnet.internal.operations.RpcEndpoint;
 import io.rpcnet.internal.operations.RpcReactiveWebEndpoint;
 import io.rpcnet.internal.operations.RpcWebEndpoint;
+import io.rpcnet.internal.page.OpenEndpointCheck;
 import io.rpcnet.internal.page.PageRuntimeHints;
 import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
@@ -142,7 +143,7 @@ public final class RpcEndpointAutoConfiguration {
 		}
 
 		/**
-		 * Finds the sender of an HTTP request.
+		 * Finds the sender of an HTTP request, and checks who can send one.
 		 */
 		@Configuration(proxyBeanMethods = false)
 		@ConditionalOnWebApplication
@@ -154,6 +155,11 @@ public final class RpcEndpointAutoConfiguration {
 			@Bean
 			CurrentRequest rpcCurrentRequest(CorsEndpointProperties cors) {
 				return new CurrentRequest(new CrossOriginGuard(cors.toCorsConfiguration()));
+			}
+
+			@Bean
+			OpenEndpointCheck rpcOpenEndpointCheck(ConfigurableApplicationContext application) {
+				return new OpenEndpointCheck(application);
 			}
 
 		}

@@ -177,6 +177,15 @@ class RpcHttpAutoConfigurationTests {
 		return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
 	}
 
+	@ParameterizedTest
+	@Tag("slow")
+	@CsvSource({ "server.address=0.0.0.0, true", "server.address=127.0.0.1, false", "management.server.port=0, false",
+			"management.endpoint.rpcnet.access=read-only, false" })
+	void unprotectedEndpointIsReportedWithoutTheGateway(String property, boolean open, CapturedOutput output) {
+		this.nodes.properties(WRITABLE_ENDPOINT, "server.address=0.0.0.0").start(Shop.class, "--" + property);
+		assertThat(output.getAll().contains("[open-management-port]")).isEqualTo(open);
+	}
+
 	@EnableAutoConfiguration
 	static class Bare {
 

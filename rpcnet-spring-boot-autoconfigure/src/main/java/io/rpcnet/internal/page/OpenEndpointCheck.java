@@ -1,0 +1,44 @@
+package io.rpcnet.internal.page;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+
+import io.rpcnet.internal.jwt.HttpTokens;
+import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.internal.settings.DevelopmentMode;
+
+/**
+ * Warns if any HTTP client of the application can drain the node. A separate management
+ * port counts as protected, because a firewall in front of it cannot be detected.
+ *
+ * @param application the application
+ */
+public record OpenEndpointCheck(ConfigurableApplicationContext application) implements SmartInitializingSingleton {
+
+	private static final Logger logger = LoggerFactory.getLogger(OpenEndpointCheck.class);
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		Environment environment = this.application.getEnvironment();
+		// Development mode and the HTTP gateway have their own warnings
+		boolean reported = DevelopmentMode.isEnabled(environment)
+				|| !BoundProperties.list("rpcnet.http.contracts", environment).isEmpty();
+		boolean restricted = ManagementPortType.get(environment) != ManagementPortType.SAME
+				|| environment.getProperty("server.address", "").matches("localhost|127\\..*|::1")
+				|| HttpTokens.hasFilterChain(this.application.getBeanFactory());
+		if (!reported && !restricted
+				&& WebControl.isWritable(this.application.getBeanProvider(WebEndpointsSupplier.class))) {
+			StartupWarning.OPEN_MANAGEMENT_PORT.report(logger,
+					"Any HTTP client of this application can drain it through the 'rpcnet' Actuator endpoint. Set "
+							+ "'management.server.port' to a port that clients cannot reach, set "
+							+ "'management.endpoint.rpcnet.access=read-only', or add a Spring Security filter chain");
+		}
+	}
+
+}
