@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Hooks;
 
 import io.rpcnet.internal.client.ClientCall;
@@ -18,12 +19,13 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.TokenRelay;
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.security.SpringSecurityContexts;
 import io.rpcnet.internal.server.route.RouteTable;
 
 /**
- * Warns once if a reactive handler could relay another caller's token or values. A
- * blocking or future method has no subscriber, so it takes them from the thread that
- * happens to run an operator.
+ * Warns once if a reactive handler or a pooled thread could relay another caller's token
+ * or values. A blocking or future method has no subscriber, so it takes them from the
+ * thread that happens to run an operator.
  */
 final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 
@@ -34,6 +36,9 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 
 	// The logger of the warnings that calls give for the same reason
 	private static final Logger logger = LoggerFactory.getLogger(ClientCall.class);
+
+	private static final boolean securityPresent = ClassUtils.isPresent(
+			"org.springframework.security.core.context.SecurityContextHolder", RelayCheck.class.getClassLoader());
 
 	private final ObjectProvider<RouteTable> routes;
 
@@ -67,6 +72,14 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 			.filter((method) -> !method.callers().isExplicit())
 			.filter((method) -> method.tokens() instanceof TokenRelay || method.callers().sendsValues())
 			.map(ClientMethod::contractMethod), false);
+		if (relayed != null && securityPresent && SpringSecurityContexts.areInherited()
+				&& !this.warned.getAndSet(true)) {
+			StartupWarning.RELAY_FROM_THREAD.report(logger,
+					"Blocking and future methods such as '{}' take relayed tokens from the current thread. With "
+							+ "MODE_INHERITABLETHREADLOCAL, a pooled thread keeps the user who caused its creation. Remove "
+							+ "that strategy, or set 'rpcnet.client.token.relay-from=explicit'",
+					relayed);
+		}
 		if (relayed == null || Hooks.isAutomaticContextPropagationEnabled()) {
 			return;
 		}

@@ -18,7 +18,7 @@ import io.rpcnet.RpcContext;
  * application's {@link SecurityContextHolderStrategy} bean as well, which method security
  * prefers.
  */
-final class SpringSecurityContexts implements CallerContexts {
+public final class SpringSecurityContexts implements CallerContexts {
 
 	/** The key under which Micrometer propagates a security context to threads. */
 	private static final String THREAD_KEY = SecurityContext.class.getName();
@@ -94,6 +94,14 @@ final class SpringSecurityContexts implements CallerContexts {
 		Context carried = context.put(THREAD_KEY, security);
 		return (authentication != null) ? carried.put(SecurityContext.class, Mono.just(security))
 				: carried.delete(SecurityContext.class);
+	}
+
+	/** Return whether a new thread inherits the security context of its creator. */
+	public static boolean areInherited() {
+		return SecurityContextHolder.getContextHolderStrategy()
+			.getClass()
+			.getName()
+			.startsWith(STRATEGIES + "Inheritable");
 	}
 
 	/** Creates the context on first use, because that copies the authentication. */

@@ -26,6 +26,7 @@ import org.springframework.security.config.annotation.web.reactive.EnableWebFlux
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.security.oauth2.server.resource.authentication.ReactiveJwtAuthenticationConverterAdapter;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -199,6 +200,20 @@ class ExplicitRelayTests {
 		assertThat(output.toString().substring(before)).containsOnlyOnce(THREAD_WARNING)
 			.contains("'spring.reactor.context-propagation=auto'", "spring-boot-reactor",
 					"'rpcnet.client.token.relay-from=explicit'");
+	}
+
+	@Test
+	@Tag("slow")
+	void startupWarnsOfRelayFromInheritedSecurityContexts(CapturedOutput output) {
+		SecurityContextHolderStrategy original = SecurityContextHolder.getContextHolderStrategy();
+		SecurityContextHolder.setStrategyName(SecurityContextHolder.MODE_INHERITABLETHREADLOCAL);
+		try {
+			Shop.start(nodes, Shop.Plain.class).close();
+			assertThat(output).containsOnlyOnce("With MODE_INHERITABLETHREADLOCAL");
+		}
+		finally {
+			SecurityContextHolder.setContextHolderStrategy(original);
+		}
 	}
 
 	@ParameterizedTest
