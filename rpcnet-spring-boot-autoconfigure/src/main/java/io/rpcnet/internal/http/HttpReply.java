@@ -1,5 +1,6 @@
 package io.rpcnet.internal.http;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -26,6 +27,9 @@ public record HttpReply(HttpStatus status, Map<String, String> headers, byte[] b
 	/** Large bodies are written in slices of this size, so that progress is visible. */
 	public static final int SLICE = 64 * 1024;
 
+	/** How long a client may continue to send a body that was rejected. */
+	public static final Duration LINGER = Duration.ofSeconds(2);
+
 	private static final byte[] NONE = {};
 
 	static HttpReply empty(HttpStatus status) {
@@ -48,6 +52,11 @@ public record HttpReply(HttpStatus status, Map<String, String> headers, byte[] b
 
 	public boolean isEventStream() {
 		return this.partWritten != null;
+	}
+
+	/** Return whether this is a failure after which the connection is closed. */
+	public boolean isFinalRejection() {
+		return this.status.isError() && this.headers.containsKey(HttpHeaders.CONNECTION);
 	}
 
 	public void confirmPart() {

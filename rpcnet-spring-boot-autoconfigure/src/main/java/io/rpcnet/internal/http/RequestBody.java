@@ -5,13 +5,16 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.frame.PayloadMemory;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.http.catalog.HttpSettings;
@@ -36,8 +39,9 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 	 */
 	private static final long WEIGHT = 3;
 
-	/** How long a client may continue to send a body that was rejected. */
-	private static final Duration LINGER = Duration.ofSeconds(2);
+	/** Reactor Netty signals a connection reset again when it ends the exchange. */
+	private static final Context QUIET = DroppedErrors.quiet(Context.empty(),
+			LoggerFactory.getLogger(HttpGateway.class), "A request body failed after it had ended");
 
 	private static final byte[] EMPTY = {};
 
@@ -115,7 +119,8 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 			// The timer starts first, because subscribing reads for as long as data
 			// arrives
 			return Mono.when(
-					this.end.asMono().timeout(LINGER, Mono.fromRunnable(this::dispose), RpcScheduler.TIMERS.get()),
+					this.end.asMono()
+						.timeout(HttpReply.LINGER, Mono.fromRunnable(this::dispose), RpcScheduler.TIMERS.get()),
 					Mono.fromRunnable(this::subscribeOnce));
 		});
 	}
@@ -134,6 +139,11 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 		if (this.subscribed.compareAndSet(false, true)) {
 			this.exchange.body().subscribe(this);
 		}
+	}
+
+	@Override
+	public Context currentContext() {
+		return QUIET;
 	}
 
 	@Override

@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -17,6 +19,7 @@ import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.http.HttpGateway;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The blocking reads or the blocking writes of one servlet request, which another thread
@@ -78,11 +81,22 @@ abstract class BlockingTransfer {
 	synchronized boolean abort() {
 		if (!this.closed) {
 			this.closed = true;
-			if (!tryShutDownTomcatSocket() && this.blocked != null) {
+			if (!tryShutDownTomcatSocket(Runnable::run) && this.blocked != null) {
 				this.blocked.interrupt();
 			}
 		}
 		return this.blocked != null;
+	}
+
+	/**
+	 * Shut down this direction of Tomcat's socket after a delay, even if the request has
+	 * ended by then. The connection must not serve another request.
+	 */
+	synchronized void shutDownAfter(Duration delay) {
+		if (!this.closed) {
+			tryShutDownTomcatSocket(
+					(task) -> RpcScheduler.TIMERS.get().schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS));
+		}
 	}
 
 	/** Leave the request alone, because the container may reuse it for another client. */
@@ -92,7 +106,7 @@ abstract class BlockingTransfer {
 
 	// With HTTP/1, Tomcat ignores interrupts, and has no API for a timeout per request.
 	// If its fields change, the timeouts of its connector still apply
-	private boolean tryShutDownTomcatSocket() {
+	private boolean tryShutDownTomcatSocket(Executor executor) {
 		Object found = ServletGatewayAdapter.original(this.request);
 		try {
 			if (!found.getClass().getName().equals(TOMCAT_REQUEST)) {
@@ -106,17 +120,26 @@ abstract class BlockingTransfer {
 				return false;
 			}
 			SocketChannel socket = (SocketChannel) field(processor, "socketWrapper.socket.sc");
+			executor.execute(() -> shutDown(socket));
+			return true;
+		}
+		catch (ReflectiveOperationException | RuntimeException ex) {
+			logger.debug("Cannot shut down the socket of an HTTP request", ex);
+			return false;
+		}
+	}
+
+	private void shutDown(SocketChannel socket) {
+		try {
 			if (this.output) {
 				socket.shutdownOutput();
 			}
 			else {
 				socket.shutdownInput();
 			}
-			return true;
 		}
-		catch (IOException | ReflectiveOperationException | RuntimeException ex) {
-			logger.debug("Cannot shut down the socket of an HTTP request", ex);
-			return false;
+		catch (IOException ex) {
+			logger.trace("The socket of an HTTP request is already closed", ex);
 		}
 	}
 

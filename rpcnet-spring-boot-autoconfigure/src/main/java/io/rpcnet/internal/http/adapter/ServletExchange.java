@@ -288,6 +288,11 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 			return;
 		}
 		this.responding = true;
+		if (reply.isFinalRejection() && !this.reader.isFinished()) {
+			// Once the response is complete, Tomcat discards the rest of the body itself,
+			// and holds a request thread for as long as the client sends slowly
+			this.reader.shutDownAfter(HttpReply.LINGER);
+		}
 		Dispatch current = this.dispatch;
 		HttpServletResponse response = aside ? withoutCache(current.response()) : target(current.response());
 		try {

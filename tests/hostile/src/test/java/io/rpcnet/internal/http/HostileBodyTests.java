@@ -66,7 +66,7 @@ class HostileBodyTests {
 		closeRequests();
 		for (WebVictim victim : victims.values()) {
 			awaitReleasedMemory(victim);
-			assertThat(victim.log()).doesNotContain(" ERROR ", "\tat ");
+			assertThat(victim.loggedErrors()).isEmpty();
 		}
 	}
 
@@ -79,6 +79,7 @@ class HostileBodyTests {
 	@EnumSource
 	void largestBodyIsAccepted(Server server) throws IOException {
 		assertThat(post(server, LARGEST).status()).isEqualTo(200);
+		awaitReleasedMemory(victims.get(server));
 		assertThat(store(server, RawRequest.CHUNKED).sendChunk(LARGEST).sendChunk("").response().status())
 			.isEqualTo(200);
 	}
@@ -115,9 +116,7 @@ class HostileBodyTests {
 		}
 		for (int offset = 0; offset < WebVictim.MAX_PAYLOAD; offset += SLICE) {
 			for (RawRequest request : this.requests) {
-				if (!request.hasResponse()) {
-					request.send(LARGEST.substring(offset, offset + SLICE));
-				}
+				request.sendUntilResponse(LARGEST.substring(offset, offset + SLICE));
 			}
 		}
 		List<Response> responses = responses();
@@ -186,6 +185,18 @@ class HostileBodyTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void connectionResetDuringBodyIsNoError(Server server) throws IOException {
+		for (int i = 0; i < 10; i++) {
+			RawRequest request = store(server, RawRequest.length(WebVictim.MAX_PAYLOAD), "Expect: 100-continue");
+			assertThat(request.response().status()).isEqualTo(100);
+			request.send(NAME).reset();
+		}
+		assertThat(post(server, "{}").status()).isEqualTo(200);
+		assertThat(victims.get(server).loggedErrors()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void clientMayWaitForContinue(Server server) throws IOException {
 		RawRequest request = store(server, RawRequest.length(2), "Expect: 100-continue");
 		assertThat(request.response().status()).isEqualTo(100);
@@ -206,6 +217,9 @@ class HostileBodyTests {
 			assertThat(response.status()).isEqualTo(408);
 			assertThat(response.body()).contains("rpcnet.http.read-timeout");
 		});
+		for (RawRequest request : dripping) {
+			await("the end of a request that continues to send").atMost(SOON).until(request::isDisconnected);
+		}
 		for (RawRequest request : this.requests) {
 			assertThat(request.rest()).isEmpty();
 		}
@@ -215,10 +229,8 @@ class HostileBodyTests {
 	private static boolean drip(List<RawRequest> requests) throws IOException {
 		boolean done = true;
 		for (RawRequest request : requests) {
-			if (!request.hasResponse()) {
-				request.send(" ");
-				done = false;
-			}
+			request.sendUntilResponse(" ");
+			done &= request.hasResponse();
 		}
 		return done;
 	}
@@ -230,6 +242,8 @@ class HostileBodyTests {
 	}
 
 	private Response post(Server server, String body) throws IOException {
+		// The previous request releases its memory only after its response
+		awaitReleasedMemory(victims.get(server));
 		return store(server, RawRequest.length(body.length())).send(body).response();
 	}
 

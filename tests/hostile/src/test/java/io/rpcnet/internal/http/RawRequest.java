@@ -38,12 +38,30 @@ final class RawRequest implements AutoCloseable {
 		return this;
 	}
 
+	/** Send more of the body, unless the server has responded. */
+	void sendUntilResponse(String text) throws IOException {
+		try {
+			if (!hasResponse()) {
+				send(text);
+			}
+		}
+		catch (SocketException ex) {
+			// The server may have responded and closed the connection since the check
+		}
+	}
+
 	RawRequest sendChunk(String text) throws IOException {
 		return send(Integer.toHexString(text.length()) + "\r\n" + text + "\r\n");
 	}
 
 	void shutdownOutput() throws IOException {
 		this.socket.shutdownOutput();
+	}
+
+	/** Close the connection with a TCP reset. */
+	void reset() throws IOException {
+		this.socket.setSoLinger(true, 0);
+		close();
 	}
 
 	boolean hasResponse() throws IOException {

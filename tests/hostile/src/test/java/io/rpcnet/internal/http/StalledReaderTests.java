@@ -111,7 +111,7 @@ class StalledReaderTests {
 		await().atMost(SOON)
 			.ignoreExceptionsInstanceOf(IOException.class)
 			.until(() -> call(node, "report").response().body().length() == 8_000_002);
-		assertThat(node.log()).doesNotContain(" ERROR ", "\tat ");
+		assertThat(node.loggedErrors()).isEmpty();
 	}
 
 	private static WebVictim worker(Server server) {

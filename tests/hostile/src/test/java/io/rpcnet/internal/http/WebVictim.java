@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.awaitility.Awaitility;
 import org.springframework.util.Assert;
@@ -94,6 +96,17 @@ final class WebVictim implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	/** Return the errors and stack traces of the log, each with the lines around it. */
+	String loggedErrors() {
+		List<String> lines = log().lines().toList();
+		return IntStream.range(0, lines.size())
+			.filter((index) -> lines.get(index).contains(" ERROR ") || lines.get(index).contains("\tat "))
+			.flatMap((index) -> IntStream.range(Math.max(0, index - 3), Math.min(lines.size(), index + 3)))
+			.distinct()
+			.mapToObj(lines::get)
+			.collect(Collectors.joining("\n"));
 	}
 
 	/** Call a method of {@code f.Upload} that returns a number. */
