@@ -59,6 +59,10 @@ abstract class JacksonCodec implements ValueCodec {
 	@Override
 	public final @Nullable Object decode(ByteBuf data) {
 		if (!data.isReadable()) {
+			// This is how servers of other RSocket libraries send a null result
+			if (this.format.names().isResultOfMethod()) {
+				return null;
+			}
 			throw this.failures.empty();
 		}
 		try (JsonParser parser = this.format.parser(data)) {

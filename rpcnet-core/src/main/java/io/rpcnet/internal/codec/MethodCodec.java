@@ -20,45 +20,37 @@ import io.rpcnet.internal.wire.ArgumentForm;
 
 /**
  * Encodes and decodes the payloads of one method in one format.
+ *
+ * @param mimeType the MIME type of the format
+ * @param arguments the codec of the values in a call's first payload
+ * @param streamItem the codec of the items of the caller's stream, or null if there is
+ * none
+ * @param result the codec of the result, or of each item if the result is a stream; null
+ * if the method returns nothing. Encoding a {@code ByteBuf} takes over its reference
+ * @param errors the codec of errors, which is the same for all formats
  */
-public final class MethodCodec {
+public record MethodCodec(String mimeType, ArgumentsCodec arguments, @Nullable ValueCodec streamItem,
+		@Nullable ValueCodec result, MethodErrors errors) {
 
 	private static final Logger logger = LoggerFactory.getLogger(MethodCodec.class);
-
-	private final String mimeType;
-
-	private final ArgumentsCodec arguments;
-
-	private final @Nullable ValueCodec item;
-
-	private final @Nullable ValueCodec result;
-
-	private final MethodErrors errors;
 
 	/**
 	 * Prepare the codecs of a method.
 	 * @param views the views of the handler, or null in a client
 	 * @throws IllegalArgumentException if the format cannot represent one of its types
 	 */
-	MethodCodec(ContractMethod method, PayloadCodec codec, MethodErrors errors, @Nullable JsonViews views) {
-		this.errors = errors;
-		this.mimeType = codec.mimeType();
-		this.arguments = new ArgumentsCodec(method,
+	static MethodCodec of(ContractMethod method, PayloadCodec codec, MethodErrors errors, @Nullable JsonViews views) {
+		ArgumentsCodec arguments = new ArgumentsCodec(method,
 				named(codec, new PayloadNames(method, method.values(), false, views)));
-		this.item = (method.stream() != null)
+		ValueCodec item = (method.stream() != null)
 				? value(method.stream().type(), named(codec, new PayloadNames(method, List.of(), false, views))) : null;
-		this.result = (method.resultType() != null)
-				? result(method.resultType(), named(codec, new PayloadNames(method, List.of(), true, views))) : null;
+		ValueCodec result = (method.resultType() != null)
+				? value(method.resultType(), named(codec, new PayloadNames(method, List.of(), true, views))) : null;
+		return new MethodCodec(codec.mimeType(), arguments, item, result, errors);
 	}
 
 	private static PayloadCodec named(PayloadCodec codec, PayloadNames names) {
 		return (codec instanceof DefaultFormat format) ? format.with(names) : codec;
-	}
-
-	private static ValueCodec result(Type type, PayloadCodec codec) {
-		ValueCodec values = value(type, codec);
-		// An application's format may decode empty payloads despite readsEmpty()
-		return (codec instanceof DefaultFormat && !values.readsEmpty()) ? new ResultCodec(values) : values;
 	}
 
 	private static ValueCodec value(Type type, PayloadCodec codec) {
@@ -67,20 +59,12 @@ public final class MethodCodec {
 	}
 
 	/**
-	 * Return the MIME type of the format.
-	 * @return the MIME type
-	 */
-	public String mimeType() {
-		return this.mimeType;
-	}
-
-	/**
 	 * Return whether every payload of the method is raw or empty, so that the method can
 	 * be called with any MIME type.
 	 * @return whether the format does not matter
 	 */
 	public boolean isFormatless() {
-		return isFormatless(this.arguments.declared()) && isFormatless(this.item) && isFormatless(this.result);
+		return isFormatless(this.arguments.declared()) && isFormatless(this.streamItem) && isFormatless(this.result);
 	}
 
 	private static boolean isFormatless(@Nullable ValueCodec codec) {
@@ -95,12 +79,12 @@ public final class MethodCodec {
 	 */
 	public void check(Side side, String route) {
 		check(this.arguments.declared(), side == Side.SERVER, route);
-		check(this.item, side == Side.SERVER, route);
+		check(this.streamItem, side == Side.SERVER, route);
 		check(this.result, side != Side.SERVER, route);
 	}
 
 	private static void check(@Nullable ValueCodec codec, boolean reading, String route) {
-		if (unwrapped(codec) instanceof JacksonCodec jackson) {
+		if (codec instanceof JacksonCodec jackson) {
 			String contract = route.substring(0, route.lastIndexOf('.'));
 			String obstacle = jackson.obstacle(reading);
 			if (obstacle != null && jackson.format.application().isNewObstacle(contract, obstacle)) {
@@ -108,10 +92,6 @@ public final class MethodCodec {
 						obstacle);
 			}
 		}
-	}
-
-	private static @Nullable ValueCodec unwrapped(@Nullable ValueCodec codec) {
-		return (codec instanceof ResultCodec result) ? result.values() : codec;
 	}
 
 	/**
@@ -133,7 +113,7 @@ public final class MethodCodec {
 
 	/** Return whether encoding with the codec of items or results may read files. */
 	public static boolean readsFiles(@Nullable ValueCodec codec) {
-		return unwrapped(codec) instanceof JacksonCodec jackson && jackson.readsFiles;
+		return codec instanceof JacksonCodec jackson && jackson.readsFiles;
 	}
 
 	/** Return how {@link #encodeArguments} carries the arguments. */
@@ -161,22 +141,8 @@ public final class MethodCodec {
 	 * @return the codec
 	 */
 	public ValueCodec item() {
-		Assert.state(this.item != null, "The method has no stream parameter");
-		return this.item;
-	}
-
-	/**
-	 * Return the codec of the result, or of each item if the result is a stream. Encoding
-	 * a {@code ByteBuf} takes over its reference.
-	 * @return the codec, or null if the method returns nothing
-	 */
-	public @Nullable ValueCodec result() {
-		return this.result;
-	}
-
-	/** Return the codec of errors, which is the same for all formats. */
-	public MethodErrors errors() {
-		return this.errors;
+		Assert.state(this.streamItem != null, "The method has no stream parameter");
+		return this.streamItem;
 	}
 
 }

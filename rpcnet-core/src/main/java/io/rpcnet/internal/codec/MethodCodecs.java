@@ -78,7 +78,7 @@ public final class MethodCodecs {
 
 	private Preparation prepare(ContractMethod method, PayloadCodec format) {
 		try {
-			return new Preparation(new MethodCodec(method, format, this.errors, this.views), null);
+			return new Preparation(MethodCodec.of(method, format, this.errors, this.views), null);
 		}
 		catch (IllegalArgumentException ex) {
 			return new Preparation(null, ex.getMessage());

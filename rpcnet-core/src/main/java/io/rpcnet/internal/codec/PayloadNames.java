@@ -57,6 +57,11 @@ record PayloadNames(@Nullable ContractMethod method, List<Parameter> parameters,
 		return client() != this.result;
 	}
 
+	/** Return whether the payload is a result, and not the details of an error. */
+	boolean isResultOfMethod() {
+		return this.method != null && this.result;
+	}
+
 	boolean isBuiltIn() {
 		return this.method != null && Contract.isBuiltIn(this.method.service());
 	}
