@@ -92,8 +92,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 		Set<JavaType> content = new HashSet<>();
 		JavaType inspected = inspected(type, content);
 		CborShape shape = shape(inspected);
-		return (shape != null)
-				? new CborValueCodec(shape, new Lazy<>(() -> new JacksonValueCodec(this.format, inspected, false)))
+		return (shape != null) ? new CborValueCodec(shape, new Lazy<>(() -> ownValue(inspected)))
 				: new JacksonValueCodec(this.format, inspected, hasFiles(content));
 	}
 
@@ -109,7 +108,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	 * Create a codec for an array that uses Jackson alone.
 	 * @param types the types, which are known to be representable
 	 */
-	ValueCodec ownArray(List<Type> types) {
+	ValueCodec ownArray(List<? extends Type> types) {
 		return new JacksonArrayCodec(this.format, types.stream().map(mapper()::constructType).toList(), false);
 	}
 
@@ -118,8 +117,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 		Set<JavaType> content = new HashSet<>();
 		List<JavaType> inspected = types.stream().map((type) -> inspected(type, content)).toList();
 		CborShape shape = CborTuple.of(inspected, this::shape);
-		return (shape != null)
-				? new CborValueCodec(shape, new Lazy<>(() -> new JacksonArrayCodec(this.format, inspected, false)))
+		return (shape != null) ? new CborValueCodec(shape, new Lazy<>(() -> ownArray(inspected)))
 				: new JacksonArrayCodec(this.format, inspected, hasFiles(content));
 	}
 
