@@ -10,9 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -155,21 +153,17 @@ final class JacksonShapeFinder {
 	}
 
 	private static Stream<Annotated> annotated(AnnotatedClass type) {
-		Stream<AnnotatedWithParams> creators = Stream.concat(type.getConstructors().stream(),
-				type.getFactoryMethods().stream());
-		return Stream
-			.of(Stream.of(type), stream(type.fields()), stream(type.memberMethods()),
-					creators.flatMap(JacksonShapeFinder::parts))
-			.flatMap((part) -> part);
-	}
-
-	private static <A extends Annotated> Stream<A> stream(Iterable<A> members) {
-		return StreamSupport.stream(members.spliterator(), false);
-	}
-
-	private static Stream<Annotated> parts(AnnotatedWithParams creator) {
-		return Stream.concat(Stream.of(creator),
-				IntStream.range(0, creator.getParameterCount()).mapToObj(creator::getParameter));
+		List<AnnotatedWithParams> creators = new ArrayList<>(type.getConstructors());
+		creators.addAll(type.getFactoryMethods());
+		List<Annotated> all = new ArrayList<>(creators);
+		for (AnnotatedWithParams creator : creators) {
+			for (int i = 0; i < creator.getParameterCount(); i++) {
+				all.add(creator.getParameter(i));
+			}
+		}
+		type.fields().forEach(all::add);
+		type.memberMethods().forEach(all::add);
+		return Stream.concat(Stream.of(type), all.stream());
 	}
 
 	// Jackson has already added the annotations of supertypes, and resolved composed ones
