@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
 /**
@@ -177,34 +178,18 @@ public final class CborOutput {
 	}
 
 	private void writeWideText(String text) {
-		int utf8 = utf8Length(text);
+		int utf8 = requireSize(Integer.toUnsignedLong(ByteBufUtil.utf8Bytes(text)));
 		writeHead(TEXT, utf8);
 		reserve(utf8);
 		int at = this.size;
 		for (int i = 0; i < text.length(); i++) {
 			int point = text.codePointAt(i);
+			// Jackson replaces half of a surrogate pair
+			UnusualCborException.require(point < Character.MIN_SURROGATE || point > Character.MAX_SURROGATE);
 			at = writeUtf8(point, at);
 			i += Character.charCount(point) - 1;
 		}
 		this.size = at;
-	}
-
-	private static int utf8Length(String text) {
-		long length = 0;
-		for (int i = 0; i < text.length(); i++) {
-			char character = text.charAt(i);
-			length += (character < 0x80) ? 1 : (character < 0x800) ? 2 : 3;
-			if (Character.isSurrogate(character)) {
-				requirePair(text, i++);
-				length++;
-			}
-		}
-		return requireSize(length);
-	}
-
-	private static void requirePair(String text, int index) {
-		UnusualCborException.require(
-				index + 1 < text.length() && Character.isSurrogatePair(text.charAt(index), text.charAt(index + 1)));
 	}
 
 	private int writeUtf8(int point, int index) {
