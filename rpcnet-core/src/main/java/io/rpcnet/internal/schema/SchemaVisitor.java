@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Fills in the schema of a value from what Jackson's serializer reports that it writes.
  */
-final class SchemaVisitor extends JsonFormatVisitorWrapper.Base {
+final class SchemaVisitor extends JsonFormatVisitorWrapper.Base implements JsonMapFormatVisitor {
 
 	private final SchemaWriter writer;
 
@@ -101,22 +101,16 @@ final class SchemaVisitor extends JsonFormatVisitorWrapper.Base {
 	@Override
 	public JsonMapFormatVisitor expectMapFormat(JavaType type) {
 		this.schema.put("type", "object");
-		return new JsonMapFormatVisitor.Base(getContext()) {
-
-			@Override
-			public void keyFormat(JsonFormatVisitable handler, JavaType keyType) {
-				describeKeys(keyType);
-			}
-
-			@Override
-			public void valueFormat(JsonFormatVisitable handler, JavaType valueType) {
-				describeContent("additionalProperties", valueType, handler);
-			}
-
-		};
+		return this;
 	}
 
-	private void describeKeys(JavaType type) {
+	@Override
+	public void valueFormat(JsonFormatVisitable handler, JavaType type) {
+		describeContent("additionalProperties", type, handler);
+	}
+
+	@Override
+	public void keyFormat(JsonFormatVisitable handler, JavaType type) {
 		ObjectNode keys = JsonNodeFactory.instance.objectNode();
 		if (type.isEnumType()) {
 			EnumSchemas.referAsKey(this.writer, type, keys);
