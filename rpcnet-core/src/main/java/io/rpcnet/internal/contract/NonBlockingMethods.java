@@ -23,17 +23,11 @@ import io.rpcnet.RpcNonBlocking;
 /**
  * Finds the methods of a service to which {@link RpcNonBlocking} applies, and rejects
  * annotations that would have no effect.
+ *
+ * @param service the class of the service
+ * @param methods the methods of all its contracts
  */
-public final class NonBlockingMethods {
-
-	private final Class<?> service;
-
-	private final List<ContractMethod> methods;
-
-	private NonBlockingMethods(Class<?> service, List<Contract> contracts) {
-		this.service = service;
-		this.methods = contracts.stream().flatMap((contract) -> contract.methods().stream()).toList();
-	}
+public record NonBlockingMethods(Class<?> service, List<ContractMethod> methods) {
 
 	/**
 	 * Return the methods that run on an event loop only because of the annotation.
@@ -48,7 +42,8 @@ public final class NonBlockingMethods {
 		if (places.isEmpty()) {
 			return Set.of();
 		}
-		NonBlockingMethods methods = new NonBlockingMethods(service, contracts);
+		NonBlockingMethods methods = new NonBlockingMethods(service,
+				contracts.stream().flatMap((contract) -> contract.methods().stream()).toList());
 		return places.stream()
 			.flatMap((place) -> methods.affectedBy(place, place.equals(factory)).stream())
 			.collect(Collectors.toSet());
