@@ -18,8 +18,10 @@ import io.rpcnet.internal.schema.ContractDescription;
 
 /**
  * Compares the contracts of an application with those in the file, or writes them to it.
+ *
+ * @param exported the contracts that the application exports
  */
-final class ContractCheck {
+record ContractCheck(ExportedContracts exported) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ContractCheck.class);
 
@@ -29,55 +31,49 @@ final class ContractCheck {
 			Revert these changes, or export the old version of the contract alongside the new version.
 			If no caller is affected, run the tests with RPC_CONTRACTS=write and commit the updated %s.""";
 
-	private ContractCheck() {
-	}
-
 	/**
 	 * Run the check.
-	 * @param exported the contracts that the application exports
 	 * @param environment determines whether to write the file
 	 * @return what breaks callers, or an empty string
 	 */
-	static String run(ExportedContracts exported, Environment environment) {
+	String run(Environment environment) {
 		String mode = environment.getProperty("rpc.contracts");
 		if (mode != null) {
 			Assert.state("write".equals(mode),
 					() -> "RPC_CONTRACTS is '%s'. Set it to 'write' to update %s, or unset it to run the check."
 						.formatted(mode, ContractFile.NAME));
-			write(exported);
+			write();
 			return "";
 		}
-		KnownContracts known = ContractFile.read(exported.application().getClassLoader());
-		return (known != null && known.belongsTo(exported.application())) ? compare(known, exported) : "";
+		KnownContracts known = ContractFile.read(this.exported.application().getClassLoader());
+		return (known != null && known.belongsTo(this.exported.application())) ? compare(known) : "";
 	}
 
-	private static void write(ExportedContracts exported) {
-		SortedMap<String, JsonNode> contracts = exported.describe();
-		if (!contracts.isEmpty() || ContractFile.read(exported.application().getClassLoader()) != null) {
-			Path file = ContractFile.write(Path.of("").toAbsolutePath(),
-					(before) -> merge(before, contracts, exported));
+	private void write() {
+		SortedMap<String, JsonNode> contracts = this.exported.describe();
+		if (!contracts.isEmpty() || ContractFile.read(this.exported.application().getClassLoader()) != null) {
+			Path file = ContractFile.write(Path.of("").toAbsolutePath(), (before) -> merge(before, contracts));
 			logger.info("Wrote {}", file);
 		}
 	}
 
-	private static KnownContracts merge(@Nullable KnownContracts before, SortedMap<String, JsonNode> contracts,
-			ExportedContracts exported) {
-		if (before != null && !before.belongsTo(exported.application())) {
+	private KnownContracts merge(@Nullable KnownContracts before, SortedMap<String, JsonNode> contracts) {
+		if (before != null && !before.belongsTo(this.exported.application())) {
 			logger.warn("{} contains the contracts of {}, so the contracts of {} were not written.", ContractFile.NAME,
-					before.application(), exported.application().getName());
+					before.application(), this.exported.application().getName());
 			return before;
 		}
 		SortedMap<String, JsonNode> all = new TreeMap<>(contracts);
 		if (before != null) {
-			exported.unstarted(before.contracts()).forEach(all::putIfAbsent);
+			this.exported.unstarted(before.contracts()).forEach(all::putIfAbsent);
 		}
-		return new KnownContracts(exported.application().getName(), all);
+		return new KnownContracts(this.exported.application().getName(), all);
 	}
 
-	private static String compare(KnownContracts known, ExportedContracts exported) {
-		Map<String, JsonNode> current = exported.describe();
+	private String compare(KnownContracts known) {
+		Map<String, JsonNode> current = this.exported.describe();
 		Map<String, JsonNode> expected = new TreeMap<>(known.contracts());
-		expected.keySet().removeAll(exported.unstarted(expected).keySet());
+		expected.keySet().removeAll(this.exported.unstarted(expected).keySet());
 		ContractComparison.Result result = ContractComparison.compare(expected, current);
 		result.warnings().forEach((warning) -> logger.warn("{}", warning));
 		List<String> changes = result.breaking();

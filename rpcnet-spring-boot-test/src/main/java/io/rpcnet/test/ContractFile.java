@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
@@ -44,7 +45,7 @@ final class ContractFile {
 	 * @param change returns the contracts to write. It gets those of the file, or null
 	 * @return the file
 	 */
-	static synchronized Path write(Path project, Change change) {
+	static synchronized Path write(Path project, Function<@Nullable KnownContracts, KnownContracts> change) {
 		Assert.state(Files.isDirectory(project.resolve("src")),
 				() -> "'%s' has no 'src' directory for %s. Run the tests with Maven or Gradle, or from the module's directory."
 					.formatted(project, NAME));
@@ -54,7 +55,7 @@ final class ContractFile {
 			KnownContracts before = Files.exists(file) ? parse(Files.readAllBytes(file), file.toString()) : null;
 			// Tests in another process may read or write it now
 			Path written = Files.createTempFile(file.getParent(), NAME, null);
-			Files.writeString(written, change.of(before).toText());
+			Files.writeString(written, change.apply(before).toText());
 			return Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
 		}
 		catch (IOException ex) {
@@ -81,16 +82,6 @@ final class ContractFile {
 		}
 		boolean littleEndian = content.length > 1 && (content[1] == 0 || content[1] == (byte) 0xFE);
 		return littleEndian ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
-	}
-
-	/**
-	 * Changes the contracts in the file.
-	 */
-	@FunctionalInterface
-	interface Change {
-
-		KnownContracts of(@Nullable KnownContracts before);
-
 	}
 
 }

@@ -32,7 +32,8 @@ final class ContractListener implements TestExecutionListener {
 		if (!test.hasAttribute(FAILURE) && startsApplication(test.getTestClass())
 				&& test.getApplicationContext() instanceof ConfigurableApplicationContext context) {
 			ExportedContracts exported = ExportedContracts.of(context.getBeanFactory(), test.getTestClass());
-			test.setAttribute(FAILURE, (exported != null) ? ContractCheck.run(exported, context.getEnvironment()) : "");
+			test.setAttribute(FAILURE,
+					(exported != null) ? new ContractCheck(exported).run(context.getEnvironment()) : "");
 		}
 	}
 
