@@ -61,7 +61,7 @@ public class MethodCodecBenchmark {
 	 */
 	@Benchmark
 	public final ByteBuf encode() {
-		return this.codec.encodeArguments(this.arguments);
+		return this.codec.arguments().encode(this.arguments);
 	}
 
 	/**
@@ -70,7 +70,7 @@ public class MethodCodecBenchmark {
 	 */
 	@Benchmark
 	public @Nullable Object decode() {
-		this.codec.decodeArguments(this.encoded.readerIndex(0), ArgumentForm.VALUE, this.decoded);
+		this.codec.arguments().decode(this.encoded.readerIndex(0), ArgumentForm.VALUE, this.decoded);
 		return this.decoded[0];
 	}
 

@@ -217,7 +217,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	/** Return the payload with the plain arguments, for one attempt. */
 	ByteBuf encodeArguments() {
-		return (this.files != null) ? this.files.payload() : clientMethod().codec().encodeArguments(this.arguments);
+		return (this.files != null) ? this.files.payload() : clientMethod().codec().arguments().encode(this.arguments);
 	}
 
 	/**

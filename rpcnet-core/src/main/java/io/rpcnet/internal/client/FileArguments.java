@@ -21,7 +21,7 @@ final class FileArguments {
 	private volatile Supplier<ByteBuf> payload;
 
 	FileArguments(MethodCodec codec, @Nullable Object[] arguments) {
-		this.payload = () -> codec.encodeArguments(arguments);
+		this.payload = () -> codec.arguments().encode(arguments);
 		this.reading = Mono
 			.defer(() -> Mono.<Void>fromRunnable(this::encode).subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
 			.cache();

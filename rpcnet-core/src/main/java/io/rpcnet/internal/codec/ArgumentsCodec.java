@@ -31,7 +31,7 @@ import io.rpcnet.internal.wire.ArgumentForm;
  * It also decodes the other {@link ArgumentForm forms}, so that a parameter can be
  * appended to any method.
  */
-final class ArgumentsCodec {
+public final class ArgumentsCodec {
 
 	/** More than an empty list, or a list of one null, takes in CBOR and JSON. */
 	private static final int SHORT_LIST_BYTES = 8;
@@ -113,7 +113,8 @@ final class ArgumentsCodec {
 		}
 	}
 
-	ArgumentForm form() {
+	/** Return how {@link #encode} carries the arguments. */
+	public ArgumentForm form() {
 		return this.form;
 	}
 
@@ -122,7 +123,15 @@ final class ArgumentsCodec {
 		return this.declared;
 	}
 
-	ByteBuf encode(@Nullable Object[] arguments) {
+	/**
+	 * Encode the values of a call's first payload. They still belong to the caller: a
+	 * {@code ByteBuf} among them is retained for each call.
+	 * @param arguments all arguments of the Java method, by position
+	 * @return the payload, which the caller of this method releases; empty if the method
+	 * has no values to send
+	 * @throws RpcException with INTERNAL if a value cannot be encoded
+	 */
+	public ByteBuf encode(@Nullable Object[] arguments) {
 		if (this.declared == null) {
 			return Unpooled.EMPTY_BUFFER;
 		}
@@ -138,7 +147,16 @@ final class ArgumentsCodec {
 		return picked;
 	}
 
-	void decode(ByteBuf data, ArgumentForm sent, @Nullable Object[] arguments) {
+	/**
+	 * Decode the values of a call's first payload into the arguments of the Java method.
+	 * @param data the payload, which this method does not release. A {@code ByteBuf}
+	 * argument made from it has its own reference
+	 * @param sent how the caller has sent the arguments
+	 * @param arguments the arguments to fill in, by position. An omissible one that was
+	 * not sent becomes {@link KotlinDefaults#OMITTED}
+	 * @throws RpcException with INVALID_ARGUMENT if the payload cannot be decoded
+	 */
+	public void decode(ByteBuf data, ArgumentForm sent, @Nullable Object[] arguments) {
 		if (this.declared == null) {
 			return;
 		}

@@ -14,9 +14,7 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
-import io.rpcnet.internal.contract.KotlinDefaults;
 import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.wire.ArgumentForm;
 
 /**
  * Encodes and decodes the payloads of one method in one format.
@@ -94,19 +92,7 @@ public record MethodCodec(String mimeType, ArgumentsCodec arguments, @Nullable V
 		}
 	}
 
-	/**
-	 * Encode the values of a call's first payload. They still belong to the caller: a
-	 * {@code ByteBuf} among them is retained for each call.
-	 * @param arguments all arguments of the Java method, by position
-	 * @return the payload, which the caller of this method releases; empty if the method
-	 * has no values to send
-	 * @throws io.rpcnet.RpcException with INTERNAL if a value cannot be encoded
-	 */
-	public ByteBuf encodeArguments(@Nullable Object[] arguments) {
-		return this.arguments.encode(arguments);
-	}
-
-	/** Return whether {@link #encodeArguments} may read files, and therefore block. */
+	/** Return whether encoding the arguments may read files, and therefore block. */
 	public boolean hasFileArguments() {
 		return readsFiles(this.arguments.declared());
 	}
@@ -114,25 +100,6 @@ public record MethodCodec(String mimeType, ArgumentsCodec arguments, @Nullable V
 	/** Return whether encoding with the codec of items or results may read files. */
 	public static boolean readsFiles(@Nullable ValueCodec codec) {
 		return codec instanceof JacksonCodec jackson && jackson.readsFiles;
-	}
-
-	/** Return how {@link #encodeArguments} carries the arguments. */
-	public ArgumentForm argumentForm() {
-		return this.arguments.form();
-	}
-
-	/**
-	 * Decode the values of a call's first payload into the arguments of the Java method.
-	 * @param data the payload, which this method does not release. A {@code ByteBuf}
-	 * argument made from it has its own reference
-	 * @param sent how the caller has sent the arguments
-	 * @param arguments the arguments to fill in, by position. An omissible one that was
-	 * not sent becomes {@link KotlinDefaults#OMITTED}
-	 * @throws io.rpcnet.RpcException with INVALID_ARGUMENT if the payload cannot be
-	 * decoded
-	 */
-	public void decodeArguments(ByteBuf data, ArgumentForm sent, @Nullable Object[] arguments) {
-		this.arguments.decode(data, sent, arguments);
 	}
 
 	/**

@@ -262,7 +262,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		return this.policies.derive((current) -> {
 			CallSettings settings = current.contract(method.service()).of(method, chosen).withTags(tags);
 			return new ClientMethod.Policy(settings, new RouteMetadata(method.route(), version, mimeType,
-					settings.retry().allowsRetries(), codec.argumentForm()));
+					settings.retry().allowsRetries(), codec.arguments().form()));
 		});
 	}
 

@@ -39,7 +39,7 @@ final class CallArguments {
 		ContractMethod method = call.serviceMethod().contractMethod();
 		@Nullable Object[] arguments = new Object[method.javaMethod().getParameterCount()];
 		try {
-			call.codec().decodeArguments(values, call.argumentForm(), arguments);
+			call.codec().arguments().decode(values, call.argumentForm(), arguments);
 		}
 		catch (RpcException ex) {
 			throw call.log(ex);

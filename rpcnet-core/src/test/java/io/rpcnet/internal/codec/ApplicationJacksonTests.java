@@ -94,7 +94,7 @@ class ApplicationJacksonTests {
 		this.beans.addBean("properties", new SerializationProperties(true, null));
 		MethodCodec codec = codec(Accounts.class, PayloadCodecs.CBOR);
 		Object[] arguments = { new Account("a", true), new Account("b", true) };
-		codec.decodeArguments(codec.encodeArguments(arguments), codec.argumentForm(), arguments);
+		codec.arguments().decode(codec.arguments().encode(arguments), codec.arguments().form(), arguments);
 		assertThat(arguments).containsExactly(new Account("a", true), new Account("b", false));
 	}
 
@@ -144,7 +144,7 @@ class ApplicationJacksonTests {
 				(PageableHandlerMethodArgumentResolverCustomizer) (resolver) -> resolver.setMaxPageSize(10));
 		MethodCodec codec = codec(Pages.class, PayloadCodecs.CBOR);
 		Object[] arguments = { null, PageRequest.of(1, 1000) };
-		codec.decodeArguments(codec.encodeArguments(arguments), codec.argumentForm(), arguments);
+		codec.arguments().decode(codec.arguments().encode(arguments), codec.arguments().form(), arguments);
 		assertThat(arguments).containsExactly(PageRequest.of(0, 5), PageRequest.of(1, 10));
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class ArgumentsCodecTests {
 				byte[] data = new byte[random.nextInt(10)];
 				random.nextBytes(data);
 				try {
-					codec.decodeArguments(Unpooled.wrappedBuffer(data), form, new Object[2]);
+					codec.arguments().decode(Unpooled.wrappedBuffer(data), form, new Object[2]);
 				}
 				catch (RpcException ex) {
 					assertThat(ex.status()).as(Arrays.toString(data)).isEqualTo(RpcStatus.INVALID_ARGUMENT);
@@ -95,8 +96,8 @@ class ArgumentsCodecTests {
 
 	private static Object[] read(Class<?> contract, String format, List<?> payload, ArgumentForm form) {
 		Object[] arguments = new Object[2];
-		codec(contract, format).decodeArguments(codec(Old.class, format).encodeArguments(new Object[] { payload }),
-				form, arguments);
+		ByteBuf sent = codec(Old.class, format).arguments().encode(new Object[] { payload });
+		codec(contract, format).arguments().decode(sent, form, arguments);
 		return arguments;
 	}
 

@@ -76,7 +76,8 @@ class FailingChecksTests {
 		((DefaultFormat) formats.get(0)).prepare();
 		Object[] arguments = new Object[2];
 		codecs.preferred(PayloadCodecs.CBOR)
-			.decodeArguments(Format.CBOR.parse("[{\"article\": \"tea\"}]"), ArgumentForm.ARRAY, arguments);
+			.arguments()
+			.decode(Format.CBOR.parse("[{\"article\": \"tea\"}]"), ArgumentForm.ARRAY, arguments);
 		assertThat(((Order) arguments[0]).article).isEqualTo("tea");
 	}
 

@@ -86,7 +86,7 @@ class MethodCodecsTests {
 	void argumentThatIsABufferStaysTheCallersButItemAndResultDoNot() {
 		MethodCodec codec = codecs("raw").preferred("application/cbor");
 		ByteBuf given = Unpooled.buffer().writeByte(1);
-		codec.encodeArguments(new Object[] { given }).release();
+		codec.arguments().encode(new Object[] { given }).release();
 		assertThat(given.refCnt()).isEqualTo(1);
 		codec.result().encode(given).release();
 		assertThat(given.refCnt()).isZero();
@@ -99,8 +99,8 @@ class MethodCodecsTests {
 		for (String mimeType : List.of("application/cbor", "application/json")) {
 			MethodCodec codec = codecs("rawInArray").find(mimeType);
 			Object[] arguments = new Object[2];
-			codec.decodeArguments(codec.encodeArguments(new Object[] { "a", new byte[] { 1 } }), ArgumentForm.ARRAY,
-					arguments);
+			ByteBuf sent = codec.arguments().encode(new Object[] { "a", new byte[] { 1 } });
+			codec.arguments().decode(sent, ArgumentForm.ARRAY, arguments);
 			assertThat(arguments).containsExactly("a", new byte[] { 1 });
 		}
 	}
@@ -120,7 +120,7 @@ class MethodCodecsTests {
 			String json) {
 		MethodCodec codec = codecs(method).find(format.codec().mimeType());
 		return assertThatExceptionOfType(RpcException.class)
-			.isThrownBy(() -> codec.decodeArguments(format.parse(json), ArgumentForm.UNKNOWN, new Object[2]));
+			.isThrownBy(() -> codec.arguments().decode(format.parse(json), ArgumentForm.UNKNOWN, new Object[2]));
 	}
 
 	@Test
