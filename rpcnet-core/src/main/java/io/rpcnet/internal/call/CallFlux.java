@@ -207,20 +207,14 @@ public abstract class CallFlux<C extends UserCodeErrors.Log, I, O> extends Flux<
 			Operators.onErrorDropped(failure, this.context);
 			return;
 		}
-		Throwable told = failure(failure);
-		if (told != null) {
-			UserCodeErrors.fail(actual(), told, this);
-		}
-		else {
-			UserCodeErrors.complete(actual(), this);
-		}
+		UserCodeErrors.terminate(actual(), failure(failure), this);
 	}
 
 	@Override
 	public final void onComplete() {
 		if (!isOver() && finish()) {
 			recordEnd(null);
-			UserCodeErrors.complete(actual(), this);
+			UserCodeErrors.terminate(actual(), null, this);
 		}
 	}
 

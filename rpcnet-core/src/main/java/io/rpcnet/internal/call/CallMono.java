@@ -278,7 +278,7 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 	final void expire() {
 		if (tryExpire() && end(false)) {
 			cancelSource(this.upstream);
-			UserCodeErrors.fail(actual(), tooLate(), this);
+			UserCodeErrors.terminate(actual(), tooLate(), this);
 		}
 	}
 
@@ -349,13 +349,13 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 			UserCodeErrors.unwind(ex, () -> tell(ex));
 			return;
 		}
-		UserCodeErrors.complete(actual(), this);
+		UserCodeErrors.terminate(actual(), null, this);
 	}
 
 	@Override
 	public final void onError(Throwable failure) {
 		if (end(true)) {
-			UserCodeErrors.fail(actual(), failure(failure), this);
+			UserCodeErrors.terminate(actual(), failure(failure), this);
 		}
 		else {
 			Operators.onErrorDropped(failure, this.context);
@@ -366,7 +366,7 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 	public final void onComplete() {
 		if (end(true)) {
 			recordEnd(null);
-			UserCodeErrors.complete(actual(), this);
+			UserCodeErrors.terminate(actual(), null, this);
 		}
 	}
 

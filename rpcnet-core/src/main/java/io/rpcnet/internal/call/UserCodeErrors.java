@@ -36,18 +36,18 @@ public final class UserCodeErrors {
 		}
 	}
 
-	static void complete(CoreSubscriber<?> subscriber, Call call) {
+	/**
+	 * Signal the end of a call to a subscriber.
+	 * @param failure the error to signal, or null to complete
+	 */
+	static void terminate(CoreSubscriber<?> subscriber, @Nullable Throwable failure, Call call) {
 		try {
-			subscriber.onComplete();
-		}
-		catch (Throwable ex) {
-			unwind(ex, () -> tellBehind(subscriber, ex, call));
-		}
-	}
-
-	static void fail(CoreSubscriber<?> subscriber, Throwable failure, Call call) {
-		try {
-			subscriber.onError(failure);
+			if (failure != null) {
+				subscriber.onError(failure);
+			}
+			else {
+				subscriber.onComplete();
+			}
 		}
 		catch (Throwable ex) {
 			unwind(ex, () -> tellBehind(subscriber, ex, call));
@@ -83,13 +83,7 @@ public final class UserCodeErrors {
 			call.logThrown(thrown);
 			return;
 		}
-		Throwable failure = call.thrown(thrown);
-		if (failure != null) {
-			fail(waiting, failure, call);
-		}
-		else {
-			complete(waiting, call);
-		}
+		terminate(waiting, call.thrown(thrown), call);
 	}
 
 	private static @Nullable Object behindLastOver(@Nullable Object subscriber) {
