@@ -24,8 +24,7 @@ import io.rpcnet.RpcStatus;
  * @param <I> the type of the source's items
  * @param <O> the type of the converted items
  */
-public abstract class CallFlux<C extends UserCodeErrors.Log, I, O> extends Flux<O>
-		implements CoreSubscriber<I>, UserCodeErrors.Call {
+public abstract class CallFlux<C extends UserCodeErrors.Log, I, O> extends Flux<O> implements CallOperator<I> {
 
 	protected final C call;
 
@@ -60,38 +59,9 @@ public abstract class CallFlux<C extends UserCodeErrors.Log, I, O> extends Flux<
 	 */
 	protected abstract @Nullable O item(I item);
 
-	/**
-	 * Record and convert a failure. Must not throw.
-	 * @param failure the source's error, or an exception that was thrown
-	 * @return the failure for the subscriber, or null to complete instead
-	 */
-	protected abstract @Nullable Throwable failure(Throwable failure);
-
-	@Override
-	public @Nullable Throwable thrown(Throwable thrown) {
-		return failure(thrown);
-	}
-
-	/**
-	 * Record an end that has neither a result nor a failure. Does nothing by default.
-	 * @param status null if the source has completed, or CANCELLED if the subscriber has
-	 * cancelled
-	 */
-	protected void recordEnd(@Nullable RpcStatus status) {
-	}
-
 	@Override
 	public final void logThrown(Throwable thrown) {
 		this.call.logThrown(thrown);
-	}
-
-	/**
-	 * Return the context for the source.
-	 * @param context the subscriber's context
-	 * @return the subscriber's context by default
-	 */
-	protected Context context(Context context) {
-		return context;
 	}
 
 	@Override

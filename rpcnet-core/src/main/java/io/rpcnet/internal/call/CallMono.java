@@ -26,8 +26,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * @param <I> the type of the source's item
  * @param <O> the type of the result
  */
-public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<O>
-		implements CoreSubscriber<I>, UserCodeErrors.Call {
+public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<O> implements CallOperator<I> {
 
 	@SuppressWarnings("rawtypes")
 	private static final AtomicIntegerFieldUpdater<CallMono> STATE = AtomicIntegerFieldUpdater
@@ -72,22 +71,10 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 	protected abstract @Nullable O result(I item);
 
 	/**
-	 * Convert a failure. Must not throw.
-	 * @param failure the source's error, or an exception that was thrown
-	 * @return the failure for the subscriber
-	 */
-	protected abstract Throwable failure(Throwable failure);
-
-	@Override
-	public Throwable thrown(Throwable thrown) {
-		return failure(thrown);
-	}
-
-	/**
 	 * Create the failure of a call that has missed its deadline.
-	 * @return the failure for the subscriber
+	 * @return the failure for the subscriber, as {@link #failure} returns it
 	 */
-	protected abstract Throwable tooLate();
+	protected abstract @Nullable Throwable tooLate();
 
 	/**
 	 * Release an item that came after the call had ended.
@@ -150,14 +137,6 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 	protected void ended(boolean responded) {
 	}
 
-	/**
-	 * Record an end that has neither a result nor a failure. Does nothing by default.
-	 * @param status null if the source has completed, or CANCELLED if the subscriber has
-	 * cancelled
-	 */
-	protected void recordEnd(@Nullable RpcStatus status) {
-	}
-
 	@Override
 	public final void logThrown(Throwable thrown) {
 		this.call.logThrown(thrown);
@@ -178,15 +157,6 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 	 */
 	protected long now() {
 		return System.nanoTime();
-	}
-
-	/**
-	 * Return the context for the source.
-	 * @param context the subscriber's context
-	 * @return the subscriber's context by default
-	 */
-	protected Context context(Context context) {
-		return context;
 	}
 
 	@Override

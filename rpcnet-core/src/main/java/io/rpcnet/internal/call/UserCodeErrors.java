@@ -25,7 +25,7 @@ public final class UserCodeErrors {
 	private UserCodeErrors() {
 	}
 
-	static void subscribe(CoreSubscriber<?> subscriber, Call call) {
+	static void subscribe(CoreSubscriber<?> subscriber, CallOperator<?> call) {
 		try {
 			subscriber.onSubscribe(call);
 		}
@@ -40,7 +40,7 @@ public final class UserCodeErrors {
 	 * Signal the end of a call to a subscriber.
 	 * @param failure the error to signal, or null to complete
 	 */
-	static void terminate(CoreSubscriber<?> subscriber, @Nullable Throwable failure, Call call) {
+	static void terminate(CoreSubscriber<?> subscriber, @Nullable Throwable failure, CallOperator<?> call) {
 		try {
 			if (failure != null) {
 				subscriber.onError(failure);
@@ -65,7 +65,7 @@ public final class UserCodeErrors {
 		}
 	}
 
-	private static void tellBehind(CoreSubscriber<?> thrower, Throwable thrown, Call call) {
+	private static void tellBehind(CoreSubscriber<?> thrower, Throwable thrown, CallOperator<?> call) {
 		tell((thrower instanceof Scannable operator) ? operator.scanUnsafe(Scannable.Attr.ACTUAL) : null, thrown, call);
 	}
 
@@ -78,7 +78,7 @@ public final class UserCodeErrors {
 	 * @param thrown the exception
 	 * @param call the call
 	 */
-	static void tell(@Nullable Object subscriber, Throwable thrown, Call call) {
+	static void tell(@Nullable Object subscriber, Throwable thrown, CallOperator<?> call) {
 		if (!(behindLastOver(subscriber) instanceof CoreSubscriber<?> waiting)) {
 			call.logThrown(thrown);
 			return;
@@ -192,19 +192,6 @@ public final class UserCodeErrors {
 		 * @param thrown the exception that was thrown
 		 */
 		void abort(Throwable thrown);
-
-	}
-
-	/**
-	 * A call whose source or subscriber is the application's code.
-	 */
-	interface Call extends Subscription, Abortable, Log {
-
-		/**
-		 * Convert an exception to the failure for the subscriber, or return null to
-		 * complete instead. Must not throw.
-		 */
-		@Nullable Throwable thrown(Throwable thrown);
 
 	}
 

@@ -72,7 +72,7 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 	}
 
 	@Override
-	protected Throwable failure(Throwable failure) {
+	public Throwable failure(Throwable failure) {
 		this.call.stream().recordFailure(failure);
 		// The caller gets the failure itself, and the node needs no details
 		return new ApplicationErrorException("The caller's stream failed");

@@ -51,7 +51,7 @@ public final class ClientCallFlux extends CallFlux<ClientCall, Payload, Object> 
 	}
 
 	@Override
-	protected Context context(Context context) {
+	public Context context(Context context) {
 		return ClientContext.of(context);
 	}
 
@@ -62,7 +62,7 @@ public final class ClientCallFlux extends CallFlux<ClientCall, Payload, Object> 
 	}
 
 	@Override
-	protected Throwable failure(Throwable failure) {
+	public Throwable failure(Throwable failure) {
 		return ClientFailures.fail(this.call, failure);
 	}
 
@@ -72,7 +72,7 @@ public final class ClientCallFlux extends CallFlux<ClientCall, Payload, Object> 
 	}
 
 	@Override
-	protected void recordEnd(@Nullable RpcStatus status) {
+	public void recordEnd(@Nullable RpcStatus status) {
 		this.call.end(status, null);
 	}
 

@@ -24,7 +24,7 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 	}
 
 	@Override
-	protected Context context(Context context) {
+	public Context context(Context context) {
 		return ClientContext.of(context);
 	}
 
@@ -47,7 +47,7 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 	}
 
 	@Override
-	protected void recordEnd(@Nullable RpcStatus status) {
+	public void recordEnd(@Nullable RpcStatus status) {
 		this.call.end(status, null);
 	}
 
@@ -57,7 +57,7 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 	}
 
 	@Override
-	protected Throwable failure(Throwable failure) {
+	public Throwable failure(Throwable failure) {
 		return ClientFailures.fail(this.call, failure);
 	}
 

@@ -16,7 +16,7 @@ final class InterceptedFlux extends CallFlux<ClientCall, Object, Object> {
 	}
 
 	@Override
-	protected Context context(Context context) {
+	public Context context(Context context) {
 		return ClientContext.of(context);
 	}
 
@@ -26,7 +26,7 @@ final class InterceptedFlux extends CallFlux<ClientCall, Object, Object> {
 	}
 
 	@Override
-	protected Throwable failure(Throwable failure) {
+	public Throwable failure(Throwable failure) {
 		RpcException known = Causes.find(failure, RpcException.class);
 		// The failures of calls that have passed the interceptors have a request id
 		if (this.call.node() == null && (known == null || known.requestId() == null)) {

@@ -46,7 +46,7 @@ final class ServerCallFlux extends CallFlux<ServerCall, Object, Payload> {
 	}
 
 	@Override
-	protected Context context(Context context) {
+	public Context context(Context context) {
 		return this.call.respondWith(this, context);
 	}
 
@@ -60,12 +60,12 @@ final class ServerCallFlux extends CallFlux<ServerCall, Object, Payload> {
 	}
 
 	@Override
-	protected @Nullable Throwable failure(Throwable failure) {
+	public @Nullable Throwable failure(Throwable failure) {
 		return ServerFailures.failStream(this.call, failure);
 	}
 
 	@Override
-	protected void recordEnd(@Nullable RpcStatus status) {
+	public void recordEnd(@Nullable RpcStatus status) {
 		this.call.end(status, null);
 	}
 

@@ -115,7 +115,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 	}
 
 	@Override
-	protected final Throwable tooLate() {
+	protected final @Nullable Throwable tooLate() {
 		return failure(this.call.deadlineExceeded());
 	}
 
@@ -153,7 +153,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 		}
 
 		@Override
-		protected Context context(Context context) {
+		public Context context(Context context) {
 			return this.call.respondWith(this, context);
 		}
 
@@ -165,7 +165,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 		}
 
 		@Override
-		protected void recordEnd(@Nullable RpcStatus status) {
+		public void recordEnd(@Nullable RpcStatus status) {
 			this.call.end(status, null);
 			if (status != null && this.call.isOneWay()) {
 				ServerFailures.reportCutOff(this.call);
@@ -178,7 +178,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 		}
 
 		@Override
-		protected Throwable failure(Throwable failure) {
+		public Throwable failure(Throwable failure) {
 			return ServerFailures.fail(this.call, failure);
 		}
 
@@ -197,7 +197,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 		}
 
 		@Override
-		protected Throwable failure(Throwable failure) {
+		public Throwable failure(Throwable failure) {
 			// Another thread is aborting the call, and mapping the error would log it
 			// twice
 			if (this.call.hasFailedWith(failure)) {

@@ -40,7 +40,7 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 	}
 
 	@Override
-	protected Throwable failure(Throwable failure) {
+	public Throwable failure(Throwable failure) {
 		// Mapping the error again would log it twice
 		return this.call.hasFailedWith(failure) ? new RpcException(RpcStatus.CANCELLED, "The call has failed.", failure)
 				: this.call.mapFailure(failure);

@@ -346,7 +346,7 @@ class CallMonoTests {
 		}
 
 		@Override
-		protected Throwable failure(Throwable failure) {
+		public Throwable failure(Throwable failure) {
 			return new IllegalStateException("made of " + failure.getMessage());
 		}
 
