@@ -280,9 +280,9 @@ class ArchitectureTests {
 			.map((type) -> type.getName().replaceAll(".*\\.|\\$.*", ""))
 			.distinct()
 			.toList();
-		assertThat(users).containsExactlyInAnyOrder("DeadlineWatch", "EnumSetModifier", "FatalErrors", "FrameSender",
-				"GetterOnlyCollections", "JacksonInternals", "NettyWarInitializer", "Projections",
-				"SealedTypeIntrospector", "SharedResults", "TlsProviders");
+		assertThat(users).containsExactlyInAnyOrder("ContextWarnings", "DeadlineWatch", "EnumSetModifier",
+				"FatalErrors", "FrameSender", "GetterOnlyCollections", "JacksonInternals", "NettyWarInitializer",
+				"Projections", "SealedTypeIntrospector", "TlsProviders");
 		assertThat(Files.readString(Path.of("../../CONTRIBUTING.md")).split("## Code that relies on internals")[1]
 			.split("## ")[0]).contains(users);
 	}

@@ -57,9 +57,9 @@ public final class ClientInvoker {
 			return;
 		}
 		if (given != null && method.tokens() instanceof TokenRelay) {
-			method.sharedResults().checkArgument(method.contractMethod().route(), given);
+			method.warnings().checkArgument(method.contractMethod().route(), given);
 		}
-		method.sharedResults().check(method.contractMethod().route());
+		method.warnings().checkShared(method.contractMethod().route());
 	}
 
 	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments,
@@ -76,12 +76,12 @@ public final class ClientInvoker {
 			Flux<Object> items = (fallback != null) ? fallback.apply(method, arguments, remote) : remote;
 			Flux<Object> results = hasDeclaredErrors(method) ? items.onErrorMap(method.codec().errors()::decode)
 					: items;
-			return adapter.fromPublisher(named ? results : method.hiddenContext().check(route, results));
+			return adapter.fromPublisher(named ? results : method.warnings().checkHidden(route, results));
 		}
 		Mono<Object> result = single(method, arguments, fallback);
 		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? ContextualFuture.of(withCallersContext(result), method.tracer())
-				: adapter.fromPublisher(named ? result : method.hiddenContext().check(route, result));
+				: adapter.fromPublisher(named ? result : method.warnings().checkHidden(route, result));
 	}
 
 	// Automatic context propagation replaces the thread-locals by the subscriber's

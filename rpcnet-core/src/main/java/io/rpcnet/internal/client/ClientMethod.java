@@ -39,14 +39,12 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * get the token
  * @param budget limits the retries of the contract
  * @param latency the mean latency of its calls, which all copies share
- * @param sharedResults warns of calls that may get the context of another caller
- * @param hiddenContext warns of calls that lose the context of their thread
+ * @param warnings warns of calls that get the wrong context
  */
 public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, NodeSelector selector,
 		Supplier<Policy> policy, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
 		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerSource callers, @Nullable CachedToken ownToken,
-		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, SharedResults sharedResults,
-		HiddenContext hiddenContext) {
+		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, ContextWarnings warnings) {
 
 	public ClientMethod {
 		interceptors = List.copyOf(interceptors);
@@ -60,8 +58,7 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 			@Nullable VoucherSource vouchers, RetryBudget budget) {
 		return new ClientMethod(method, version, codec, selector, policy, List.of(), monitor, tracer, null,
 				CallerSource.THREAD, null, vouchers, budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new SharedResults(),
-				new HiddenContext());
+				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new ContextWarnings());
 	}
 
 	/**
@@ -77,13 +74,13 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	public ClientMethod with(Supplier<Policy> policy) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.selector, policy, this.interceptors,
 				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.sharedResults, this.hiddenContext);
+				this.latency, this.warnings);
 	}
 
 	public ClientMethod with(NodeSelector selector) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, selector, this.policy, this.interceptors,
 				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.sharedResults, this.hiddenContext);
+				this.latency, this.warnings);
 	}
 
 	/**

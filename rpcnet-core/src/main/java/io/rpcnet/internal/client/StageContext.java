@@ -49,7 +49,8 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace, @Nul
 	 * @return the scope, to be closed on the same thread; null if none is needed
 	 */
 	static ContextSnapshot.@Nullable Scope hideFromOtherCallers() {
-		return (running.get() != null && SharedResults.isOnStack()) ? NONE.threadLocals.setThreadLocals() : null;
+		return (running.get() != null && ContextWarnings.isSharedResultOnStack()) ? NONE.threadLocals.setThreadLocals()
+				: null;
 	}
 
 	static StageContext from(ContextView reactor) {

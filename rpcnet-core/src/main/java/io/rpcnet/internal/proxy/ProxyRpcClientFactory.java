@@ -43,10 +43,9 @@ import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientInvoker;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.ClientSettings;
+import io.rpcnet.internal.client.ContextWarnings;
 import io.rpcnet.internal.client.ContractSettings;
-import io.rpcnet.internal.client.HiddenContext;
 import io.rpcnet.internal.client.RetryBudget;
-import io.rpcnet.internal.client.SharedResults;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.PayloadCodecs;
@@ -249,8 +248,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
 				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract),
 				this.tokens.ofApplication(contract, fixed), this.tokens.withholding().of(contract), budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new SharedResults(),
-				new HiddenContext());
+				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new ContextWarnings());
 	}
 
 	private Supplier<ClientMethod.Policy> policy(ContractMethod method, int version, MethodCodec codec,

@@ -8,9 +8,9 @@ import reactor.core.publisher.Mono;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link HiddenContext}.
+ * Tests for {@link ContextWarnings}.
  */
-class HiddenContextTests {
+class ContextWarningsTests {
 
 	@AfterEach
 	void disablePropagation() {
@@ -20,12 +20,12 @@ class HiddenContextTests {
 	@Test
 	void onlyTheFirst200CallsGetAnOperator() {
 		Hooks.enableAutomaticContextPropagation();
-		HiddenContext hidden = new HiddenContext();
+		ContextWarnings warnings = new ContextWarnings();
 		Mono<Object> result = Mono.never();
 		for (int i = 0; i < 200; i++) {
-			assertThat(hidden.check("Stock.count", result)).isNotSameAs(result);
+			assertThat(warnings.checkHidden("Stock.count", result)).isNotSameAs(result);
 		}
-		assertThat(hidden.check("Stock.count", result)).isSameAs(result);
+		assertThat(warnings.checkHidden("Stock.count", result)).isSameAs(result);
 	}
 
 }

@@ -1,21 +1,36 @@
 package io.rpcnet.internal.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
+import io.micrometer.context.ContextRegistry;
+import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 import io.rpcnet.CallIdentity;
 import io.rpcnet.RpcContext;
 
 /**
- * Detects that a thread has the context of one call, but runs code that may belong to
- * another: a subscriber of a sink or of a cached publisher, or a stage of a future that
- * the first call has completed. Only the stack shows this. Thread-safe.
+ * Warns once for each method if its calls get the wrong context. Thread-safe.
+ * <ul>
+ * <li><b>Shared result</b>, for blocking methods and futures: a thread has the context of
+ * one call, but runs code that may belong to another: a subscriber of a sink or of a
+ * cached publisher, or a stage of a future that the first call has completed. Only the
+ * stack shows this.</li>
+ * <li><b>Hidden context</b>, for methods that return a publisher: with automatic context
+ * propagation, Reactor replaces the thread-locals by the subscriber's context, which is
+ * empty after {@code subscribe()} or {@code toFuture()}. The call does not capture them
+ * itself, because the subscriber may be shared by several callers.</li>
+ * </ul>
  */
-public final class SharedResults {
+public final class ContextWarnings {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClientCall.class);
 
@@ -27,10 +42,15 @@ public final class SharedResults {
 	private static final Pattern OWNING = Pattern
 		.compile("io\\.rpcnet\\.internal\\.(server\\.|client\\.StageContext).*|reactor\\..*RestoringThreadLocals.*");
 
-	/** A stack walk takes microseconds, so only this many calls of a method get one. */
-	static final int CHECKED_CALLS = 200;
+	/**
+	 * A stack walk takes microseconds, and the other check adds an operator. So only this
+	 * many calls of a method are checked.
+	 */
+	private static final int CHECKED_CALLS = 200;
 
 	private final AtomicInteger checksLeft = new AtomicInteger(CHECKED_CALLS);
+
+	private final AtomicBoolean reportedHidden = new AtomicBoolean();
 
 	private volatile boolean reportedArgument;
 
@@ -38,7 +58,7 @@ public final class SharedResults {
 	 * Return whether a shared result lies between the current client call and the code
 	 * that has set the context of the thread.
 	 */
-	static boolean isOnStack() {
+	static boolean isSharedResultOnStack() {
 		return StackWalker.getInstance()
 			.walk((frames) -> frames.dropWhile((frame) -> !frame.getClassName().equals(ClientInvoker.class.getName()))
 				.takeWhile((frame) -> !OWNING.matcher(frame.getClassName()).matches())
@@ -66,14 +86,47 @@ public final class SharedResults {
 	 * Warn once if a call takes its context from a thread that delivers a shared result.
 	 * The context stays, because a subscriber that belongs to no call may rely on it.
 	 */
-	void check(String route) {
+	void checkShared(String route) {
 		if (this.checksLeft.get() > 0 && RpcContext.handled() != null && this.checksLeft.getAndDecrement() > 0
-				&& isOnStack() && this.checksLeft.getAndSet(-1) >= 0) {
+				&& isSharedResultOnStack() && this.checksLeft.getAndSet(-1) >= 0) {
 			logger.warn("'{}' is called while a sink, a cached publisher or a future delivers a result, so it gets "
 					+ "the token, request id and deadline of the call that produced this result. If other callers "
 					+ "share the result, return a Mono from the contract's method, which takes them from its "
 					+ "subscriber, or set 'rpcnet.client.token.relay-from=explicit'", route);
 		}
+	}
+
+	Mono<Object> checkHidden(String route, Mono<Object> result) {
+		return mayBeHidden() ? result.transformDeferredContextual((call, context) -> warnIfHidden(route, call, context))
+				: result;
+	}
+
+	Flux<Object> checkHidden(String route, Flux<Object> results) {
+		return mayBeHidden()
+				? results.transformDeferredContextual((call, context) -> warnIfHidden(route, call, context)) : results;
+	}
+
+	private boolean mayBeHidden() {
+		return Hooks.isAutomaticContextPropagationEnabled() && this.checksLeft.get() > 0
+				&& this.checksLeft.getAndDecrement() > 0;
+	}
+
+	private <T> T warnIfHidden(String route, T call, ContextView subscriber) {
+		if (subscriber.isEmpty() && threadHasContext() && !this.reportedHidden.getAndSet(true)) {
+			logger.warn("'{}' is called without the token, trace, request id and deadline of its thread, because "
+					+ "'spring.reactor.context-propagation=auto' hides them from subscribe() and toFuture(). "
+					+ "Add contextCapture() before that method", route);
+		}
+		return call;
+	}
+
+	// Calls take nothing from the MDC
+	private static boolean threadHasContext() {
+		return ContextRegistry.getInstance()
+			.getThreadLocalAccessors()
+			.stream()
+			.anyMatch(
+					(accessor) -> !Slf4jThreadLocalAccessor.KEY.equals(accessor.key()) && accessor.getValue() != null);
 	}
 
 }
