@@ -33,43 +33,26 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 
 	private final Attempt attempt = new Attempt();
 
-	/** Shared by all attempts of the call. Most calls have one attempt and need none. */
-	private volatile @Nullable RetryCoordinator retries;
-
-	/**
-	 * Create a sender.
-	 * @param retries the coordinator of the call's attempts, or null for the first
-	 * attempt
-	 */
-	AttemptSender(ClientCall call, @Nullable RetryCoordinator retries) {
+	AttemptSender(ClientCall call) {
 		this.call = call;
-		// Spares the first attempt a volatile write
-		if (retries != null) {
-			this.retries = retries;
-		}
 	}
 
 	final Attempt attempt() {
 		return this.attempt;
 	}
 
-	/** Return the coordinator of the call's attempts, or null if it needs none so far. */
-	final @Nullable RetryCoordinator retries() {
-		return this.retries;
-	}
-
+	// Only the first attempt can find none, so its lock is enough
 	private synchronized RetryCoordinator retriesOrCreate() {
-		RetryCoordinator coordinator = this.retries;
+		RetryCoordinator coordinator = this.call.retries();
 		if (coordinator == null) {
 			coordinator = new RetryCoordinator(this.call, this);
-			this.call.recordOutcomeFor(coordinator::last);
-			this.retries = coordinator;
+			this.call.setRetries(coordinator);
 		}
 		return coordinator;
 	}
 
 	/** Create the sender of another attempt of the same call. */
-	abstract AttemptSender another(RetryCoordinator retries);
+	abstract AttemptSender another();
 
 	/** Return whether the call has ended. */
 	abstract boolean isOver();
@@ -112,14 +95,14 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 
 	private @Nullable NodeConnection pickNode() {
 		NodeSelector selector = this.call.clientMethod().selector();
-		RetryCoordinator coordinator = this.retries;
+		RetryCoordinator coordinator = this.call.retries();
 		return (coordinator != null)
 				? selector.pick(this.call.tags(), coordinator.rejecting(), coordinator.failing(), this.call.affinity())
 				: selector.pick(this.call.tags(), Set.of(), this.call.affinity());
 	}
 
 	private Mono<NodeConnection> awaitNode() {
-		RetryCoordinator coordinator = this.retries;
+		RetryCoordinator coordinator = this.call.retries();
 		return this.call.clientMethod()
 			.selector()
 			.pickOrWait(this.call.tags(), (coordinator != null) ? coordinator.rejecting() : Set.of(),
@@ -220,7 +203,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	/** Record that this attempt has received the response. Call before the call ends. */
 	final void responded() {
 		this.attempt.release();
-		RetryCoordinator coordinator = this.retries;
+		RetryCoordinator coordinator = this.call.retries();
 		if (coordinator != null) {
 			coordinator.respondedBy(this);
 		}
@@ -250,7 +233,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	private boolean tryRetry(Throwable failure, boolean unexecuted) {
 		RetryReason reason = RetryClassifier.classify(this.call, failure, unexecuted,
 				() -> retriesOrCreate().canGoElsewhere(this.attempt, failure));
-		return (reason != null || this.retries != null) && retriesOrCreate().recover(this, reason, failure);
+		return (reason != null || this.call.retries() != null) && retriesOrCreate().recover(this, reason, failure);
 	}
 
 }

@@ -20,7 +20,7 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 
 	public ClientCallMono(ClientCall call) {
 		super(call);
-		this.first = new SingleSender(null);
+		this.first = new SingleSender();
 	}
 
 	@Override
@@ -90,7 +90,7 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 
 	@Override
 	protected void ended(boolean responded) {
-		RetryCoordinator retries = this.first.retries();
+		RetryCoordinator retries = this.call.retries();
 		if (retries != null) {
 			retries.close();
 		}
@@ -106,13 +106,13 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 
 		private volatile @Nullable Subscription upstream;
 
-		private SingleSender(@Nullable RetryCoordinator retries) {
-			super(ClientCallMono.this.call, retries);
+		private SingleSender() {
+			super(ClientCallMono.this.call);
 		}
 
 		@Override
-		AttemptSender another(RetryCoordinator retries) {
-			return new SingleSender(retries);
+		AttemptSender another() {
+			return new SingleSender();
 		}
 
 		@Override

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.client;
 
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
@@ -58,7 +57,7 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 	private @Nullable Attempt sent;
 
 	/** Null unless the call may have several attempts, which is rare. */
-	private volatile @Nullable Supplier<Attempt> decisiveAttempt;
+	private volatile @Nullable RetryCoordinator retries;
 
 	/** Tells the handler that makes this call that it has ended. */
 	private @Nullable Runnable endWait;
@@ -161,12 +160,17 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 		}
 	}
 
+	/** Return the coordinator of the call's attempts, or null if it needs none so far. */
+	final @Nullable RetryCoordinator retries() {
+		return this.retries;
+	}
+
 	/**
 	 * Record that the call may have several attempts from now on.
-	 * @param decisive supplies the attempt whose node is charged with the outcome
+	 * @param retries also supplies the attempt whose node is charged with the outcome
 	 */
-	final void recordOutcomeFor(Supplier<Attempt> decisive) {
-		this.decisiveAttempt = decisive;
+	final void setRetries(RetryCoordinator retries) {
+		this.retries = retries;
 	}
 
 	final void recordRetry(RetryReason reason) {
@@ -234,8 +238,8 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 	}
 
 	private @Nullable Attempt lastAttempt() {
-		Supplier<Attempt> decisive = this.decisiveAttempt;
-		return (decisive != null) ? decisive.get() : (this.node != null) ? this.sent : null;
+		RetryCoordinator coordinator = this.retries;
+		return (coordinator != null) ? coordinator.last() : (this.node != null) ? this.sent : null;
 	}
 
 }

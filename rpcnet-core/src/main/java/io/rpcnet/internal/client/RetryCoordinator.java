@@ -269,7 +269,7 @@ final class RetryCoordinator {
 	}
 
 	private AttemptSender open(AttemptSender before) {
-		AttemptSender next = before.another(this);
+		AttemptSender next = before.another();
 		this.sent++;
 		this.open.add(next);
 		this.last = next.attempt();

@@ -41,7 +41,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 
 	StreamResponses(ClientCall call) {
 		this.call = call;
-		this.first = new StreamSender(call, null);
+		this.first = new StreamSender();
 	}
 
 	@Override
@@ -91,7 +91,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 	}
 
 	private void end() {
-		RetryCoordinator retries = this.first.retries();
+		RetryCoordinator retries = this.call.retries();
 		if (retries != null) {
 			retries.close();
 		}
@@ -110,7 +110,7 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 			this.chosen = sender;
 			this.open.removeIf((other) -> other != sender);
 		}
-		RetryCoordinator retries = this.first.retries();
+		RetryCoordinator retries = this.call.retries();
 		if (retries != null) {
 			retries.respondedBy(sender);
 		}
@@ -126,13 +126,13 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 		/** Written under the lock, together with reading the demand. */
 		private volatile @Nullable Subscription upstream;
 
-		private StreamSender(ClientCall call, @Nullable RetryCoordinator retries) {
-			super(call, retries);
+		private StreamSender() {
+			super(StreamResponses.this.call);
 		}
 
 		@Override
-		AttemptSender another(RetryCoordinator retries) {
-			return new StreamSender(StreamResponses.this.call, retries);
+		AttemptSender another() {
+			return new StreamSender();
 		}
 
 		@Override
