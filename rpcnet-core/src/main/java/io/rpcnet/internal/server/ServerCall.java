@@ -162,13 +162,9 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	 * @param payload the request's payload, not released here
 	 */
 	void identify(Payload payload) {
-		if (!payload.hasMetadata()) {
-			return;
-		}
 		try {
-			CallMetadata read = CallMetadata.decode(payload.sliceMetadata(), this.runtime.routes().names());
-			this.metadata = read;
-			this.method = this.runtime.routes().find(read.route(), read.version());
+			CallMetadata request = read(payload);
+			this.method = this.runtime.routes().find(request.route(), request.version());
 		}
 		catch (RpcException ex) {
 			// The call is rejected anyway
