@@ -49,17 +49,13 @@ public interface CallTracer {
 	 * @return the subscriber's context, unless its span or that of the thread may belong
 	 * to another caller
 	 */
-	default ContextView parentOf(ContextView caller, ContextView reactor) {
-		return reactor;
-	}
+	ContextView parentOf(ContextView caller, ContextView reactor);
 
 	/**
 	 * Return the trace of this thread, if context propagation would miss it because it
 	 * has no observation.
-	 * @return the trace; null by default
+	 * @return the trace, or null
 	 */
-	default @Nullable CallSpan unobserved() {
-		return null;
-	}
+	@Nullable CallSpan unobserved();
 
 }

@@ -46,10 +46,6 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerSource callers, @Nullable CachedToken ownToken,
 		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, ContextWarnings warnings) {
 
-	public ClientMethod {
-		interceptors = List.copyOf(interceptors);
-	}
-
 	/**
 	 * Create the method of a director, which has neither interceptors nor its own tokens.
 	 */

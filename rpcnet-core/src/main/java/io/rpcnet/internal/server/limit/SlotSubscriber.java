@@ -1,5 +1,6 @@
 package io.rpcnet.internal.server.limit;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
@@ -145,18 +146,12 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 
 	@Override
 	public void request(long n) {
-		Subscription upstream = this.subscription;
-		if (upstream != null) {
-			upstream.request(n);
-		}
+		Objects.requireNonNull(this.subscription).request(n);
 	}
 
 	@Override
 	public void cancel() {
-		Subscription upstream = this.subscription;
-		if (upstream != null) {
-			upstream.cancel();
-		}
+		Objects.requireNonNull(this.subscription).cancel();
 		end();
 	}
 
