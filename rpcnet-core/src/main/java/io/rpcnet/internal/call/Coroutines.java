@@ -87,8 +87,12 @@ public final class Coroutines {
 	 * @return what the Java method must return: the value, or the marker for a suspended
 	 * function
 	 */
+	@SuppressWarnings("unchecked")
 	public static @Nullable Object await(Mono<Object> value, @Nullable Object continuation) {
-		return MonoKt.awaitSingleOrNull(value, continuation(continuation));
+		if (continuation == null) {
+			throw new IllegalArgumentException("A suspend function needs a continuation");
+		}
+		return MonoKt.awaitSingleOrNull(value, (Continuation<Object>) continuation);
 	}
 
 	/**
@@ -100,15 +104,7 @@ public final class Coroutines {
 	 * suspended function
 	 */
 	public static @Nullable Object awaitCompletion(Mono<Object> completion, @Nullable Object continuation) {
-		return MonoKt.awaitSingleOrNull(completion.thenReturn(Unit.INSTANCE), continuation(continuation));
-	}
-
-	@SuppressWarnings("unchecked")
-	private static Continuation<Object> continuation(@Nullable Object continuation) {
-		if (continuation == null) {
-			throw new IllegalArgumentException("A suspend function needs a continuation");
-		}
-		return (Continuation<Object>) continuation;
+		return await(completion.thenReturn(Unit.INSTANCE), continuation);
 	}
 
 	/**
