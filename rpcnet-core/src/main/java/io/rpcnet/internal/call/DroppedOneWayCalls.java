@@ -1,9 +1,8 @@
 package io.rpcnet.internal.call;
 
 import java.net.SocketAddress;
-import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +26,7 @@ public final class DroppedOneWayCalls {
 
 	private final CallMonitor monitor;
 
-	private final Map<RpcStatus, WarningThrottle> warnings = new EnumMap<>(RpcStatus.class);
+	private final Map<RpcStatus, WarningThrottle> warnings = new ConcurrentHashMap<>();
 
 	private final WarningThrottle interruptions = new WarningThrottle(logger);
 
@@ -39,9 +38,6 @@ public final class DroppedOneWayCalls {
 	public DroppedOneWayCalls(Side side, CallMonitor monitor) {
 		this.side = side;
 		this.monitor = monitor;
-		for (RpcStatus status : RpcStatus.values()) {
-			this.warnings.put(status, new WarningThrottle(logger));
-		}
 	}
 
 	/**
@@ -88,7 +84,7 @@ public final class DroppedOneWayCalls {
 	private void report(MethodMonitor method, String call, RpcException reason) {
 		try {
 			method.dropped(reason.status());
-			Objects.requireNonNull(this.warnings.get(reason.status()))
+			this.warnings.computeIfAbsent(reason.status(), (status) -> new WarningThrottle(logger))
 				.warn("Dropped a one-way call {}: {}", call, reason.status() + ": " + reason.getMessage());
 		}
 		catch (Throwable ex) {
