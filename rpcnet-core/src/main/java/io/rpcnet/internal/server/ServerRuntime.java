@@ -34,9 +34,4 @@ public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interc
 		List<RejectedCallListener> rejections, @Nullable RouteForwarder forwarder, LabelSource label, Callers callers,
 		DroppedOneWayCalls dropped, @Nullable HandlerScope scope) {
 
-	public ServerRuntime {
-		interceptors = List.copyOf(interceptors);
-		rejections = List.copyOf(rejections);
-	}
-
 }
