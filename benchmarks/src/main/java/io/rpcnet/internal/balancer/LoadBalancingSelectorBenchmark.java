@@ -25,7 +25,9 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.balancer.strategy.Balancing;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.net.EventLoops;
 
@@ -56,8 +58,8 @@ public class LoadBalancingSelectorBenchmark {
 
 	private final EventLoops loops = new EventLoops("benchmark", 1);
 
-	private final NodeConnections connections = new NodeConnections(null, (address, format) -> Mono.just(socket()),
-			() -> this.loops, new OpenConnections());
+	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null), (address, member, fixed, trusted) -> Mono.just(socket()),
+			() -> this.loops, new OpenConnections(), (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 
 	private final LoadBalancingSelector selector = new LoadBalancingSelector(new NodeContract("benchmarks.Nothing", 1),
 			this.connections, Duration.ofSeconds(1), List.of());

@@ -25,7 +25,11 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcContract;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.OpenConnections;
+import io.rpcnet.internal.balancer.SelectionRules;
+import io.rpcnet.internal.balancer.discovery.NodeDirectory;
+import io.rpcnet.internal.balancer.strategy.Balancing;
 import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
@@ -52,8 +56,8 @@ public class ProxyCallBenchmark {
 
 	private final EventLoops loops = new EventLoops("benchmark", 1);
 
-	private final NodeConnections connections = new NodeConnections(null, (address, format) -> Mono.just(new Mirror()),
-			() -> this.loops, new OpenConnections());
+	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null), (address, member, fixed, trusted) -> Mono.just(new Mirror()),
+			() -> this.loops, new OpenConnections(), (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 
 	private final Calls calls = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 			new Refreshable<>(settings()), List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null,

@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,14 +18,12 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.ClusterEvent;
-import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.node.NodeConnection;
-import io.rpcnet.internal.balancer.strategy.Balancing;
 import io.rpcnet.internal.balancer.strategy.NodeShares;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.cluster.Reachability;
@@ -76,21 +73,6 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private volatile boolean suspended;
 
 	private volatile boolean closed;
-
-	/**
-	 * Create connections without metrics and restrictions. Nothing is connected yet.
-	 * @param membership the source of nodes, or null
-	 * @param connector opens a connection to an address, with the given payload format,
-	 * or with the application's for null
-	 */
-	public NodeConnections(@Nullable ClusterMembership membership,
-			BiFunction<String, @Nullable String, Mono<RSocket>> connector, Supplier<EventLoops> loops,
-			OpenConnections open) {
-		this(new NodeDirectory(membership, null),
-				(address, member, fixed, trusted) -> connector.apply(address,
-						(fixed != null) ? fixed.dataMimeType() : null),
-				loops, open, (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
-	}
 
 	/**
 	 * Create the connections. Nothing is connected yet.

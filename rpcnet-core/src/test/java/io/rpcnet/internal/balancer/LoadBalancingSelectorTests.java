@@ -29,6 +29,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.net.EventLoops;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -67,8 +68,8 @@ class LoadBalancingSelectorTests {
 	@BeforeEach
 	void join() {
 		this.membership.join(FixedMembership.node("one", "127.0.0.1:1", Map.of(), "test.Awaited"));
-		NodeConnections connections = new NodeConnections(this.membership, (address, mimeType) -> this.node.asMono(),
-				() -> loops, new OpenConnections());
+		NodeConnections connections = TestConnections.toNodes(this.membership, (address) -> this.node.asMono(),
+				() -> loops);
 		this.picker = new LoadBalancingSelector(AWAITED, connections, WAIT_FOR_WORKER, List.of());
 		connections.add(this.picker);
 		this.usual = new LoadBalancingSelector(AWAITED, connections, null, List.of());
@@ -90,8 +91,7 @@ class LoadBalancingSelectorTests {
 	@Test
 	void memberCannotClaimTheContractsThatNoNodeExports() {
 		String name = LoadBalancingSelector.NO_CONTRACT;
-		NodeConnections connections = new NodeConnections(this.membership, (address, mimeType) -> Mono.never(),
-				() -> loops, new OpenConnections());
+		NodeConnections connections = TestConnections.toNodes(this.membership, (address) -> Mono.never(), () -> loops);
 		LoadBalancingSelector unknown = new LoadBalancingSelector(
 				new NodeContract(name, LoadBalancingSelector.ANY_VERSION), connections, null, List.of());
 		assertThat(unknown.wants(FixedMembership.node("two", "127.0.0.1:2", Map.of(), name))).isFalse();
@@ -99,8 +99,7 @@ class LoadBalancingSelectorTests {
 
 	@Test
 	void whenNoNodeExportsAForwardedContractThenTheMessageHasNoPlaceholder() {
-		NodeConnections connections = new NodeConnections(this.membership, (address, mimeType) -> Mono.never(),
-				() -> loops, new OpenConnections());
+		NodeConnections connections = TestConnections.toNodes(this.membership, (address) -> Mono.never(), () -> loops);
 		NodeContract unknown = new NodeContract(LoadBalancingSelector.NO_CONTRACT, LoadBalancingSelector.ANY_VERSION);
 		assertThat(new LoadBalancingSelector(unknown, connections, null, List.of()).missing(Map.of()))
 			.isEqualTo("No member of the cluster exports the called contract.");
@@ -119,8 +118,8 @@ class LoadBalancingSelectorTests {
 	void whenTheConnectionEndsWhileAOneWayCallWaitsForTheCatalogThenItTakesTheNextConnection() {
 		OpenSocket first = new SocketWithoutResponses();
 		Iterator<RSocket> sockets = List.<RSocket>of(first, new OpenSocket()).iterator();
-		NodeConnections connections = new NodeConnections(this.membership,
-				(address, mimeType) -> Mono.just(sockets.next()), () -> loops, new OpenConnections());
+		NodeConnections connections = TestConnections.toNodes(this.membership, (address) -> Mono.just(sockets.next()),
+				() -> loops);
 		LoadBalancingSelector workers = new LoadBalancingSelector(AWAITED, connections, SOON, List.of());
 		connections.add(workers);
 		StepVerifier
@@ -236,8 +235,8 @@ class LoadBalancingSelectorTests {
 
 	@Test
 	void whenTheApplicationEndsThenACallFailsAtOnce() {
-		NodeConnections connections = new NodeConnections(new FixedMembership(), (address, mimeType) -> Mono.never(),
-				() -> loops, new OpenConnections());
+		NodeConnections connections = TestConnections.toNodes(new FixedMembership(), (address) -> Mono.never(),
+				() -> loops);
 		connections.close();
 		StepVerifier
 			.create(new LoadBalancingSelector(AWAITED, connections, Duration.ofDays(1), List.of()).pickOrWait(Map.of(),
@@ -246,8 +245,7 @@ class LoadBalancingSelectorTests {
 	}
 
 	private LoadBalancingSelector picker(FixedMembership membership) {
-		NodeConnections connections = new NodeConnections(membership, (address, mimeType) -> Mono.never(), () -> loops,
-				new OpenConnections());
+		NodeConnections connections = TestConnections.toNodes(membership, (address) -> Mono.never(), () -> loops);
 		return new LoadBalancingSelector(AWAITED, connections, Duration.ofMillis(1), List.of());
 	}
 

@@ -30,7 +30,6 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
@@ -78,8 +77,7 @@ class RawServerTests {
 		this.listener.setSoTimeout(Math.toIntExact(SOON.toMillis()));
 		RpcConnectionFactory factory = TestConnections.factory(() -> loops, () -> null, PayloadCodecs.CBOR,
 				Duration.ofMinutes(1), Duration.ofMinutes(2), 1024 * 1024);
-		this.connections = new NodeConnections(this.membership, (address, mimeType) -> factory.connect(address),
-				() -> loops, new OpenConnections());
+		this.connections = TestConnections.toNodes(this.membership, factory::connect, () -> loops);
 		this.remote = remote(CALL_TIMEOUT);
 		join("127.0.0.1:" + this.listener.getLocalPort());
 	}

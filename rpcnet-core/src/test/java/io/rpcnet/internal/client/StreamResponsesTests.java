@@ -28,9 +28,9 @@ import reactor.test.StepVerifier;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
@@ -53,8 +53,8 @@ class StreamResponsesTests {
 
 	private final EventLoops eventLoops = new EventLoops("test", 1);
 
-	private final NodeConnections connections = new NodeConnections(null, (address, format) -> Mono.just(socket()),
-			() -> this.eventLoops, new OpenConnections());
+	private final NodeConnections connections = TestConnections.toNodes(null, (address) -> Mono.just(socket()),
+			() -> this.eventLoops);
 
 	private final List<ExecutorService> loops = Stream.generate(Executors::newSingleThreadExecutor).limit(3).toList();
 

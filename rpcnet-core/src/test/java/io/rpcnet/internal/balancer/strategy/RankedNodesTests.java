@@ -24,7 +24,6 @@ import io.rpcnet.internal.balancer.JoiningMembership;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.MethodAwareSelector;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.node.NodeLoad;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
@@ -78,10 +77,10 @@ class RankedNodesTests {
 		membership.join(FixedMembership.node("cold", this.cold.address(), Map.of("gpu", "yes"), CONTRACT.name()));
 		RpcConnectionFactory factory = TestConnections.factory(() -> this.loops, () -> null, "text/plain", SOON, SOON,
 				1 << 24);
-		this.connections = new NodeConnections(membership,
-				(address, mimeType) -> factory.connect(address)
+		this.connections = TestConnections.toNodes(membership,
+				(address) -> factory.connect(address)
 					.delaySubscription(address.equals(this.ready.address()) ? this.handshake.asMono() : Mono.empty()),
-				() -> this.loops, new OpenConnections());
+				() -> this.loops);
 		this.selector = new LoadBalancingSelector(CONTRACT, this.connections, Duration.ofDays(1), List.of());
 		this.connections.add(this.selector);
 		await(node("cold")::isUsable);

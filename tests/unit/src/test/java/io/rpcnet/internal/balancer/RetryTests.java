@@ -105,9 +105,8 @@ class RetryTests {
 	void connect() {
 		RpcConnectionFactory factory = TestConnections.factory(() -> loops, () -> null, "application/cbor", SOON, SOON,
 				1024 * 1024);
-		this.connections = new NodeConnections(this.membership,
-				(address, mimeType) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,
-				new OpenConnections());
+		this.connections = TestConnections.toNodes(this.membership,
+				(address) -> factory.connect(address).doOnNext(this.connected::add), () -> loops);
 		workers.forEach(Worker::reset);
 	}
 

@@ -28,7 +28,6 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
@@ -76,9 +75,8 @@ class ReplacedConnectionTests {
 	void connect() {
 		RpcConnectionFactory factory = TestConnections.factory(() -> loops, () -> null, PayloadCodecs.CBOR,
 				Duration.ofSeconds(5), Duration.ofSeconds(15), 1024 * 1024);
-		this.connections = new NodeConnections(this.membership,
-				(address, mimeType) -> factory.connect(address).doOnNext(this.connected::add), () -> loops,
-				new OpenConnections());
+		this.connections = TestConnections.toNodes(this.membership,
+				(address) -> factory.connect(address).doOnNext(this.connected::add), () -> loops);
 	}
 
 	@AfterEach
