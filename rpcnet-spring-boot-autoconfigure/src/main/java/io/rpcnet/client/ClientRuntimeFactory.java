@@ -1,6 +1,7 @@
 package io.rpcnet.client;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -11,7 +12,6 @@ import org.springframework.core.env.Environment;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.client.ClientSettings;
@@ -58,7 +58,7 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 			.read(this::isEncrypted, () -> loops().areInMemory());
 		return new ClientRuntime(settings, new CallPolicies(this.application, settings, this::settings, this::methods),
 				servers, reader.balancing(node), new Lazy<>(() -> tokens(settings, locals)),
-				new Lazy<>(() -> sockets(reader, settings)), new OpenConnections(), new FutureThreads(),
+				new Lazy<>(() -> sockets(reader, settings)), new AtomicInteger(), new FutureThreads(),
 				BoundProperties.areSet(ContractSettingsReader.CLIENT, environment));
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.rsocket.RSocket;
@@ -58,8 +59,9 @@ public class LoadBalancingSelectorBenchmark {
 
 	private final EventLoops loops = new EventLoops("benchmark", 1);
 
-	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null), (address, member, fixed, trusted) -> Mono.just(socket()),
-			() -> this.loops, new OpenConnections(), (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
+	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null),
+			(address, member, fixed, trusted) -> Mono.just(socket()), () -> this.loops, new AtomicInteger(),
+			(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 
 	private final LoadBalancingSelector selector = new LoadBalancingSelector(new NodeContract("benchmarks.Nothing", 1),
 			this.connections, Duration.ofSeconds(1), List.of());

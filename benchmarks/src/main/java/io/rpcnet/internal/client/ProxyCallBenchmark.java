@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
@@ -24,7 +25,6 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.SelectionRules;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.strategy.Balancing;
@@ -56,8 +56,9 @@ public class ProxyCallBenchmark {
 
 	private final EventLoops loops = new EventLoops("benchmark", 1);
 
-	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null), (address, member, fixed, trusted) -> Mono.just(new Mirror()),
-			() -> this.loops, new OpenConnections(), (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
+	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null),
+			(address, member, fixed, trusted) -> Mono.just(new Mirror()), () -> this.loops, new AtomicInteger(),
+			(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 
 	private final Calls calls = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 			new Refreshable<>(settings()), List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null,

@@ -46,7 +46,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	private final Supplier<EventLoops> loops;
 
-	private final OpenConnections open;
+	private final AtomicInteger open;
 
 	private final NodeMonitor.Source monitors;
 
@@ -77,11 +77,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	/**
 	 * Create the connections. Nothing is connected yet.
 	 * @param loops provides the event loops, before the first connection
-	 * @param open counts open connections
+	 * @param open counts the open connections of the whole application
 	 * @param monitors creates the monitor of the calls to each node
 	 */
 	public NodeConnections(NodeDirectory directory, NodeConnector connector, Supplier<EventLoops> loops,
-			OpenConnections open, NodeMonitor.Source monitors, SelectionRules rules) {
+			AtomicInteger open, NodeMonitor.Source monitors, SelectionRules rules) {
 		this.directory = directory;
 		this.connector = connector;
 		this.loops = loops;
@@ -256,7 +256,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 			.connect(address, member, fixedAddress,
 					(names) -> this.members.mayHaveToken(node, names, this.rules.peers()))
 			.doOnNext((opened) -> {
-				this.open.opened();
+				this.open.incrementAndGet();
 				this.sockets.add(opened);
 				opened.onClose().onErrorComplete().doFinally((signal) -> closed(opened)).subscribe();
 			});
@@ -264,7 +264,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	private void closed(RSocket socket) {
 		this.sockets.remove(socket);
-		this.open.closed();
+		this.open.decrementAndGet();
 	}
 
 	@Override

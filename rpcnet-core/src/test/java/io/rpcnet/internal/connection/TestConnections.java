@@ -1,6 +1,7 @@
 package io.rpcnet.internal.connection;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -10,7 +11,6 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.SelectionRules;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.strategy.Balancing;
@@ -45,7 +45,7 @@ public final class TestConnections {
 	public static NodeConnections toNodes(@Nullable ClusterMembership membership,
 			Function<String, Mono<RSocket>> connector, Supplier<EventLoops> loops) {
 		return new NodeConnections(new NodeDirectory(membership, null),
-				(address, member, fixed, trusted) -> connector.apply(address), loops, new OpenConnections(),
+				(address, member, fixed, trusted) -> connector.apply(address), loops, new AtomicInteger(),
 				(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 	}
 

@@ -1,10 +1,11 @@
 package io.rpcnet.internal.policy;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.balancer.strategy.Balancing;
 import io.rpcnet.internal.client.ClientSettings;
@@ -27,7 +28,7 @@ import io.rpcnet.internal.credentials.ClientTokens;
  * @param configured whether a property under {@code rpcnet.client} is set
  */
 public record ClientRuntime(ClientSettings settings, CallPolicies policies, PeerIdentityPolicy servers,
-		Balancing balancing, Lazy<ClientTokens> tokens, Lazy<RpcConnectionFactory> sockets, OpenConnections open,
+		Balancing balancing, Lazy<ClientTokens> tokens, Lazy<RpcConnectionFactory> sockets, AtomicInteger open,
 		FutureThreads futures, boolean configured) implements SmartInitializingSingleton, AutoCloseable {
 
 	/** The name of the bean. */
@@ -35,7 +36,7 @@ public record ClientRuntime(ClientSettings settings, CallPolicies policies, Peer
 
 	/** Return the number of open connections, without creating the bean. */
 	public static int openConnections(SingletonBeanRegistry beans) {
-		return (beans.getSingleton(NAME) instanceof ClientRuntime runtime) ? runtime.open.count() : 0;
+		return (beans.getSingleton(NAME) instanceof ClientRuntime runtime) ? runtime.open.get() : 0;
 	}
 
 	// Invalid properties fail the startup. A token that is missing later fails the calls

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,7 +52,6 @@ import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.balancer.OpenConnections;
 import io.rpcnet.internal.balancer.SelectionRules;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.strategy.Balancing;
@@ -124,8 +124,7 @@ class NodeConnectionTests {
 				LIFETIME, 1024 * 1024);
 		this.connections = new NodeConnections(new NodeDirectory(this.membership, null),
 				(address, member, fixed, trusted) -> factory.connect(address).doOnNext(this.connected::add),
-				() -> loops, new OpenConnections(), (label) -> NodeMonitor.NONE,
-				SelectionRules.unrestricted(balancing));
+				() -> loops, new AtomicInteger(), (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(balancing));
 		this.remote = remote(SOON);
 		this.hasty = remote(HASTE);
 	}
