@@ -8,7 +8,6 @@ import org.springframework.beans.factory.BeanFactory;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
-import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.SelectionRules;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
@@ -100,8 +99,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 	private NodeConnections create(NodeDirectory nodes, EventLoops shared, RpcConnectionFactory factory,
 			@Nullable AttachedWorkers attached, SelectionRules rules) {
 		DroppedOneWayCalls dropped = new DroppedOneWayCalls(Side.CLIENT, CallObservers.monitor(this.beans));
-		RoutingConnector connector = new RoutingConnector(
-				new MemberConnector(factory, this.runtime.tokens().get().ofConnections()),
+		RoutingConnector connector = new RoutingConnector(factory, this.runtime.tokens().get().ofConnections(),
 				this.properties.ssl().verifyHostNames(), nodes.directors(), attached);
 		return new NodeConnections(nodes,
 				(address, member, fixed, trusted) -> connector.connect(address, member, fixed, trusted)

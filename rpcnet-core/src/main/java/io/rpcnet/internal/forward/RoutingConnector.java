@@ -7,22 +7,25 @@ import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.balancer.MemberConnector;
 import io.rpcnet.internal.balancer.NodeConnector;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.credentials.CachedToken;
 
 /**
  * Opens the right kind of connection to an address: to an attached worker, a fixed
- * address, a director or a member.
+ * address, a director or a member. Directors and members get the application's token.
+ * When the token is replaced, their connections are replaced too.
  *
- * @param members opens connections that carry the application's token
+ * @param factory opens connections
+ * @param token the application's token, or null to identify by certificate alone
  * @param verifyHostNames whether certificates must match the configured host names
  * @param directors the directors that calls go to, or null if they go to members
  * @param attached the workers that are attached to this director, or null
  */
-public record RoutingConnector(MemberConnector members, boolean verifyHostNames, @Nullable DirectorNodes directors,
-		@Nullable AttachedWorkers attached) implements NodeConnector {
+public record RoutingConnector(RpcConnectionFactory factory, @Nullable CachedToken token, boolean verifyHostNames,
+		@Nullable DirectorNodes directors, @Nullable AttachedWorkers attached) implements NodeConnector {
 
 	@Override
 	public Mono<RSocket> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
@@ -32,12 +35,23 @@ public record RoutingConnector(MemberConnector members, boolean verifyHostNames,
 			return worker;
 		}
 		if (fixed != null) {
-			return this.members.factory()
-				.connect(address, fixed.dataMimeType(), fixed.resolvedFrom(), this.verifyHostNames);
+			return this.factory.connect(address, fixed.dataMimeType(), fixed.resolvedFrom(), this.verifyHostNames);
 		}
 		// Members may move to other hosts, so their host names are not verified
 		String host = (this.directors != null && this.verifyHostNames) ? this.directors.host(address) : null;
-		return this.members.connect(address, member, host, trusted);
+		if (this.token == null) {
+			return this.factory.connect(address, member, host, null, trusted);
+		}
+		return this.token.current()
+			.flatMap((version) -> this.factory.connect(address, member, host, version.token(), trusted)
+				.doOnNext((opened) -> replaceWith(version, opened)));
+	}
+
+	private static void replaceWith(CachedToken.Version version, RSocket opened) {
+		version.successor()
+			.asMono()
+			.takeUntilOther(opened.onClose().onErrorComplete())
+			.subscribe((next) -> RpcConnectionFactory.expire(opened));
 	}
 
 }
