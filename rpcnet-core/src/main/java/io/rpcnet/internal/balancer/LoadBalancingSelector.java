@@ -494,22 +494,21 @@ public final class LoadBalancingSelector implements NodeSelector {
 					"No node for '%s' within %d ms: %d export it without an allowed identity, such as %s.".formatted(
 							this.contract.name(), waited.toMillis(), rejections.size(), rejections.iterator().next()));
 		}
+		NoNodeDiagnosis diagnosis = new NoNodeDiagnosis(this.contract, waited, tags,
+				this.candidates.obstacle(ofNodes(tags)));
 		List<Node> refusing = this.candidates.tagged(ofNodes(tags))
 			.filter((node) -> node.isUsable() && refuses(node))
 			.map(NodeConnection::node)
 			.toList();
 		if (!refusing.isEmpty()) {
-			return new NoNodeDiagnosis(this.contract, waited, tags, this.candidates.obstacle(ofNodes(tags)))
-				.notReady(refusing);
+			return diagnosis.notReady(refusing);
+		}
+		if (isFixed()) {
+			return diagnosis.among(this.addresses, this.connections.names(this));
 		}
 		DirectorNodes directors = this.directory.directors();
-		if (!isFixed() && directors != null) {
-			return new NoNodeDiagnosis(this.contract, waited, Map.of(), this.candidates.obstacle(Map.of()))
-				.among(directors);
-		}
-		NoNodeDiagnosis missing = new NoNodeDiagnosis(this.contract, waited, tags, this.candidates.obstacle(tags));
-		return isFixed() ? missing.among(this.addresses, this.connections.names(this))
-				: missing.among(this.directory, this.connections.rules().identities(), this::wants);
+		return (directors != null) ? diagnosis.among(directors)
+				: diagnosis.among(this.directory, this.connections.rules().identities(), this::wants);
 	}
 
 }
