@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -69,9 +70,13 @@ final class DirectorSpreader {
 	}
 
 	private boolean isUnreached(Confirmation director) {
-		return this.connections.stream()
-			.flatMap(DirectorSpreader::announced)
-			.noneMatch((reached) -> reached.director().equals(director.director()));
+		return !hasReached(Set.of(director.director()), this.connections);
+	}
+
+	/** Return whether the connections lead to all of the directors with these ids. */
+	static boolean hasReached(Set<String> directors, Collection<NodeConnection> connections) {
+		Stream<Confirmation> reached = connections.stream().flatMap(DirectorSpreader::announced);
+		return reached.map(Confirmation::director).toList().containsAll(directors);
 	}
 
 	private static Stream<Confirmation> announced(NodeConnection connection) {

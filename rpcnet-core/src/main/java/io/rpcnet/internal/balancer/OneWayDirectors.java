@@ -1,8 +1,6 @@
 package io.rpcnet.internal.balancer;
 
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.connection.Attachment.Confirmation;
@@ -33,16 +31,8 @@ final class OneWayDirectors {
 			return true;
 		}
 		// The client may be about to reach a better director
-		return announced.attaches() && director.isNew() && !hasReached(announced.ids(), all)
+		return announced.attaches() && director.isNew() && !DirectorSpreader.hasReached(announced.ids(), all)
 				&& (announced.workers() == 0 || all.stream().anyMatch(NodeConnection::isConnecting));
-	}
-
-	private static boolean hasReached(Set<String> directors, List<NodeConnection> all) {
-		return all.stream()
-			.flatMap((connection) -> Stream.ofNullable(connection.announced()))
-			.map(Confirmation::director)
-			.toList()
-			.containsAll(directors);
 	}
 
 }
