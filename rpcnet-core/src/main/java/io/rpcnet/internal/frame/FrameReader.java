@@ -3,6 +3,7 @@ package io.rpcnet.internal.frame;
 import java.util.function.Consumer;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import io.rsocket.exceptions.ConnectionErrorException;
@@ -101,8 +102,7 @@ final class FrameReader {
 		int start = in.readerIndex() + LENGTH_BYTES;
 		in.readerIndex(start + length);
 		try {
-			byte[] data = new byte[length - FrameShape.HEADER];
-			in.getBytes(start + FrameShape.HEADER, data);
+			byte[] data = ByteBufUtil.getBytes(in, start + FrameShape.HEADER, length - FrameShape.HEADER);
 			receiver.accept(FramePayloads.ofData(new ReceivedBytes(data)));
 		}
 		catch (Throwable ex) {

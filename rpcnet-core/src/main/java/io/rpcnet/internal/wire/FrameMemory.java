@@ -1,6 +1,7 @@
 package io.rpcnet.internal.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.util.concurrent.FastThreadLocal;
 
 /**
@@ -64,14 +65,9 @@ public final class FrameMemory {
 		int before = Math.max(0, metadataLength);
 		boolean small = dataLength <= SMALL;
 		in.getBytes(position, this.bytes, 0, small ? before + dataLength : before);
-		return new BorrowedPayload((metadataLength >= 0) ? this.metadata.show(0, before) : null,
-				small ? this.data.show(before, dataLength) : read(in, position + before, dataLength));
-	}
-
-	private static ByteBuf read(ByteBuf in, int position, int length) {
-		byte[] bytes = new byte[length];
-		in.getBytes(position, bytes);
-		return new ReceivedBytes(bytes);
+		ByteBuf data = small ? this.data.show(before, dataLength)
+				: new ReceivedBytes(ByteBufUtil.getBytes(in, position + before, dataLength));
+		return new BorrowedPayload((metadataLength >= 0) ? this.metadata.show(0, before) : null, data);
 	}
 
 	/**
