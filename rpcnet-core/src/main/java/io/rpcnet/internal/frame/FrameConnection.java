@@ -101,9 +101,9 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.warnings = warnings;
 		this.ofClient = limits.areOfClient();
 		this.memory = memory;
-		this.streams = new StreamTable(this, memory, this.ofClient);
-		this.dispatcher = new FrameDispatcher(this, this.streams, memory, this.ofClient);
-		this.limits = new InboundLimits(this, this.streams, limits, memory);
+		this.streams = new StreamTable(this, this.ofClient);
+		this.dispatcher = new FrameDispatcher(this, this.streams, this.ofClient);
+		this.limits = new InboundLimits(this, this.streams, limits);
 		this.reader = new FrameReader(this, limits.maxFrame(), this.limits, this.streams);
 		this.sender = new FrameSender(channel, this.streams, limits, clock, memory, this::listen,
 				new UnsentOneWayCalls(channel, this::oneWayDropped));

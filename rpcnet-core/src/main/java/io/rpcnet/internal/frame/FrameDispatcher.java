@@ -50,11 +50,11 @@ public final class FrameDispatcher {
 
 	private boolean firstReceived;
 
-	FrameDispatcher(FrameConnection connection, StreamTable streams, PayloadMemory memory, boolean ofClient) {
+	FrameDispatcher(FrameConnection connection, StreamTable streams, boolean ofClient) {
 		this.connection = connection;
 		this.streams = streams;
 		this.received = new ReceivedFrames(connection, this::handle);
-		this.inbound = new InboundPacer(connection, streams, memory, this::respond);
+		this.inbound = new InboundPacer(connection, streams, this::respond);
 		this.ofClient = ofClient;
 	}
 

@@ -51,8 +51,6 @@ final class InboundLimits {
 
 	private final FrameLimits limits;
 
-	private final PayloadMemory memory;
-
 	private final boolean ofClient;
 
 	private final EarlyKeepalive earlyKeepalive = new EarlyKeepalive(System::nanoTime);
@@ -70,11 +68,10 @@ final class InboundLimits {
 	/** Whether SETUP has been sent, on a client, or received, on a server. */
 	private boolean begun;
 
-	InboundLimits(FrameConnection connection, StreamTable streams, FrameLimits limits, PayloadMemory memory) {
+	InboundLimits(FrameConnection connection, StreamTable streams, FrameLimits limits) {
 		this.connection = connection;
 		this.streams = streams;
 		this.limits = limits;
-		this.memory = memory;
 		this.ofClient = limits.areOfClient();
 		this.setup = new SetupLimits(limits, this.earlyKeepalive);
 		this.begun = this.ofClient;
@@ -229,7 +226,7 @@ final class InboundLimits {
 		}
 		if (payload == null && last) {
 			RpcException failure = this.limits.excess(metadata, data);
-			if (failure == null && data > FrameLimits.FRAGMENT_SIZE && !this.memory.hasRoomFor(null)) {
+			if (failure == null && data > FrameLimits.FRAGMENT_SIZE && !this.connection.memory().hasRoomFor(null)) {
 				failure = noMemory(streamId, type);
 			}
 			return failure == null || reject(streamId, type, true, failure);
@@ -252,7 +249,7 @@ final class InboundLimits {
 		if (failure == null && this.streams.held() > this.limits.maxHeld()) {
 			failure = this.limits.tooMuchHeld();
 		}
-		if (failure == null && !this.memory.hasRoomFor(payload)) {
+		if (failure == null && !this.connection.memory().hasRoomFor(payload)) {
 			failure = noMemory(streamId, payload.opened());
 		}
 		if (failure != null) {
@@ -273,7 +270,7 @@ final class InboundLimits {
 
 	private void rejectStalled() {
 		this.watching = false;
-		boolean free = this.memory.isFree();
+		boolean free = this.connection.memory().isFree();
 		for (Map.Entry<Integer, Reassembly> partial : this.streams.partial()) {
 			Reassembly payload = partial.getValue();
 			if (payload.isStalled() && !free && !payload.isRejected()) {

@@ -21,8 +21,6 @@ final class InboundPacer {
 
 	private final StreamTable streams;
 
-	private final PayloadMemory memory;
-
 	private final Consumer<ByteBuf> responder;
 
 	private final Runnable wakeUp = this::wakeUp;
@@ -33,10 +31,9 @@ final class InboundPacer {
 	 * Create a pacer.
 	 * @param responder responds to a KEEPALIVE frame
 	 */
-	InboundPacer(FrameConnection connection, StreamTable streams, PayloadMemory memory, Consumer<ByteBuf> responder) {
+	InboundPacer(FrameConnection connection, StreamTable streams, Consumer<ByteBuf> responder) {
 		this.connection = connection;
 		this.streams = streams;
-		this.memory = memory;
 		this.responder = responder;
 	}
 
@@ -50,13 +47,13 @@ final class InboundPacer {
 			return false;
 		}
 		this.held = frame;
-		this.memory.whenFree(this.wakeUp);
+		this.connection.memory().whenFree(this.wakeUp);
 		this.connection.timer().schedule(() -> giveUp(frame), LONGEST_WAIT);
 		return true;
 	}
 
 	private boolean isOpen() {
-		return this.memory.isOpenFor(this.streams.largestPartial());
+		return this.connection.memory().isOpenFor(this.streams.largestPartial());
 	}
 
 	private void wakeUp() {
@@ -68,15 +65,15 @@ final class InboundPacer {
 				respond(this.held);
 			}
 			else {
-				this.memory.whenFree(this.wakeUp);
+				this.connection.memory().whenFree(this.wakeUp);
 			}
 		});
 	}
 
 	private void giveUp(ByteBuf frame) {
 		if (this.held == frame) {
-			this.memory.forget(this.wakeUp);
-			this.memory.tryContinue(this.streams.largestPartial());
+			this.connection.memory().forget(this.wakeUp);
+			this.connection.memory().tryContinue(this.streams.largestPartial());
 			respond(frame);
 		}
 	}
@@ -91,7 +88,7 @@ final class InboundPacer {
 	 */
 	void close() {
 		this.held = null;
-		this.memory.forget(this.wakeUp);
+		this.connection.memory().forget(this.wakeUp);
 	}
 
 }

@@ -28,8 +28,6 @@ final class StreamTable {
 
 	private final FrameConnection connection;
 
-	private final PayloadMemory memory;
-
 	private final StreamOrder order;
 
 	private final RemoteStreams remote = new RemoteStreams();
@@ -47,9 +45,8 @@ final class StreamTable {
 
 	private long held;
 
-	StreamTable(FrameConnection connection, PayloadMemory memory, boolean ofClient) {
+	StreamTable(FrameConnection connection, boolean ofClient) {
 		this.connection = connection;
-		this.memory = memory;
 		this.order = new StreamOrder(ofClient);
 	}
 
@@ -164,7 +161,7 @@ final class StreamTable {
 		int cost = length + FRAGMENT_OVERHEAD;
 		payload.add(metadata, data, cost);
 		this.held += cost;
-		this.memory.addPartial(cost);
+		this.connection.memory().addPartial(cost);
 	}
 
 	/**
@@ -189,8 +186,8 @@ final class StreamTable {
 
 	private void release(Reassembly payload) {
 		this.held -= payload.held();
-		this.memory.addPartial(-payload.held());
-		this.memory.end(payload);
+		this.connection.memory().addPartial(-payload.held());
+		this.connection.memory().end(payload);
 	}
 
 	/**
