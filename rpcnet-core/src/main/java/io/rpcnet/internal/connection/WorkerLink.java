@@ -179,18 +179,8 @@ public final class WorkerLink {
 		}
 	}
 
-	/** Close a connection that is known to be broken, so that its calls fail at once. */
-	public void abort() {
-		this.connection.abort();
-	}
-
-	/** Run a task on the event loop after a delay, unless the link is closed by then. */
-	public void schedule(Runnable task, Duration delay) {
-		this.connection.timer().schedule(task, delay.toNanos());
-	}
-
-	public Mono<Void> onClose() {
-		return this.connection.onClose();
+	public FrameConnection connection() {
+		return this.connection;
 	}
 
 	/** Receives the notices of a worker, on the event loop. */

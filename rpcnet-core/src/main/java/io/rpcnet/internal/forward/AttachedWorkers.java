@@ -184,7 +184,7 @@ public final class AttachedWorkers implements Attachments {
 				.subscribe(null, (ex) -> logger.debug("A worker could not be attached: {}", Printable.text(ex)), () -> {
 					add(planned);
 					this.link.announce(directors.confirmation());
-					this.link.onClose().subscribe(null, null, this::remove);
+					this.link.connection().onClose().subscribe(null, null, this::remove);
 				});
 		}
 
@@ -203,8 +203,9 @@ public final class AttachedWorkers implements Attachments {
 				earlier.link.retire();
 			}
 			else if (earlier != null) {
-				// The worker has lost that connection, and this node has not noticed
-				earlier.link.abort();
+				// The worker has lost that connection, and this node has not noticed. Its
+				// calls must fail at once
+				earlier.link.connection().abort();
 			}
 		}
 
@@ -226,7 +227,7 @@ public final class AttachedWorkers implements Attachments {
 		private void publishSoon() {
 			if (!this.unpublished) {
 				this.unpublished = true;
-				this.link.schedule(this::publish, COALESCING);
+				this.link.connection().timer().schedule(this::publish, COALESCING.toNanos());
 			}
 		}
 
