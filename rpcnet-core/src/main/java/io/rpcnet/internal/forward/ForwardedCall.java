@@ -19,6 +19,7 @@ import io.rpcnet.internal.client.ClientCallMono;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.BorrowedPayload;
+import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * Passes one request on to a node, and its responses back. The kind of request decides
@@ -90,7 +91,7 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 			if (withoutResponse) {
 				this.client.reportDropped(method, this.request, ex);
 			}
-			Operators.error(actual, ForwardedResponses.failure(ex, this.request));
+			Operators.error(actual, WireErrors.forward(ex, this.request.metadata().requestId()));
 			return;
 		}
 		results.subscribe((span != null) ? new TracedResponses(actual, this.request, span)

@@ -23,11 +23,6 @@ class ForwardedResponses extends PassingSubscriber<Object, Payload> {
 		this.request = request;
 	}
 
-	/** Return the failure that the caller gets. */
-	static Throwable failure(Throwable failure, ForwardedRequest request) {
-		return WireErrors.forward(failure, request.metadata().requestId());
-	}
-
 	@Override
 	public void onNext(Object data) {
 		actual().onNext(OwnedPayload.of((ByteBuf) data));
@@ -35,7 +30,7 @@ class ForwardedResponses extends PassingSubscriber<Object, Payload> {
 
 	@Override
 	public void onError(Throwable failure) {
-		actual().onError(failure(failure, this.request));
+		actual().onError(WireErrors.forward(failure, this.request.metadata().requestId()));
 	}
 
 }
