@@ -384,15 +384,15 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * lookup of a name, for members and named servers that are connected to for the first
 	 * time, which takes long on a busy machine, and for DNS caches to return the
 	 * successor of a server that has just ended.
-	 * @param tags the tags that it must have
-	 * @param rejecting the ids of the nodes that have rejected the call
-	 * @return its connection, or an error with UNAVAILABLE or UNIMPLEMENTED
 	 */
-	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting) {
-		return await(tags, () -> pick(tags, rejecting, null),
+	@Override
+	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
+		Mono<NodeConnection> any = await(tags, () -> pick(tags, rejecting, null),
 				() -> this.candidates.firstResponses(ofNodes(tags), rejecting))
 			.onErrorResume(
 					(none) -> Mono.justOrEmpty(pickConnected(tags, rejecting, null)).switchIfEmpty(Mono.error(none)));
+		return (affinity != null)
+				? any.map((found) -> Objects.requireNonNullElse(pick(tags, rejecting, affinity), found)) : any;
 	}
 
 	/** Wait until a selector finds a node, without a time limit. */
@@ -429,13 +429,6 @@ public final class LoadBalancingSelector implements NodeSelector {
 	private @Nullable String neverComes() {
 		boolean mayCome = isFixed() || this.directory.nodes().stream().anyMatch(this::wants);
 		return mayCome ? null : this.directory.missing(this.contract);
-	}
-
-	@Override
-	public Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity) {
-		Mono<NodeConnection> any = pickOrWait(tags, rejecting);
-		return (affinity != null)
-				? any.map((found) -> Objects.requireNonNullElse(pick(tags, rejecting, affinity), found)) : any;
 	}
 
 	private Duration waitTime() {

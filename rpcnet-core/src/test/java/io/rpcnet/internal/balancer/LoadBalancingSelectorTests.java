@@ -82,7 +82,7 @@ class LoadBalancingSelectorTests {
 	void callsThatWaitAreNotLookedAtWhenOthersComeAndGo() {
 		AtomicInteger looks = new AtomicInteger();
 		List<Disposable> calls = IntStream.range(0, 1000)
-			.mapToObj((number) -> this.picker.pickOrWait(Map.of(), new Refusing(looks)).subscribe())
+			.mapToObj((number) -> this.picker.pickOrWait(Map.of(), new Refusing(looks), null).subscribe())
 			.toList();
 		calls.forEach(Disposable::dispose);
 		assertThat(looks).hasValueLessThan(10 * calls.size());
@@ -110,7 +110,7 @@ class LoadBalancingSelectorTests {
 		MethodAwareSelector oneWay = new MethodAwareSelector(this.picker, "test.Awaited.send", 1, true);
 		assertThat(oneWay.missing(Map.of())).contains("none is connected");
 		this.node.tryEmitValue(new OpenSocket());
-		this.picker.pickOrWait(Map.of(), Set.of()).block(SOON);
+		this.picker.pickOrWait(Map.of(), Set.of(), null).block(SOON);
 		assertThat(oneWay.missing(Map.of())).contains("A node is connected", "listed its methods");
 	}
 
@@ -132,10 +132,10 @@ class LoadBalancingSelectorTests {
 
 	@Test
 	void whenACallerThrowsThenOthersGetTheNodeThatTheyWaitFor() {
-		this.picker.pickOrWait(Map.of(), Set.of()).subscribe((connection) -> {
+		this.picker.pickOrWait(Map.of(), Set.of(), null).subscribe((connection) -> {
 			throw new NoClassDefFoundError("the caller's own");
 		});
-		CompletableFuture<NodeConnection> other = this.picker.pickOrWait(Map.of(), Set.of()).toFuture();
+		CompletableFuture<NodeConnection> other = this.picker.pickOrWait(Map.of(), Set.of(), null).toFuture();
 		loops.group().execute(() -> this.node.tryEmitValue(new OpenSocket()));
 		assertThat(other.orTimeout(SOON.toSeconds(), TimeUnit.SECONDS).join().isUsable()).isTrue();
 	}
@@ -143,9 +143,9 @@ class LoadBalancingSelectorTests {
 	@Test
 	void whenThisNodeHasYetToJoinThenTheWaitBeginsWhenItHas() {
 		CompletableFuture<Void> decided = new CompletableFuture<>();
-		Mono<NodeConnection> early = picker(new JoiningMembership(decided)).pickOrWait(Map.of(), Set.of());
+		Mono<NodeConnection> early = picker(new JoiningMembership(decided)).pickOrWait(Map.of(), Set.of(), null);
 		CompletableFuture<NodeConnection> waiting = early.toFuture();
-		StepVerifier.create(picker(new FixedMembership()).pickOrWait(Map.of(), Set.of()))
+		StepVerifier.create(picker(new FixedMembership()).pickOrWait(Map.of(), Set.of(), null))
 			.verifyError(RpcException.class);
 		assertThat(waiting).isNotDone();
 		decided.complete(null);
@@ -156,8 +156,8 @@ class LoadBalancingSelectorTests {
 	void whenACallThatWaitsForJoiningIsCancelledThenOthersWaitOn() {
 		CompletableFuture<Void> decided = new CompletableFuture<>();
 		LoadBalancingSelector joining = picker(new JoiningMembership(decided));
-		CompletableFuture<NodeConnection> other = joining.pickOrWait(Map.of(), Set.of()).toFuture();
-		joining.pickOrWait(Map.of(), Set.of()).subscribe().dispose();
+		CompletableFuture<NodeConnection> other = joining.pickOrWait(Map.of(), Set.of(), null).toFuture();
+		joining.pickOrWait(Map.of(), Set.of(), null).subscribe().dispose();
 		assertThat(decided).isNotDone();
 		assertThat(other).isNotDone();
 	}
@@ -197,7 +197,7 @@ class LoadBalancingSelectorTests {
 	void whenTheMemberWasLostThenACallWaitsTwoSeconds() {
 		OpenSocket socket = new OpenSocket();
 		this.node.tryEmitValue(socket);
-		assertThat(this.picker.pickOrWait(Map.of(), Set.of()).block(SOON)).isNotNull();
+		assertThat(this.picker.pickOrWait(Map.of(), Set.of(), null).block(SOON)).isNotNull();
 		socket.dispose();
 		StepVerifier.withVirtualTime(this::pickOrWaitAsUsual)
 			.expectSubscription()
@@ -209,7 +209,7 @@ class LoadBalancingSelectorTests {
 
 	@Test
 	void longerTimeToWaitIsAlsoExtendedForTheFirstConnection() {
-		StepVerifier.withVirtualTime(() -> this.picker.pickOrWait(Map.of(), Set.of()))
+		StepVerifier.withVirtualTime(() -> this.picker.pickOrWait(Map.of(), Set.of(), null))
 			.expectSubscription()
 			.expectNoEvent(WAIT_FOR_WORKER.plusSeconds(5))
 			.then(() -> this.node.tryEmitValue(new OpenSocket()))
@@ -220,7 +220,7 @@ class LoadBalancingSelectorTests {
 
 	@Test
 	void whenAShorterTimeToWaitIsSetThenItHolds() {
-		StepVerifier.withVirtualTime(() -> this.impatient.pickOrWait(Map.of(), Set.of()))
+		StepVerifier.withVirtualTime(() -> this.impatient.pickOrWait(Map.of(), Set.of(), null))
 			.expectSubscription()
 			.expectNoEvent(Duration.ofMillis(999))
 			.thenAwait(Duration.ofMillis(1))
@@ -230,7 +230,7 @@ class LoadBalancingSelectorTests {
 	}
 
 	private Mono<NodeConnection> pickOrWaitAsUsual() {
-		return this.usual.pickOrWait(Map.of(), Set.of());
+		return this.usual.pickOrWait(Map.of(), Set.of(), null);
 	}
 
 	@Test
@@ -240,7 +240,7 @@ class LoadBalancingSelectorTests {
 		connections.close();
 		StepVerifier
 			.create(new LoadBalancingSelector(AWAITED, connections, Duration.ofDays(1), List.of()).pickOrWait(Map.of(),
-					Set.of()))
+					Set.of(), null))
 			.verifyErrorSatisfies((ex) -> assertThat(ex).hasMessageContaining("this application is shutting down"));
 	}
 

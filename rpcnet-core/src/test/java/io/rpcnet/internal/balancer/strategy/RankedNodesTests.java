@@ -99,7 +99,7 @@ class RankedNodesTests {
 		this.joined.complete(null);
 		NodeConnection first = this.selector.pick(Map.of(), Set.of(), null);
 		assertThat(first == null || !first.isYielding()).isTrue();
-		assertThat(this.selector.pickOrWait(Map.of(), Set.of()).block(SOON)).isSameAs(node("cold"));
+		assertThat(this.selector.pickOrWait(Map.of(), Set.of(), null).block(SOON)).isSameAs(node("cold"));
 	}
 
 	@Test
