@@ -1,7 +1,5 @@
 package io.rpcnet.observability;
 
-import java.util.Arrays;
-
 import io.micrometer.core.instrument.observation.MeterObservationHandler;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -22,7 +20,6 @@ import org.springframework.core.Ordered;
 
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.log.WarningThrottle;
-import io.rpcnet.internal.observability.Observers;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.wire.Baggage;
 
@@ -46,36 +43,16 @@ import io.rpcnet.internal.wire.Baggage;
 @Lazy
 public final class RpcTracingAutoConfiguration {
 
-	private static final String BOOT = "org.springframework.boot.";
-
 	@Bean
 	CallTracer rpcCallTracer(ObservationRegistry registry, ConfigurableListableBeanFactory beans,
 			ObjectProvider<RpcServerObservationConvention> serverConvention,
 			ObjectProvider<RpcClientObservationConvention> clientConvention, ObjectProvider<TracePropagation> passed) {
 		TracePropagation traces = passed.getIfAvailable();
-		Observers observers = observers(beans);
+		Observers observers = Observers.among(beans);
 		boolean traced = observers.tracers() && (traces == null || traces.isTracing());
 		return new ObservationCallTracer(registry, !registry.isNoop() && (traced || observers.others()),
 				serverConvention.getIfAvailable(), clientConvention.getIfAvailable(), traces,
 				new WarningThrottle(LoggerFactory.getLogger(Baggage.class)));
-	}
-
-	private static Observers observers(ConfigurableListableBeanFactory beans) {
-		Observers found = Observers.among(beans);
-		return new Observers(found.tracers(), found.others() || !isRegistryOfBoot(beans) || isCustomized(beans));
-	}
-
-	// That of the application may have handlers that are not beans
-	private static boolean isRegistryOfBoot(ConfigurableListableBeanFactory beans) {
-		return Arrays.stream(beans.getBeanNamesForType(ObservationRegistry.class, true, false))
-			.allMatch((name) -> beans.containsBeanDefinition(name) && ObservationAutoConfiguration.class.getName()
-				.equals(beans.getBeanDefinition(name).getFactoryBeanName()));
-	}
-
-	private static boolean isCustomized(ConfigurableListableBeanFactory beans) {
-		return beans.getBeanProvider(ObservationRegistryCustomizer.class)
-			.stream()
-			.anyMatch((customizer) -> !customizer.getClass().getName().startsWith(BOOT));
 	}
 
 	/**
@@ -90,7 +67,7 @@ public final class RpcTracingAutoConfiguration {
 		@ConditionalOnBean(Tracer.class)
 		TracePropagation rpcPassedTraces(Tracer tracer, ObservationRegistry registry,
 				ConfigurableListableBeanFactory beans) {
-			return new TracePropagation(tracer, registry, !observers(beans).others());
+			return new TracePropagation(tracer, registry, !Observers.among(beans).others());
 		}
 
 	}
