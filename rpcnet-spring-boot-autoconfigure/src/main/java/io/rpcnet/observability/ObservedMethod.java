@@ -11,7 +11,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.observability.RpcServerObservationDocumentation.LowCardinalityKeys;
 
 /**
- * The name and the low-cardinality key values of a method, which are the same for all its
+ * The names and low-cardinality key values of a method, which are the same for all its
  * calls with one outcome. Thread-safe.
  */
 final class ObservedMethod {
@@ -23,13 +23,16 @@ final class ObservedMethod {
 
 	final String fullName;
 
-	private final String service;
+	final String service;
+
+	final String name;
 
 	private final Map<String, KeyValues> byOutcome = new ConcurrentHashMap<>(4);
 
 	private ObservedMethod(ContractMethod method) {
 		this.service = method.service();
-		this.fullName = this.service + "/" + method.name();
+		this.name = method.name();
+		this.fullName = this.service + "/" + this.name;
 	}
 
 	static ObservedMethod of(ContractMethod method) {

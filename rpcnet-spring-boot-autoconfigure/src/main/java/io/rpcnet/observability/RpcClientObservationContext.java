@@ -17,8 +17,6 @@ import io.rpcnet.internal.contract.ContractMethod;
  */
 public final class RpcClientObservationContext extends SenderContext<TraceHeaders> {
 
-	private final ContractMethod called;
-
 	private final ObservedMethod observed;
 
 	private final String requestId;
@@ -29,7 +27,6 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 
 	RpcClientObservationContext(ContractMethod called, String requestId) {
 		super(TraceHeaders::write, Kind.CLIENT);
-		this.called = called;
 		this.observed = ObservedMethod.of(called);
 		this.requestId = requestId;
 		setCarrier(new TraceHeaders(null, null));
@@ -40,7 +37,7 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 	 * @return the name on the wire
 	 */
 	public String getService() {
-		return this.called.service();
+		return this.observed.service;
 	}
 
 	/**
@@ -48,7 +45,7 @@ public final class RpcClientObservationContext extends SenderContext<TraceHeader
 	 * @return the name on the wire
 	 */
 	public String getMethod() {
-		return this.called.name();
+		return this.observed.name;
 	}
 
 	/** Return what all calls of the method share. */

@@ -15,8 +15,6 @@ import io.rpcnet.internal.contract.ContractMethod;
  */
 public final class RpcServerObservationContext extends ReceiverContext<TraceHeaders> {
 
-	private final ContractMethod called;
-
 	private final ObservedMethod observed;
 
 	private final String requestId;
@@ -27,7 +25,6 @@ public final class RpcServerObservationContext extends ReceiverContext<TraceHead
 
 	RpcServerObservationContext(ContractMethod called, String requestId, String peer, TraceHeaders headers) {
 		super(TraceHeaders::get, Kind.SERVER);
-		this.called = called;
 		this.observed = ObservedMethod.of(called);
 		this.requestId = requestId;
 		this.peer = peer;
@@ -39,7 +36,7 @@ public final class RpcServerObservationContext extends ReceiverContext<TraceHead
 	 * @return the name on the wire
 	 */
 	public String getService() {
-		return this.called.service();
+		return this.observed.service;
 	}
 
 	/**
@@ -47,7 +44,7 @@ public final class RpcServerObservationContext extends ReceiverContext<TraceHead
 	 * @return the name on the wire
 	 */
 	public String getMethod() {
-		return this.called.name();
+		return this.observed.name;
 	}
 
 	/** Return what all calls of the method share. */
