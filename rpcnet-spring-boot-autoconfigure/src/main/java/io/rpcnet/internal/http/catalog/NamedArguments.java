@@ -21,24 +21,15 @@ import io.rpcnet.internal.wire.FrameAllocator;
  * Converts a JSON object of arguments by name to the payload of a method: a single value,
  * or an array in the order of the parameters. Values are copied byte for byte, so that
  * only the service's codec interprets them. Thread-safe.
+ *
+ * @param parameters the parameters of the method, in order
+ * @param json finds the values in a request body
  */
-public final class NamedArguments {
+public record NamedArguments(List<Parameter> parameters, ObjectMapper json) {
 
 	private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
 
 	private static final int LONGEST_QUOTED_NAME = 100;
-
-	private final List<Parameter> parameters;
-
-	private final List<String> names;
-
-	private final ObjectMapper json;
-
-	NamedArguments(List<Parameter> parameters, ObjectMapper json) {
-		this.parameters = List.copyOf(parameters);
-		this.names = parameters.stream().map(Parameter::name).toList();
-		this.json = json;
-	}
 
 	/**
 	 * Create the payload of a call.
@@ -73,7 +64,10 @@ public final class NamedArguments {
 		}
 		parser.nextToken();
 		while (parser.hasToken(JsonToken.PROPERTY_NAME)) {
-			int position = position(parser.currentName(), values);
+			int position = position(parser.currentName());
+			if (values[position] != null) {
+				throw invalid("The argument '%s' occurs more than once.".formatted(parser.currentName()));
+			}
 			parser.nextToken();
 			values[position] = this.parameters.get(position).raw() ? bytes(parser, position) : value(parser, body);
 		}
@@ -82,21 +76,20 @@ public final class NamedArguments {
 		}
 	}
 
-	private int position(String name, @Nullable ByteBuf[] values) {
-		int position = this.names.indexOf(name);
-		if (position < 0) {
-			throw invalid("The argument '%s' is unknown. %s".formatted(StringUtils.truncate(name, LONGEST_QUOTED_NAME),
-					usage()));
+	private int position(String name) {
+		for (int i = 0; i < this.parameters.size(); i++) {
+			if (this.parameters.get(i).name().equals(name)) {
+				return i;
+			}
 		}
-		if (values[position] != null) {
-			throw invalid("The argument '%s' occurs more than once.".formatted(name));
-		}
-		return position;
+		throw invalid(
+				"The argument '%s' is unknown. %s".formatted(StringUtils.truncate(name, LONGEST_QUOTED_NAME), usage()));
 	}
 
 	private String usage() {
-		return this.names.isEmpty() ? "The method has no parameters."
-				: "The parameters are '%s'.".formatted(String.join("', '", this.names));
+		List<String> names = this.parameters.stream().map(Parameter::name).toList();
+		return names.isEmpty() ? "The method has no parameters."
+				: "The parameters are '%s'.".formatted(String.join("', '", names));
 	}
 
 	// A value ends before the next token. Asking for the end of a string would decode it
@@ -151,7 +144,7 @@ public final class NamedArguments {
 			ByteBuf value = values[i];
 			if (value == null && this.parameters.get(i).defaulted()) {
 				throw invalid("The argument '%s' is missing. Its default value applies only if '%s' is omitted as well."
-					.formatted(this.names.get(i), this.names.get(count - 1)));
+					.formatted(this.parameters.get(i).name(), this.parameters.get(count - 1).name()));
 			}
 			if (i > 0) {
 				array.writeByte(',');
