@@ -41,7 +41,7 @@ public final class SettingsAutoConfiguration {
 	@Bean
 	static BeanFactoryPostProcessor rpcPropertyChecks(Environment environment) {
 		return (beans) -> {
-			new UnknownSettingsPostProcessor(environment).postProcessBeanFactory(beans);
+			new UnknownSettingsPostProcessor(environment).check(beans);
 			if (AotDetector.useGeneratedArtifacts()) {
 				new BuildTimeDecisions(environment).check(beans);
 			}

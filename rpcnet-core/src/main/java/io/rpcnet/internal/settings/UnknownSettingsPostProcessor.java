@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -28,7 +27,7 @@ import io.rpcnet.internal.settings.WrittenProperties.Written;
  * error would go unnoticed. Runs before beans are created, because one may fail for lack
  * of the misspelt property.
  */
-public record UnknownSettingsPostProcessor(Environment environment) implements BeanFactoryPostProcessor {
+public record UnknownSettingsPostProcessor(Environment environment) {
 
 	private static final Logger logger = LoggerFactory.getLogger(UnknownSettingsPostProcessor.class);
 
@@ -36,8 +35,7 @@ public record UnknownSettingsPostProcessor(Environment environment) implements B
 
 	private static final Pattern INDEX = Pattern.compile("(\\[\\d+])+$");
 
-	@Override
-	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+	public void check(ConfigurableListableBeanFactory beans) {
 		if (SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING)) {
 			return;
 		}

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.binder.MeterBinder;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
@@ -25,7 +24,7 @@ import io.rpcnet.internal.contract.Contract;
  * The gauge of workers for each contract. A series exists while a worker exports the
  * contract, even if that worker drains or cannot be reached. Thread-safe.
  */
-public final class ContractMetrics implements MeterBinder {
+public final class ContractMetrics {
 
 	private final ClusterMembership membership;
 
@@ -42,8 +41,7 @@ public final class ContractMetrics implements MeterBinder {
 		membership.addListener(this::changed);
 	}
 
-	@Override
-	public synchronized void bindTo(MeterRegistry registry) {
+	synchronized void bindTo(MeterRegistry registry) {
 		this.gauges.putIfAbsent(registry, new HashMap<>());
 		refresh();
 	}

@@ -24,16 +24,19 @@ import io.micrometer.core.instrument.distribution.CountAtBucket;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.observability.CountedCalls.Calls;
+import io.rpcnet.internal.observability.CountedCalls.MethodCalls;
+import io.rpcnet.internal.observability.CountedCalls.Received;
+import io.rpcnet.internal.observability.CountedCalls.Sent;
 
 /**
  * Reads calls from the meters that {@link CallMetrics} and {@link MeteredNodes} keep.
  *
  * @param registry the registry of these meters
  */
-public record MeterCounts(MeterRegistry registry) implements CountedCalls {
+record MeterCounts(MeterRegistry registry) {
 
-	@Override
-	public Calls count() {
+	Calls count() {
 		return new Calls(Instant.now().truncatedTo(ChronoUnit.MILLIS), received(), sent(), methods());
 	}
 
