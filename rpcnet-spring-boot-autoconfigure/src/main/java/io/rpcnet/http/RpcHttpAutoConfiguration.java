@@ -38,7 +38,9 @@ import io.rpcnet.internal.http.HttpAuthenticator;
 import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.HttpStartupReport;
 import io.rpcnet.internal.http.OpenStreams;
+import io.rpcnet.internal.http.Problems;
 import io.rpcnet.internal.http.RequestHeadReader;
+import io.rpcnet.internal.http.StallWatch;
 import io.rpcnet.internal.http.adapter.ReactiveGatewayMapping;
 import io.rpcnet.internal.http.adapter.ServletGatewayAdapter;
 import io.rpcnet.internal.http.adapter.ServletGatewayMapping;
@@ -144,7 +146,7 @@ public final class RpcHttpAutoConfiguration {
 				ServerRuntime runtime, RequestLimits limits, CallLocals locals, OpenStreams streams,
 				OpenApiDocuments documents) {
 			return new HttpGateway(settings, contracts, authenticator, new HttpAcceptor(runtime, limits), documents,
-					streams, limits::isDraining, locals);
+					streams, limits::isDraining, locals, new Problems(), new StallWatch());
 		}
 
 		@Bean

@@ -37,17 +37,6 @@ public record HttpGateway(HttpSettings settings, OfferedContracts contracts, Htt
 	public static final List<String> DOCUMENT = List.of("openapi.json");
 
 	/**
-	 * Create the gateway.
-	 * @param draining tells whether this node drains
-	 */
-	public HttpGateway(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-			HttpAcceptor acceptor, OpenApiDocuments documents, OpenStreams streams, BooleanSupplier draining,
-			CallLocals locals) {
-		this(settings, contracts, authenticator, acceptor, documents, streams, draining, locals, new Problems(),
-				new StallWatch());
-	}
-
-	/**
 	 * Respond to a request.
 	 * @return completes when the response is written. Cancelling it cancels the call
 	 */

@@ -25,7 +25,7 @@ import io.rpcnet.internal.wire.WireErrors;
  *
  * @see "RFC 9457: Problem Details for HTTP APIs"
  */
-final class Problems {
+public final class Problems {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 

@@ -12,7 +12,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * transferred at once, so one timer serves them all, and runs only while there are any.
  * Thread-safe.
  */
-final class StallWatch {
+public final class StallWatch {
 
 	private static final long PERIOD_MILLIS = 250;
 
