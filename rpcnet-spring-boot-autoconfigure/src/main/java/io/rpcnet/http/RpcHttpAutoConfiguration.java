@@ -229,7 +229,7 @@ public final class RpcHttpAutoConfiguration {
 				ObjectProvider<WebEndpointsSupplier> endpoints) {
 			return () -> {
 				if (ManagementPortType.get(environment) == ManagementPortType.SAME
-						&& WebControl.isWritable(endpoints)) {
+						&& new WebControl(endpoints).isWritable()) {
 					StartupWarning.OPEN_MANAGEMENT_PORT.report(logger,
 							"{} shares its port with the 'rpcnet' Actuator endpoint, which drains this node and "
 									+ "does not authenticate callers itself. Set 'management.server.port' to a port that callers "

@@ -85,8 +85,8 @@ public final class RpcEndpointAutoConfiguration {
 		@Bean
 		WebUiResponses rpcPageAnswers(NodeManagement node, ObjectProvider<WebEndpointsSupplier> endpoints,
 				Environment environment, ObjectProvider<ClientRuntime> client) {
-			return new WebUiResponses(node, new WebControl(endpoints, node::control),
-					DevelopmentMode.isEnabled(environment), () -> client.getObject().servers());
+			return new WebUiResponses(node, new WebControl(endpoints), DevelopmentMode.isEnabled(environment),
+					() -> client.getObject().servers());
 		}
 
 		@Bean

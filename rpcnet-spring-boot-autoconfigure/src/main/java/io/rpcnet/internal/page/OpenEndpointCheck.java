@@ -33,7 +33,7 @@ public record OpenEndpointCheck(ConfigurableApplicationContext application) impl
 				|| environment.getProperty("server.address", "").matches("localhost|127\\..*|::1")
 				|| HttpTokens.hasFilterChain(this.application.getBeanFactory());
 		if (!reported && !restricted
-				&& WebControl.isWritable(this.application.getBeanProvider(WebEndpointsSupplier.class))) {
+				&& new WebControl(this.application.getBeanProvider(WebEndpointsSupplier.class)).isWritable()) {
 			StartupWarning.OPEN_MANAGEMENT_PORT.report(logger,
 					"Any HTTP client of this application can drain it through the 'rpcnet' Actuator endpoint. Set "
 							+ "'management.server.port' to a port that clients cannot reach, set "

@@ -21,7 +21,6 @@ import io.rpcnet.cli.page.Runbooks;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cli.diagnosis.Diagnosis;
 import io.rpcnet.internal.operations.Member;
-import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.Requester;
@@ -44,11 +43,11 @@ public final class WebUiResponses {
 
 	private static final int FORBIDDEN = 403;
 
-	private final Supplier<NodeReport> report;
+	private final NodeManagement nodes;
 
-	private final Mono<byte[]> nodes;
+	private final Mono<byte[]> summaries;
 
-	private final Supplier<@Nullable NodeControl> control;
+	private final WebControl control;
 
 	private final PageCatalog catalog;
 
@@ -57,14 +56,13 @@ public final class WebUiResponses {
 	/**
 	 * Create the responses.
 	 * @param nodes asks the nodes
-	 * @param control returns the actions of this node, or null if they are not exposed
-	 * over HTTP
+	 * @param control tells whether the page may offer the actions of this node
 	 * @param development whether browsers on this machine may call methods
 	 */
-	public WebUiResponses(NodeManagement nodes, Supplier<@Nullable NodeControl> control, boolean development,
+	public WebUiResponses(NodeManagement nodes, WebControl control, boolean development,
 			Supplier<PeerIdentityPolicy> servers) {
-		this.report = nodes::report;
-		this.nodes = nodes.allNodes().summaries().cache(FRESH, RpcScheduler.TIMERS.get());
+		this.nodes = nodes;
+		this.summaries = nodes.allNodes().summaries().cache(FRESH, RpcScheduler.TIMERS.get());
 		this.control = control;
 		this.catalog = new PageCatalog(nodes);
 		this.form = development ? new MethodForm(nodes, this.catalog, servers) : null;
@@ -81,9 +79,9 @@ public final class WebUiResponses {
 			return failure(FORBIDDEN, who.concealment());
 		}
 		return switch (name) {
-			case "cluster" -> new WebEndpointResponse<>(this.nodes.block(), MimeTypeUtils.APPLICATION_JSON);
+			case "cluster" -> new WebEndpointResponse<>(this.summaries.block(), MimeTypeUtils.APPLICATION_JSON);
 			case "problems" -> json(new Diagnosis(
-					JsonReader.read(new String(Objects.requireNonNull(this.nodes.block()), StandardCharsets.UTF_8))
+					JsonReader.read(new String(Objects.requireNonNull(this.summaries.block()), StandardCharsets.UTF_8))
 						.items(),
 					Instant.now())
 				.json());
@@ -105,12 +103,12 @@ public final class WebUiResponses {
 	 * the contracts that the requester may call.
 	 */
 	private Json abilities(Requester who) {
-		NodeReport node = this.report.get();
+		NodeReport node = this.nodes.report();
 		Member self = node.members().get(0);
 		boolean mayCall = this.form != null && who.isHere();
 		return Json.EMPTY.with("namespace", node.cluster().namespace())
 			.with("self", (self.id() != null) ? self.id() : self.label())
-			.with("control", Json.of(this.control.get() != null))
+			.with("control", Json.of(this.control.isWritable()))
 			.with("contracts", mayCall ? this.catalog.describe().at("contracts") : Json.of(List.of()));
 	}
 
@@ -142,12 +140,11 @@ public final class WebUiResponses {
 	}
 
 	private WebEndpointResponse<?> control(String action, Requester who) {
-		NodeControl control = this.control.get();
-		if (control == null) {
+		if (!this.control.isWritable()) {
 			return failure(FORBIDDEN, "The 'rpcnet' endpoint must be exposed over HTTP, and "
 					+ "'management.endpoint.rpcnet.access' must be 'unrestricted'.");
 		}
-		Object result = control.change(action, null, null, who);
+		Object result = this.nodes.control().change(action, null, null, who);
 		return (result != null) ? new WebEndpointResponse<>(result)
 				: failure(WebEndpointResponse.STATUS_NOT_FOUND, "This node cannot be drained.");
 	}
