@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.Period;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,17 +48,17 @@ final class Strings {
 	 * The CLI's own options take durations such as {@code 5s}, but services do not.
 	 */
 	private static boolean isMalformedAmount(String text, String format) {
+		return (format.equals("duration") && !canParse(text, Duration::parse))
+				|| (format.equals("period") && !canParse(text, Period::parse));
+	}
+
+	private static boolean canParse(String text, Consumer<String> parser) {
 		try {
-			if (format.equals("duration")) {
-				Duration.parse(text);
-			}
-			else if (format.equals("period")) {
-				Period.parse(text);
-			}
-			return false;
+			parser.accept(text);
+			return true;
 		}
 		catch (DateTimeException | ArithmeticException ex) {
-			return true;
+			return false;
 		}
 	}
 
@@ -133,16 +134,8 @@ final class Strings {
 	 * For a {@code Date} or {@code Calendar}, the service reads February 30 as March 2.
 	 */
 	private static boolean hasImpossibleDate(String text) {
-		if (text.length() < DATE_LENGTH || text.indexOf('-') != "2026".length()) {
-			return false;
-		}
-		try {
-			LocalDate.parse(text.substring(0, DATE_LENGTH));
-			return false;
-		}
-		catch (DateTimeException ex) {
-			return true;
-		}
+		boolean startsWithDate = text.length() >= DATE_LENGTH && text.indexOf('-') == "2026".length();
+		return startsWithDate && !canParse(text.substring(0, DATE_LENGTH), LocalDate::parse);
 	}
 
 }
