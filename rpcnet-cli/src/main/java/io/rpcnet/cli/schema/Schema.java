@@ -117,7 +117,7 @@ public final class Schema {
 
 	public Kind kind() {
 		if (!keyword("oneOf").items().isEmpty()) {
-			return SealedType.discriminator(this).isEmpty() ? Kind.ANY : Kind.SEALED;
+			return new SealedType(this).discriminator().isEmpty() ? Kind.ANY : Kind.SEALED;
 		}
 		Json type = keyword("type");
 		return switch ((isNullableType(type) ? type.items().get(0) : type).text()) {

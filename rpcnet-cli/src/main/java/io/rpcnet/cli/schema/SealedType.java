@@ -10,30 +10,26 @@ import io.rpcnet.cli.json.Json;
 /**
  * A type with subtypes, one of which the discriminator field of a value selects.
  *
- * @param type a schema of the kind {@link Schema.Kind#SEALED}
+ * @param type a schema that lists its subtypes in {@code oneOf}
  */
 public record SealedType(Schema type) {
 
 	/**
-	 * Return the name of a schema's discriminator field, or an empty string.
+	 * Return the name of the discriminator field, or an empty string.
 	 */
-	static String discriminator(Schema type) {
-		String declared = type.keyword("discriminator").text("propertyName");
+	public String discriminator() {
+		String declared = this.type.keyword("discriminator").text("propertyName");
 		if (!declared.isEmpty()) {
 			return declared;
 		}
 		// Older nodes only give the field a constant value in each subtype
-		Schema first = type.with(type.keyword("oneOf").items().get(0));
+		Schema first = this.type.with(this.type.keyword("oneOf").items().get(0));
 		for (Map.Entry<String, Json> property : first.properties().entrySet()) {
 			if (property.getValue().has("const")) {
 				return property.getKey();
 			}
 		}
 		return "";
-	}
-
-	public String discriminator() {
-		return discriminator(this.type);
 	}
 
 	public List<Schema> subtypes() {
