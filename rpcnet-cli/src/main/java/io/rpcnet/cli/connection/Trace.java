@@ -14,21 +14,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports connections and calls for {@code -v}. Never reports tokens, payloads or the
  * values of metadata.
+ *
+ * @param lines receives each line on any thread, or null to report nothing
  */
-public final class Trace {
+public record Trace(@Nullable Consumer<String> lines) {
 
 	/** Reports nothing. */
 	public static final Trace OFF = new Trace(null);
-
-	private final @Nullable Consumer<String> lines;
-
-	/**
-	 * Create a trace.
-	 * @param lines receives each line on any thread, or null to report nothing
-	 */
-	public Trace(@Nullable Consumer<String> lines) {
-		this.lines = lines;
-	}
 
 	public boolean isEnabled() {
 		return this.lines != null;

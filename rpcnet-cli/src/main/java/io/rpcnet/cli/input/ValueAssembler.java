@@ -17,17 +17,13 @@ import io.rpcnet.cli.schema.Validator;
 
 /**
  * Assembles one value from words such as {@code customer.name=ada tags=a tags=b}.
+ *
+ * @param validator validates the names of fields
  */
-public final class ValueAssembler {
+public record ValueAssembler(Validator validator) {
 
 	/** The service's limit. */
 	private static final int MAX_DEPTH = 200;
-
-	private final Validator validator;
-
-	public ValueAssembler(Validator validator) {
-		this.validator = validator;
-	}
 
 	/**
 	 * Assemble a value.
