@@ -5,12 +5,11 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 import io.rpcnet.cli.connection.Address;
 import io.rpcnet.cli.connection.CallFailedException;
@@ -52,17 +51,14 @@ final class ClusterNames {
 	Set<String> nodes() {
 		return collect((node) -> {
 			List<Json> members = NamedNode.members(node);
-			Map<String, Long> counts = members.stream()
-				.collect(Collectors.groupingBy(ClusterNames::label, Collectors.counting()));
-			return members.stream()
-				.map((member) -> (counts.getOrDefault(label(member), 0L) == 1 && Completion.isSafe(label(member)))
-						? label(member) : member.text("id"))
-				.toList();
+			List<String> labels = members.stream().map((member) -> member.text("label")).toList();
+			return members.stream().map((member) -> name(member, labels)).toList();
 		});
 	}
 
-	private static String label(Json member) {
-		return member.text("label");
+	private static String name(Json member, List<String> labels) {
+		String label = member.text("label");
+		return (Collections.frequency(labels, label) == 1 && Completion.isSafe(label)) ? label : member.text("id");
 	}
 
 	/**
