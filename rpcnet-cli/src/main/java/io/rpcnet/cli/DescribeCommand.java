@@ -44,7 +44,7 @@ record DescribeCommand(Session session) {
 				Catalog catalog = Catalog.all(node);
 				catalog.forwarded().forEach((name) -> contracts.putIfAbsent(name, Json.EMPTY.with("name", name)));
 				catalog.contracts()
-					.forEach((contract) -> contracts.merge(Catalog.name(contract), contract, DescribeCommand::newer));
+					.forEach((contract) -> contracts.merge(contract.text("name"), contract, DescribeCommand::newer));
 			}
 			catch (CallFailedException ex) {
 				reason = (reason != null) ? reason : ex;
@@ -88,9 +88,7 @@ record DescribeCommand(Session session) {
 			int end = name.lastIndexOf('.');
 			if (methods.isEmpty() && end > 0) {
 				List<Json> all = Catalog.of(node, name.substring(0, end)).methods();
-				methods = all.stream()
-					.filter((method) -> Catalog.name(method).equals(name.substring(end + 1)))
-					.toList();
+				methods = all.stream().filter((method) -> method.text("name").equals(name.substring(end + 1))).toList();
 			}
 			CallFailedException draining = methods.isEmpty() ? DrainingWorkers.find(node, name, 0) : null;
 			if (draining != null) {

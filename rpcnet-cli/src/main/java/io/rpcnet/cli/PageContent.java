@@ -121,7 +121,7 @@ final class PageContent implements AutoCloseable {
 	private static boolean hasAllVersions(List<Json> described, Json server, String contract) {
 		List<Json> versions = described.stream().map((entry) -> entry.at("version")).toList();
 		return server.stream("contracts")
-			.filter((served) -> Catalog.name(served).equals(contract))
+			.filter((served) -> served.text("name").equals(contract))
 			.allMatch((served) -> versions.contains(served.at("version")));
 	}
 

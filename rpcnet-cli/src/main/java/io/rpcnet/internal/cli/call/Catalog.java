@@ -44,13 +44,9 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 			}
 			// An older node
 			Catalog all = all(node);
-			return new Catalog(all.contracts.stream().filter((entry) -> name(entry).equals(contract)).toList(),
+			return new Catalog(all.contracts.stream().filter((entry) -> entry.text("name").equals(contract)).toList(),
 					all.forwarded);
 		}
-	}
-
-	public static String name(Json contract) {
-		return contract.text("name");
 	}
 
 	/**
@@ -61,7 +57,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	}
 
 	public static List<String> names(List<Json> entries) {
-		return entries.stream().map(Catalog::name).toList();
+		return entries.stream().map((entry) -> entry.text("name")).toList();
 	}
 
 	/**
@@ -72,7 +68,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 		List<Json> methods = new ArrayList<>();
 		for (Json contract : this.contracts) {
 			for (Json method : contract.items("methods")) {
-				methods.add(method.with("contract", name(contract)).with("version", contract.at("version")));
+				methods.add(method.with("contract", contract.text("name")).with("version", contract.at("version")));
 			}
 		}
 		return methods;
@@ -91,7 +87,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	 */
 	@Nullable Method method(String route) {
 		return methods().stream()
-			.filter((entry) -> route.equals(entry.text("contract") + "." + name(entry)))
+			.filter((entry) -> route.equals(entry.text("contract") + "." + entry.text("name")))
 			.max(Comparator.comparingLong((entry) -> entry.number("version")))
 			.map(Method::of)
 			.orElse(null);

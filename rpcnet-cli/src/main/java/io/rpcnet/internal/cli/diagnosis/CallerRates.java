@@ -20,12 +20,10 @@ public final class CallerRates {
 	CallerRates(List<Report> reports) {
 		List<Rate> all = new ArrayList<>();
 		for (Report report : reports) {
-			report.recent.at("methods")
-				.items()
-				.stream()
-				.filter((calls) -> calls.at("side").text().equals("client") && isCountedItself(report))
+			report.recent.stream("methods")
+				.filter((calls) -> calls.text("side").equals("client") && isCountedItself(report))
 				.forEach((calls) -> all.add(Rate.of(report.application(), report, calls)));
-			for (Json calls : report.recent.at("callers").items()) {
+			for (Json calls : report.recent.items("callers")) {
 				unreported(calls, reports).ifPresent((name) -> all.add(Rate.of(name, report, calls)));
 			}
 		}
@@ -45,14 +43,14 @@ public final class CallerRates {
 
 	/** Return whether an entry of a node's callers belongs to another node. */
 	static boolean isFrom(Json calls, Report caller) {
-		return !calls.at("nodeId").isNull() && calls.at("nodeId").text().equals(caller.id());
+		return calls.has("nodeId") && calls.text("nodeId").equals(caller.id());
 	}
 
 	/** Return the name of a caller, unless it reports its calls itself. */
 	static Optional<String> unreported(Json calls, List<Report> reports) {
 		Optional<Report> member = reports.stream().filter((report) -> isFrom(calls, report)).findFirst();
 		return member.isPresent() ? member.filter((report) -> !isCountedItself(report)).map(Report::application)
-				: Optional.of(calls.at("peer").text().isEmpty() ? "no certificate" : calls.at("peer").text());
+				: Optional.of(calls.text("peer").isEmpty() ? "no certificate" : calls.text("peer"));
 	}
 
 	/** Return the callers of contracts or methods, the busiest first. */
@@ -74,8 +72,8 @@ public final class CallerRates {
 	public record Rate(String caller, String route, double calls, double failures) {
 
 		private static Rate of(String caller, Report source, Json calls) {
-			return new Rate(caller, calls.at("route").text(), source.perSecond(calls.at("requests").number()),
-					source.perSecond(calls.at("failures").number()));
+			return new Rate(caller, calls.text("route"), source.perSecond(calls.number("requests")),
+					source.perSecond(calls.number("failures")));
 		}
 
 	}
