@@ -56,12 +56,14 @@ final class CalleeFinder {
 				try {
 					NodeClient node = target.connect(address);
 					unused.add(node);
-					Callee callee = describe(node);
-					if (callee == null) {
+					Method method = method(node);
+					if (method == null) {
 						target.trace().log("Skipped %s: it does not have the contract", address);
 						withoutContract.add(node);
+						continue;
 					}
-					else if (callee.isDraining()) {
+					Callee callee = new Callee(node, method, CallOptions.NONE);
+					if (callee.isDraining()) {
 						reason = skip(address, target.trace(), "draining",
 								"Add another node or a director to --to, or resume the node.");
 					}
@@ -112,8 +114,8 @@ final class CalleeFinder {
 						.formatted(named.label()));
 			}
 			// Otherwise, the director of an attached worker would respond in its place
-			Callee callee = (named.identity() == null || named.exports(this.contract)) ? describe(named.node()) : null;
-			if (callee == null) {
+			Method method = (named.identity() == null || named.exports(this.contract)) ? method(named.node()) : null;
+			if (method == null) {
 				CallFailedException draining = named.forwards(this.contract)
 						? DrainingWorkers.find(named.node(), this.contract, this.version) : null;
 				throw (draining != null) ? draining : missing("Node '%s' does not have".formatted(named.label()));
@@ -121,17 +123,12 @@ final class CalleeFinder {
 			if (named.forwards(this.contract)) {
 				trace.log("%s is a director, so it forwards the call to a worker", named.label());
 			}
-			return new Callee(callee.node(), callee.method(), new CallOptions(Map.of(), named.identity(), null));
+			return new Callee(named.node(), method, new CallOptions(Map.of(), named.identity(), null));
 		}
 		catch (RuntimeException ex) {
 			named.node().close();
 			throw ex;
 		}
-	}
-
-	private @Nullable Callee describe(NodeClient node) {
-		Method method = method(node);
-		return (method != null) ? new Callee(node, method, CallOptions.NONE) : null;
 	}
 
 	/** Return null if the node does not have the contract. */
