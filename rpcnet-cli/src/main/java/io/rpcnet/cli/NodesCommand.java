@@ -76,12 +76,8 @@ final class NodesCommand {
 
 	private static Map<String, Json> byId(List<Json> entries) {
 		Map<String, Json> views = new HashMap<>();
-		entries.forEach((entry) -> views.put(id(entry), entry.at("view")));
+		entries.forEach((entry) -> views.put(NodeIds.of(entry), entry.at("view")));
 		return views;
-	}
-
-	private static String id(Json entry) {
-		return entry.at("node").text("id");
 	}
 
 	private void show(NodeClient node, boolean top) {
@@ -100,7 +96,7 @@ final class NodesCommand {
 				this.terminal.print("");
 				this.terminal.print(new CallFlows(entries, this::calls).table());
 			}
-			entries.forEach((entry) -> remark(entry, states.getOrDefault(id(entry), Json.NULL)));
+			entries.forEach((entry) -> remark(entry, states.getOrDefault(NodeIds.of(entry), Json.NULL)));
 		}
 		this.earlier = byId(entries);
 	}
@@ -113,13 +109,13 @@ final class NodesCommand {
 		Map<String, Json> summaries = byId(node.optionalViews("summary"));
 		return entries.stream()
 			.map((entry) -> entry.with("view",
-					NodeCalls.merge(entry.at("view"), summaries.getOrDefault(id(entry), Json.NULL))))
+					NodeCalls.merge(entry.at("view"), summaries.getOrDefault(NodeIds.of(entry), Json.NULL))))
 			.toList();
 	}
 
 	private NodeCalls calls(Json entry) {
 		// The metrics of a node that has just joined start now
-		return new NodeCalls(this.earlier.getOrDefault(id(entry), entry.at("view")), entry.at("view"));
+		return new NodeCalls(this.earlier.getOrDefault(NodeIds.of(entry), entry.at("view")), entry.at("view"));
 	}
 
 	private void printNodes(List<Json> entries, Map<String, Json> states) {
@@ -145,7 +141,7 @@ final class NodesCommand {
 
 	// Older nodes lack the field
 	private static boolean isNotReady(Json entry, Map<String, Json> states) {
-		Json ready = states.getOrDefault(id(entry), Json.NULL).at("ready");
+		Json ready = states.getOrDefault(NodeIds.of(entry), Json.NULL).at("ready");
 		return !ready.isNull() && !ready.isTrue();
 	}
 
@@ -164,7 +160,7 @@ final class NodesCommand {
 	}
 
 	private static boolean isAttached(Json entry) {
-		return NodeIds.isAttached(id(entry));
+		return NodeIds.isAttached(NodeIds.of(entry));
 	}
 
 	/** Attached workers get no token, so many of them see an anonymous caller. */

@@ -49,7 +49,7 @@ public record DiagnosisQuery(Target target) {
 		List<Json> incomplete = Stream
 			.concat(diagnosis.withoutDetails().stream(), entries.stream().filter(ClusterChecks::deniesAccess))
 			.toList();
-		boolean attached = incomplete.stream().anyMatch((entry) -> NodeIds.isAttached(id(entry)));
+		boolean attached = incomplete.stream().anyMatch((entry) -> NodeIds.isAttached(NodeIds.of(entry)));
 		long patience = Math.max(deadline - System.nanoTime(), MIN_PATIENCE.toNanos());
 		List<CompletableFuture<List<Json>>> direct = Stream
 			.concat(entries.stream().filter((entry) -> attached && entry.at("view").number("attached") > 0),
@@ -62,13 +62,9 @@ public record DiagnosisQuery(Target target) {
 			.toList();
 		Map<String, Json> all = new LinkedHashMap<>();
 		Stream.concat(entries.stream(), direct.stream().flatMap((query) -> query.join().stream()))
-			.forEach((entry) -> all.merge(id(entry), entry,
+			.forEach((entry) -> all.merge(NodeIds.of(entry), entry,
 					(forwarded, own) -> own.at("view").isNull() ? forwarded : own));
 		return direct.isEmpty() ? diagnosis : new Diagnosis(List.copyOf(all.values()), Instant.now());
-	}
-
-	private static String id(Json entry) {
-		return entry.at("node").text("id");
 	}
 
 	/** Return the entries of a node and of its attached workers. */

@@ -1,11 +1,20 @@
 package io.rpcnet.internal.cli.session;
 
+import io.rpcnet.cli.json.Json;
+
 /**
  * Interprets the ids that a cluster reports for its nodes.
  */
 public final class NodeIds {
 
 	private NodeIds() {
+	}
+
+	/**
+	 * Return the id of the node in an entry of {@code rpcnet.Node.views}.
+	 */
+	public static String of(Json entry) {
+		return entry.at("node").text("id");
 	}
 
 	/**
