@@ -1,7 +1,6 @@
 package io.rpcnet.transport;
 
 import java.time.InstantSource;
-import java.util.List;
 
 import io.netty.util.NettyRuntime;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
 
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
@@ -44,8 +42,6 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.RequiredNetty;
 import io.rpcnet.internal.net.SuspendingLifecycle;
 import io.rpcnet.internal.operations.ServerNotices;
-import io.rpcnet.internal.settings.BoundProperties;
-import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.tls.CertificateFollower;
 import io.rpcnet.internal.tls.ExpiryWatch;
 import io.rpcnet.internal.tls.RejectedPeerListener;
@@ -98,12 +94,8 @@ public final class TransportAutoConfiguration {
 	TlsContexts rpcTlsContexts(SslBundles bundles, Environment environment, ObjectProvider<SslProperties> ssl,
 			ObjectProvider<CertificateFollower> followers, ObjectProvider<RejectedPeerListener> rejected,
 			ObjectProvider<CertificateProperties> certificates, ConfigurableApplicationContext application) {
-		String bundle = environment.getProperty("rpcnet.server.ssl.bundle");
-		TlsContexts contexts = new TlsContexts(bundles, StringUtils.hasText(bundle) ? bundle : null,
-				DevelopmentMode.isEnabled(environment), environment, ApplicationResourceLoader.get(),
-				(name) -> read(ssl.getIfAvailable(), name))
-			.reject(() -> revoked(environment), ApplicationResourceLoader.get())
-			.reportTo(() -> rejected.orderedStream().toList());
+		TlsContexts contexts = new TlsContexts(bundles, environment, ApplicationResourceLoader.get(),
+				(name) -> read(ssl.getIfAvailable(), name), () -> rejected.orderedStream().toList());
 		certificates.ifAvailable((properties) -> contexts.watch(new ExpiryWatch(properties, InstantSource.system(),
 				application::publishEvent, application::isRunning)));
 		contexts.onUse((name) -> followers.forEach((follower) -> follower.follow(contexts)));
@@ -115,11 +107,6 @@ public final class TransportAutoConfiguration {
 	@ConditionalOnMissingBean(RpcCertificates.class)
 	RpcCertificates rpcCertificates(TlsContexts contexts) {
 		return contexts.updates();
-	}
-
-	// Read from the environment, because the calling thread must not wait for beans
-	private static List<String> revoked(Environment environment) {
-		return BoundProperties.list("rpcnet.certificates.revoked", environment);
 	}
 
 	// Boot's own bundles keep the files' content as it was when first read

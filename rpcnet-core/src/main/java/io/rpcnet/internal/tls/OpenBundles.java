@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
@@ -22,12 +21,14 @@ final class OpenBundles {
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-	private @Nullable Supplier<RevokedCertificates> revoked;
+	private final Supplier<RevokedCertificates> revoked;
 
 	/**
-	 * Reject revoked certificates in all bundles that are opened from now on.
+	 * Create the collection, which is empty.
+	 * @param revoked returns the certificates that all bundles reject; first called when
+	 * a bundle is opened
 	 */
-	void reject(Supplier<RevokedCertificates> revoked) {
+	OpenBundles(Supplier<RevokedCertificates> revoked) {
 		this.revoked = revoked;
 	}
 
@@ -84,7 +85,7 @@ final class OpenBundles {
 	private TlsMaterial read(String name, SslBundle bundle) {
 		TlsMaterial material = TlsMaterial.of(bundle);
 		material.chains().forEach((chain) -> chain.warnOfDates(name, Instant.now()));
-		return (this.revoked != null) ? material.rejecting(this.revoked.get()) : material;
+		return material.rejecting(this.revoked.get());
 	}
 
 	/**

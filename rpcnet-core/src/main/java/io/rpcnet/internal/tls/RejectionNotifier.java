@@ -25,9 +25,6 @@ import io.rpcnet.internal.thread.RpcScheduler;
  */
 final class RejectionNotifier {
 
-	/** Has no listeners. */
-	static final RejectionNotifier NONE = new RejectionNotifier(List::of);
-
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.tls.RefusedPeerListener");
 

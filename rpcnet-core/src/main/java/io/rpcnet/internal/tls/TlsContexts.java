@@ -16,13 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.core.env.PropertyResolver;
+import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 
+import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.thread.DaemonThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 import io.rpcnet.tls.RpcCertificates;
@@ -54,7 +56,7 @@ public final class TlsContexts implements AutoCloseable {
 
 	private final BundleFiles files;
 
-	private final OpenBundles opened = new OpenBundles();
+	private final OpenBundles opened;
 
 	private final List<Use> uses = new CopyOnWriteArrayList<>();
 
@@ -66,28 +68,39 @@ public final class TlsContexts implements AutoCloseable {
 
 	private @Nullable ExpiryWatch expiry;
 
-	private RejectionNotifier rejections = RejectionNotifier.NONE;
+	private final RejectionNotifier rejections;
 
 	private final Disposable.Swap revocationChecks = Disposables.swap();
 
 	/**
 	 * Create the contexts of an application.
 	 * @param bundles the bundles of the application
-	 * @param serverBundle the value of {@code rpcnet.server.ssl.bundle}, or null
-	 * @param development whether {@code rpcnet.dev.enabled} is set
-	 * @param settings the properties of the application, which name the files of bundles
-	 * @param resources loads these files
+	 * @param environment the properties of the application. They are not read from beans,
+	 * because the thread that opens a bundle must not wait for beans
+	 * @param resources loads the files that the properties name
 	 * @param reader reads the files of a bundle again; returns null for a bundle without
 	 * files
+	 * @param listeners returns the listeners for rejected peers whose certificate was
+	 * valid once; called for each rejection, on a thread that may block
 	 */
-	public TlsContexts(SslBundles bundles, @Nullable String serverBundle, boolean development,
-			PropertyResolver settings, ResourceLoader resources, Function<String, @Nullable SslBundle> reader) {
+	public TlsContexts(SslBundles bundles, Environment environment, ResourceLoader resources,
+			Function<String, @Nullable SslBundle> reader, Supplier<List<RejectedPeerListener>> listeners) {
+		String server = environment.getProperty(SERVER_BUNDLE_PROPERTY);
 		this.bundles = bundles;
-		this.serverBundle = serverBundle;
-		this.clientBundle = settings.getProperty(CLIENT_PREFIX + ".bundle");
-		this.development = development;
-		this.files = new BundleFiles(settings, resources);
+		this.serverBundle = StringUtils.hasText(server) ? server : null;
+		this.clientBundle = environment.getProperty(CLIENT_PREFIX + ".bundle");
+		this.development = DevelopmentMode.isEnabled(environment);
+		this.files = new BundleFiles(environment, resources);
+		this.opened = new OpenBundles(SingletonSupplier.of(() -> followRevoked(environment, resources)));
+		this.rejections = new RejectionNotifier(listeners);
 		this.updates = new BundleUpdates(this, bundles, reader);
+	}
+
+	private RevokedCertificates followRevoked(Environment environment, ResourceLoader resources) {
+		List<String> settings = BoundProperties.list("rpcnet.certificates.revoked", environment);
+		RevokedCertificates revoked = new RevokedCertificates(settings, resources);
+		this.revocationChecks.update(revoked.follow(this::checkPeers));
+		return revoked;
 	}
 
 	/**
@@ -233,38 +246,9 @@ public final class TlsContexts implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Reject revoked certificates, whichever CA has signed them. Must be called before
-	 * any context is created.
-	 * @param settings returns the value of {@code rpcnet.certificates.revoked}; called
-	 * when the first bundle is opened
-	 * @param resources loads the files that the properties name
-	 * @return this
-	 */
-	public TlsContexts reject(Supplier<List<String>> settings, ResourceLoader resources) {
-		this.opened.reject(SingletonSupplier.of(() -> {
-			RevokedCertificates revoked = new RevokedCertificates(settings.get(), resources);
-			this.revocationChecks.update(revoked.follow(this::checkPeers));
-			return revoked;
-		}));
-		return this;
-	}
-
 	/** Describe the peers that were rejected in the last 30 seconds. */
 	public List<String> rejectedPeers() {
 		return this.rejections.recent();
-	}
-
-	/**
-	 * Notify listeners of rejected peers whose certificate was valid once. Must be called
-	 * before any context is created.
-	 * @param listeners returns the listeners; called for each rejection, on a thread that
-	 * may block
-	 * @return this
-	 */
-	public TlsContexts reportTo(Supplier<List<RejectedPeerListener>> listeners) {
-		this.rejections = new RejectionNotifier(listeners);
-		return this;
 	}
 
 	/** Watch certificates from their first use until this is closed. */

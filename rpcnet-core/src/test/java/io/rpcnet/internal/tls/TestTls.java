@@ -2,6 +2,7 @@ package io.rpcnet.internal.tls;
 
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Map;
 
 import javax.net.ssl.SSLException;
 
@@ -10,7 +11,9 @@ import io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.core.env.PropertySourcesPropertyResolver;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.DefaultResourceLoader;
 
 /**
@@ -22,15 +25,20 @@ public final class TestTls {
 	}
 
 	/**
-	 * Create the contexts of an application without properties.
+	 * Create the contexts of an application without other properties.
 	 * @param bundles the bundles of the application
 	 * @param serverBundle the name of the server's bundle, or null
 	 * @param development whether development mode is on
 	 * @return the contexts
 	 */
 	public static TlsContexts contexts(SslBundles bundles, @Nullable String serverBundle, boolean development) {
-		return new TlsContexts(bundles, serverBundle, development, new PropertySourcesPropertyResolver(null),
-				new DefaultResourceLoader(), (name) -> null);
+		Map<String, Object> properties = Map.of("rpcnet.server.ssl.bundle", (serverBundle != null) ? serverBundle : "",
+				"rpcnet.dev.enabled", development);
+		// Without system properties and environment variables
+		ConfigurableEnvironment environment = new AbstractEnvironment() {
+		};
+		environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
+		return new TlsContexts(bundles, environment, new DefaultResourceLoader(), (name) -> null, List::of);
 	}
 
 	/**
@@ -45,7 +53,8 @@ public final class TestTls {
 	public static TlsContext of(SslBundle bundle, ClientAuth clientAuth, SslProvider provider, String... identities) {
 		try {
 			PeerIdentities peers = new PeerIdentities("test.peer-identities", List.of(identities));
-			return TlsContext.of(peers.restrict(TlsMaterial.of(bundle)), clientAuth, RejectionNotifier.NONE, provider);
+			return TlsContext.of(peers.restrict(TlsMaterial.of(bundle)), clientAuth, new RejectionNotifier(List::of),
+					provider);
 		}
 		catch (GeneralSecurityException | SSLException ex) {
 			throw new IllegalStateException(ex);

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.tls;
 
 import java.security.cert.X509Certificate;
+import java.util.List;
 
 import javax.net.ssl.X509TrustManager;
 
@@ -16,7 +17,7 @@ class TlsConnectionsTests {
 	@Test
 	void trustManagerMayNameNoAuthorities() {
 		X509TrustManager trusting = new Trusting();
-		TlsConnections connections = new TlsConnections(() -> trusting, RejectionNotifier.NONE);
+		TlsConnections connections = new TlsConnections(() -> trusting, new RejectionNotifier(List::of));
 		assertThatNoException().isThrownBy(() -> connections.rememberAuthorities(trusting));
 	}
 
