@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.source.MutuallyExclusiveConfi
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
-import io.rpcnet.internal.cluster.NodePropertiesReader;
+import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -149,7 +149,7 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 
 	private static Map<String, String> tags(Map<String, String> tags, String path) {
 		tags.forEach((name, value) -> {
-			if (!NodePropertiesReader.isTag(name, value)) {
+			if (!NodeDescriber.isTag(name, value)) {
 				throw new InvalidConfigurationPropertyValueException(ConfigurableNames.key(path + ".tags", name), value,
 						"Expected a name and a value without spaces, commas or equals signs.");
 			}

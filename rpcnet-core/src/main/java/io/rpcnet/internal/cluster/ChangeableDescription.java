@@ -23,15 +23,15 @@ public interface ChangeableDescription extends NodeDescription {
 
 	@Override
 	default Node changeWeight(int weight) {
-		Assert.isTrue(NodePropertiesReader.isWeight(weight),
-				() -> "'weight' is %d. %s".formatted(weight, NodePropertiesReader.WEIGHT));
+		Assert.isTrue(NodeDescriber.isWeight(weight),
+				() -> "'weight' is %d. %s".formatted(weight, NodeDescriber.WEIGHT));
 		return change((node) -> node.toBuilder().weight(weight).build());
 	}
 
 	@Override
 	default Node changeTags(Map<String, @Nullable String> tags) {
-		tags.forEach((name, value) -> Assert.isTrue(NodePropertiesReader.isTag(name, (value != null) ? value : name),
-				() -> "The tag '%s' is '%s'. %s".formatted(name, value, NodePropertiesReader.TAGS)));
+		tags.forEach((name, value) -> Assert.isTrue(NodeDescriber.isTag(name, (value != null) ? value : name),
+				() -> "The tag '%s' is '%s'. %s".formatted(name, value, NodeDescriber.TAGS)));
 		return change((node) -> node.toBuilder().tags(merge(node.tags(), tags)).build());
 	}
 

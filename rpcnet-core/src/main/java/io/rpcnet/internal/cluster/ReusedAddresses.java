@@ -114,8 +114,8 @@ final class ReusedAddresses {
 			if (this.previous == null) {
 				return this.alone;
 			}
-			return this.previous.id().equals(node.id()) || (this.alone
-					&& NodePropertiesReader.stableName(this.previous).equals(NodePropertiesReader.stableName(node)));
+			return this.previous.id().equals(node.id())
+					|| (this.alone && NodeDescriber.stableName(this.previous).equals(NodeDescriber.stableName(node)));
 		}
 
 	}

@@ -18,7 +18,6 @@ import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.NodeDescriber;
-import io.rpcnet.internal.cluster.NodePropertiesReader;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
@@ -63,8 +62,7 @@ record WorkerAdmission(AttachGrants grants, WarningThrottle warnings) {
 			.rpcAddress(addressOf(worker))
 			.contracts(contracts(described, granted, identity))
 			.applicationVersion(described.applicationVersion())
-			.tags(NodePropertiesReader.isTag(NodeIdentities.TAG, identity) ? Map.of(NodeIdentities.TAG, identity)
-					: Map.of())
+			.tags(NodeDescriber.isTag(NodeIdentities.TAG, identity) ? Map.of(NodeIdentities.TAG, identity) : Map.of())
 			.entries(NodeIdentities.entries(granted.names()))
 			.application(described.application())
 			.build();

@@ -17,7 +17,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.RpcClientFactory;
-import io.rpcnet.internal.cluster.NodePropertiesReader;
+import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 
 /**
@@ -96,7 +96,7 @@ public record InjectedClient(InjectionPoint point, ConfigurableListableBeanFacto
 			int split = Math.max(0, tag.indexOf('='));
 			String name = tag.substring(0, split);
 			String value = tag.substring(Math.min(tag.length(), split + 1));
-			if (!NodePropertiesReader.isTag(name, value) || tags.put(name, value) != null) {
+			if (!NodeDescriber.isTag(name, value) || tags.put(name, value) != null) {
 				throw new FailureAnalyzedException(
 						"@RpcClient at %s has the tag '%s', which is not a valid tag or repeats a name."
 							.formatted(this.point, tag),
