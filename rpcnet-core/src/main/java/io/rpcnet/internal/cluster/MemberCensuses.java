@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberCensuses {
 
-	private final NodeCodec codec = new NodeCodec();
-
 	// By gossip address
 	private final Map<String, Offer> offers = new ConcurrentHashMap<>();
 
@@ -25,7 +23,7 @@ final class MemberCensuses {
 					(address, offer) -> offer.member.equals(member) ? null : offer);
 		}
 		else if (!event.isLeaving() && event.newMetadata() != null) {
-			this.offers.put(member.address(), new Offer(member, this.codec.decodeCensus(event.newMetadata())));
+			this.offers.put(member.address(), new Offer(member, NodeCodec.decodeCensus(event.newMetadata())));
 		}
 	}
 

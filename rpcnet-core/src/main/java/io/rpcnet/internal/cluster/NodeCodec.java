@@ -40,14 +40,14 @@ final class NodeCodec implements MetadataCodec {
 		NettyThreadLocals.initializeBuffers();
 	}
 
-	byte[] encode(Node node) {
+	static byte[] encode(Node node) {
 		return new NodeWriter().write(FORMAT, node, null);
 	}
 
 	/**
 	 * Encode a node with as much of its census as fits into {@link #MAX_LENGTH}.
 	 */
-	byte[] encode(Node node, Census census) {
+	static byte[] encode(Node node, Census census) {
 		return Stream.of(census, census.withoutLost())
 			.map((candidate) -> new NodeWriter().write(FORMAT, node, candidate))
 			.filter((bytes) -> bytes.length <= MAX_LENGTH)
@@ -62,7 +62,7 @@ final class NodeCodec implements MetadataCodec {
 	 * @return the node, which is {@link NodeState#UNREADABLE} if the bytes cannot be
 	 * decoded
 	 */
-	Node decode(String memberId, String gossipAddress, @Nullable ByteBuffer bytes) {
+	static Node decode(String memberId, String gossipAddress, @Nullable ByteBuffer bytes) {
 		Node node = decode(bytes, (description) -> description.toNode(gossipAddress));
 		return (node != null) ? node
 				: Node.builder(memberId, gossipAddress)
@@ -76,7 +76,7 @@ final class NodeCodec implements MetadataCodec {
 	 * Decode the census in the description of a node.
 	 * @return the census, or null if there is none or it cannot be decoded
 	 */
-	@Nullable Census decodeCensus(ByteBuffer bytes) {
+	static @Nullable Census decodeCensus(ByteBuffer bytes) {
 		return decode(bytes, Description::toCensus);
 	}
 

@@ -78,7 +78,7 @@ public final class NodeDescriber {
 	 * @return the node, or null if they cannot be read
 	 */
 	public static @Nullable Node read(byte[] description) {
-		Node read = new NodeCodec().decode("unreadable", "", ByteBuffer.wrap(description));
+		Node read = NodeCodec.decode("unreadable", "", ByteBuffer.wrap(description));
 		boolean valid = read.state() != NodeState.UNREADABLE && isLabel(read.label()) && isWeight(read.weight())
 				&& read.tags()
 					.entrySet()

@@ -19,8 +19,6 @@ import io.rpcnet.cluster.NodeState;
  */
 final class OwnDescription {
 
-	private final NodeCodec codec = new NodeCodec();
-
 	private final Supplier<List<NodeMetadataContributor>> contributors;
 
 	/** The settings and later changes, without the additions of contributors. */
@@ -69,12 +67,12 @@ final class OwnDescription {
 	 */
 	byte[] encode(Node self) {
 		Census census = this.census;
-		byte[] metadata = (census != null) ? this.codec.encode(self, census) : this.codec.encode(self);
+		byte[] metadata = (census != null) ? NodeCodec.encode(self, census) : NodeCodec.encode(self);
 		if (metadata.length <= NodeCodec.MAX_LENGTH) {
 			return metadata;
 		}
-		int contracts = metadata.length - this.codec.encode(self.toBuilder().contracts(List.of()).build()).length;
-		int tags = metadata.length - this.codec.encode(self.toBuilder().tags(Map.of()).build()).length;
+		int contracts = metadata.length - NodeCodec.encode(self.toBuilder().contracts(List.of()).build()).length;
+		int tags = metadata.length - NodeCodec.encode(self.toBuilder().tags(Map.of()).build()).length;
 		throw new FailureAnalyzedException(
 				("The description that this node sends to other nodes is %d bytes, but the limit is %d: %d "
 						+ "contracts take %d bytes, %d tags take %d, and everything else takes %d.")
@@ -91,7 +89,7 @@ final class OwnDescription {
 	 */
 	Node change(Node current, UnaryOperator<Node> change) {
 		Node changed = change.apply(current);
-		int length = this.codec.encode(withLongestState(changed)).length;
+		int length = NodeCodec.encode(withLongestState(changed)).length;
 		Assert.isTrue(length <= NodeCodec.MAX_LENGTH,
 				() -> ("The description of this node would be %d bytes, but other nodes "
 						+ "accept at most %d: shorten it by %d bytes.")

@@ -55,8 +55,6 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
-	private final NodeCodec codec = new NodeCodec();
-
 	private final MembershipSettings settings;
 
 	private final Function<KnownMembers, GossipNetwork> network;
@@ -267,7 +265,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 			// Without metadata, the member was already leaving when this node first heard
 			// of it
 			case ADDED, UPDATED -> (event.newMetadata() == null) ? List.of() : this.view.update(member.id(),
-					this.codec.decode(member.id(), member.address(), event.newMetadata()));
+					NodeCodec.decode(member.id(), member.address(), event.newMetadata()));
 			case LEAVING -> this.view.left(member.id());
 			case REMOVED -> this.view.failed(member.id());
 		};

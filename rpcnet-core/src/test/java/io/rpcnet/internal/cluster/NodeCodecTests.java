@@ -40,35 +40,33 @@ class NodeCodecTests {
 
 	private static final Census census = new Census(NodeRole.DIRECTOR, 3, 2, List.of(lost), true);
 
-	private final NodeCodec codec = new NodeCodec();
-
 	@Test
 	void nodeComesBack() {
-		assertThat(decode(this.codec.encode(node))).isEqualTo(node);
+		assertThat(decode(NodeCodec.encode(node))).isEqualTo(node);
 	}
 
 	@Test
 	void nodeWithNothingOptionalComesBack() {
 		Node plain = new Node("id", "label", NodeRole.CLIENT, NodeState.UP, null, null, null, "10.0.0.1:7946",
 				List.of(), 100, null, Map.of());
-		assertThat(decode(this.codec.encode(plain))).isEqualTo(plain);
+		assertThat(decode(NodeCodec.encode(plain))).isEqualTo(plain);
 	}
 
 	@Test
 	void censusComesBackBesideTheNode() {
-		assertThat(decode(this.codec.encode(node, census))).isEqualTo(node);
-		assertThat(decodeCensus(this.codec.encode(node, census))).isEqualTo(census);
-		assertThat(decodeCensus(this.codec.encode(node))).isNull();
+		assertThat(decode(NodeCodec.encode(node, census))).isEqualTo(node);
+		assertThat(decodeCensus(NodeCodec.encode(node, census))).isEqualTo(census);
+		assertThat(decodeCensus(NodeCodec.encode(node))).isNull();
 	}
 
 	@Test
 	void censusTakesOnlyTheRoomThatTheNodeLeaves() {
-		assertThat(decodeCensus(this.codec.encode(nodeThatLeaves(100), census))).isEqualTo(census.withoutLost());
-		assertThat(decode(this.codec.encode(nodeThatLeaves(10), census))).isEqualTo(nodeThatLeaves(10));
+		assertThat(decodeCensus(NodeCodec.encode(nodeThatLeaves(100), census))).isEqualTo(census.withoutLost());
+		assertThat(decode(NodeCodec.encode(nodeThatLeaves(10), census))).isEqualTo(nodeThatLeaves(10));
 	}
 
 	private Node nodeThatLeaves(int bytes) {
-		return node.toBuilder().zone("z".repeat(NodeCodec.MAX_LENGTH - this.codec.encode(node).length - bytes)).build();
+		return node.toBuilder().zone("z".repeat(NodeCodec.MAX_LENGTH - NodeCodec.encode(node).length - bytes)).build();
 	}
 
 	@ParameterizedTest
@@ -88,17 +86,17 @@ class NodeCodecTests {
 		CBORMapper mapper = CBORMapper.builder()
 			.changeDefaultPropertyInclusion((inclusion) -> inclusion.withValueInclusion(JsonInclude.Include.NON_EMPTY))
 			.build();
-		assertThat(this.codec.encode(node)).isEqualTo(bytes(1, mapper.writeValueAsBytes(description(node))));
+		assertThat(NodeCodec.encode(node)).isEqualTo(bytes(1, mapper.writeValueAsBytes(description(node))));
 		Node sparse = new Node("i\u00e4\ud83d\ude00", "l".repeat(300), NodeRole.PEER, NodeState.UP, "", null, null,
 				"10.0.0.1:7946", Collections.nCopies(30, new NodeContract("c".repeat(70), 70_000)), 300, null,
 				Map.of("empty", ""));
-		assertThat(this.codec.encode(sparse)).isEqualTo(bytes(1, mapper.writeValueAsBytes(description(sparse))));
-		assertThat(decode(this.codec.encode(sparse)).contracts()).isEqualTo(sparse.contracts());
+		assertThat(NodeCodec.encode(sparse)).isEqualTo(bytes(1, mapper.writeValueAsBytes(description(sparse))));
+		assertThat(decode(NodeCodec.encode(sparse)).contracts()).isEqualTo(sparse.contracts());
 	}
 
 	@Test
 	void whatNodesWriteIsReadWithoutJackson() {
-		byte[] written = this.codec.encode(node, census);
+		byte[] written = NodeCodec.encode(node, census);
 		assertThat(new NodeReader(Unpooled.wrappedBuffer(written, 1, written.length - 1)).read().label())
 			.isEqualTo(node.label());
 	}
@@ -149,7 +147,7 @@ class NodeCodecTests {
 
 	@Test
 	void whenBytesAreHostileThenNodeOrUnreadable() {
-		byte[] bytes = this.codec.encode(node, census);
+		byte[] bytes = NodeCodec.encode(node, census);
 		Random random = new Random(42);
 		for (int round = 0; round < 10_000; round++) {
 			byte[] mutated = bytes.clone();
@@ -170,7 +168,8 @@ class NodeCodecTests {
 	@Test
 	void engineGetsTheBytesAsTheyAre() {
 		byte[] bytes = { 1, 2 };
-		assertThat((byte[]) this.codec.deserialize(this.codec.serialize(bytes))).isEqualTo(bytes);
+		NodeCodec codec = new NodeCodec();
+		assertThat((byte[]) codec.deserialize(codec.serialize(bytes))).isEqualTo(bytes);
 	}
 
 	private static byte[] format(int format, Map<String, ?> content) {
@@ -182,11 +181,11 @@ class NodeCodecTests {
 	}
 
 	private Node decode(byte @Nullable [] bytes) {
-		return this.codec.decode("member-1", "10.0.0.1:7946", (bytes != null) ? ByteBuffer.wrap(bytes) : null);
+		return NodeCodec.decode("member-1", "10.0.0.1:7946", (bytes != null) ? ByteBuffer.wrap(bytes) : null);
 	}
 
 	private @Nullable Census decodeCensus(byte[] bytes) {
-		return this.codec.decodeCensus(ByteBuffer.wrap(bytes));
+		return NodeCodec.decodeCensus(ByteBuffer.wrap(bytes));
 	}
 
 	private void assertUnreadable(byte @Nullable [] bytes) {

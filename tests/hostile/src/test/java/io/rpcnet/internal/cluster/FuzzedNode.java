@@ -14,8 +14,6 @@ import io.rpcnet.cluster.NodeState;
  */
 public final class FuzzedNode {
 
-	private static final NodeCodec codec = new NodeCodec();
-
 	private FuzzedNode() {
 	}
 
@@ -24,10 +22,10 @@ public final class FuzzedNode {
 	 * @param content any bytes
 	 */
 	public static void read(ByteBuffer content) {
-		Node node = codec.decode("id", "127.0.0.1:1", content);
-		Census census = codec.decodeCensus(content);
-		codec.decode("id", "127.0.0.1:1",
-				ByteBuffer.wrap((census != null) ? codec.encode(node, census) : codec.encode(node)));
+		Node node = NodeCodec.decode("id", "127.0.0.1:1", content);
+		Census census = NodeCodec.decodeCensus(content);
+		NodeCodec.decode("id", "127.0.0.1:1",
+				ByteBuffer.wrap((census != null) ? NodeCodec.encode(node, census) : NodeCodec.encode(node)));
 	}
 
 	/**
@@ -37,7 +35,7 @@ public final class FuzzedNode {
 	public static byte[] seed() {
 		Node node = new Node("id", "orders-1", NodeRole.WORKER, NodeState.UP, "zone", "region", "10.0.0.1:7945",
 				"10.0.0.1:7946", List.of(new NodeContract("text.WordCount", 2)), 100, "1.2.3", Map.of("gpu", "true"));
-		return codec.encode(node, new Census(NodeRole.WORKER, 3, 2, List.of(node), true));
+		return NodeCodec.encode(node, new Census(NodeRole.WORKER, 3, 2, List.of(node), true));
 	}
 
 }
