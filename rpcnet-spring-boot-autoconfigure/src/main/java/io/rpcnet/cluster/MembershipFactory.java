@@ -18,7 +18,6 @@ import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.dev.DevNodes;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.settings.LocalPorts;
-import io.rpcnet.internal.settings.OneMachine;
 import io.rpcnet.internal.settings.TestRun;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -39,8 +38,7 @@ record MembershipFactory(ClusterProperties cluster, ConfigurableApplicationConte
 		this.application.getBeanProvider(LoggingSystem.class).ifAvailable(MembershipFactory::quietEngine);
 		ConfigurableEnvironment environment = this.application.getEnvironment();
 		boolean alone = TestRun.isUnawareOf("rpcnet.cluster.seeds", environment);
-		MembershipSettings settings = settings(DevelopmentMode.isEnabled(environment))
-			.advertisedAt(OneMachine.host("rpcnet.cluster", environment));
+		MembershipSettings settings = settings(DevelopmentMode.isEnabled(environment));
 		return new ScaleCubeMembership(alone ? settings.alone() : settings, NodeDescriber.describe(node, environment),
 				() -> contributors.orderedStream().toList(),
 				(port) -> LocalPorts.publish(environment, "local.rpcnet.cluster.port", port),
@@ -55,7 +53,8 @@ record MembershipFactory(ClusterProperties cluster, ConfigurableApplicationConte
 				? this.application.getBean(TlsContexts.class)
 					.getForMember("The gossip listener", "rpcnet.cluster.ssl", ssl.bundle(), ssl.peerIdentities())
 				: null;
-		return MembershipSettingsReader.read(this.cluster, tls, development || isPureCaller(),
+		return MembershipSettingsReader.read(this.cluster, this.application.getEnvironment(), tls,
+				development || isPureCaller(),
 				this.application.getBeanProvider(EarlierMembers.class).getIfAvailable(() -> List::of),
 				(bound) -> (neighbours != null) ? neighbours.meet(this.cluster.namespace(), bound, rpcAddress())
 						: List.of());

@@ -33,16 +33,6 @@ public record MembershipSettings(InetSocketAddress address, boolean anyPortInste
 		Duration startupTimeout, String namespace, @Nullable TlsContext tls) {
 
 	/**
-	 * Return the same settings, with a host that others connect to if none is set.
-	 * @param host the host, or null for the bound one
-	 */
-	public MembershipSettings advertisedAt(@Nullable String host) {
-		return new MembershipSettings(this.address, this.anyPortInstead,
-				(this.advertisedAddress != null) ? this.advertisedAddress : host, this.advertisedPort, this.seeds,
-				this.earlier, this.neighbours, this.startup, this.startupTimeout, this.namespace, this.tls);
-	}
-
-	/**
 	 * Return the same settings for a node that looks for no other one.
 	 */
 	public MembershipSettings alone() {

@@ -7,11 +7,13 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.ClusterProperties.OnMinority;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.settings.OneMachine;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.tls.TlsContext;
@@ -36,8 +38,8 @@ public final class MembershipSettingsReader {
 	 * Read the settings.
 	 * @param anyPort whether a free port may replace the default port if that is in use
 	 */
-	public static MembershipSettings read(ClusterProperties cluster, @Nullable TlsContext tls, boolean anyPort,
-			EarlierMembers earlier, Function<InetSocketAddress, List<HostAndPort>> neighbours) {
+	public static MembershipSettings read(ClusterProperties cluster, Environment environment, @Nullable TlsContext tls,
+			boolean anyPort, EarlierMembers earlier, Function<InetSocketAddress, List<HostAndPort>> neighbours) {
 		check("port", cluster.port(), 0);
 		check("advertised-port", cluster.advertisedPort(), 1);
 		String host = cluster.advertisedAddress();
@@ -50,11 +52,12 @@ public final class MembershipSettingsReader {
 		check(cluster.readiness());
 		checkExpected(cluster);
 		int listened = (cluster.port() != null) ? cluster.port() : DEFAULT_PORT;
+		List<HostAndPort> seeds = HostAndPort.parseAll("rpcnet.cluster.seeds", cluster.seeds(),
+				"Expected host:port, such as 'node-1.example.com:7946' or '[2001:db8::1]:7946'.");
+		String advertised = (host != null) ? host : OneMachine.host("rpcnet.cluster", environment);
 		return new MembershipSettings(new InetSocketAddress(cluster.address(), listened),
-				anyPort && cluster.port() == null, cluster.advertisedAddress(), cluster.advertisedPort(),
-				HostAndPort.parseAll("rpcnet.cluster.seeds", cluster.seeds(),
-						"Expected host:port, such as 'node-1.example.com:7946' or '[2001:db8::1]:7946'."),
-				earlier, neighbours, cluster.startup(), cluster.startupTimeout(), cluster.namespace(), tls);
+				anyPort && cluster.port() == null, advertised, cluster.advertisedPort(), seeds, earlier, neighbours,
+				cluster.startup(), cluster.startupTimeout(), cluster.namespace(), tls);
 	}
 
 	private static void check(String name, @Nullable Integer port, int least) {

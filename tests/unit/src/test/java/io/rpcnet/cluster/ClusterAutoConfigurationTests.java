@@ -32,6 +32,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.mock.env.MockEnvironment;
 
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.cluster.MembershipSettingsReader;
@@ -239,13 +240,13 @@ class ClusterAutoConfigurationTests {
 				ClusterProperties.Startup.LAZY, Duration.ofSeconds(30), "rpcnet",
 				new ClusterProperties.Ssl(false, null, List.of()),
 				new ClusterProperties.Readiness(null, List.of(), Duration.ZERO));
-		assertThat(MembershipSettingsReader.read(settings, null, true, List::of, (bound) -> List.of()).anyPortInstead())
-			.isTrue();
-		assertThat(MembershipSettingsReader.read(settings, null, true, List::of, (bound) -> List.of()).address())
-			.isEqualTo(new InetSocketAddress(7946));
-		assertThat(
-				MembershipSettingsReader.read(settings, null, false, List::of, (bound) -> List.of()).anyPortInstead())
-			.isFalse();
+		MockEnvironment environment = new MockEnvironment();
+		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, (bound) -> List.of())
+			.anyPortInstead()).isTrue();
+		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, (bound) -> List.of())
+			.address()).isEqualTo(new InetSocketAddress(7946));
+		assertThat(MembershipSettingsReader.read(settings, environment, null, false, List::of, (bound) -> List.of())
+			.anyPortInstead()).isFalse();
 	}
 
 	@ParameterizedTest
