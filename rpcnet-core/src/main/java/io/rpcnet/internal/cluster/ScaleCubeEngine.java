@@ -2,7 +2,6 @@ package io.rpcnet.internal.cluster;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -18,7 +17,6 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.MembershipRecords;
 import io.rpcnet.internal.gossip.ScaleCubeProtocol;
-import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -54,9 +52,7 @@ record ScaleCubeEngine(GossipListener listener, ScaleCubeProtocol protocol, Seed
 		try {
 			ScaleCubeProtocol protocol = new ScaleCubeProtocol(transport, listener.knownMembers(), config, events);
 			protocol.start();
-			List<HostAndPort> neighbours = settings.neighbours().apply(listener.bound());
-			SeedJoiner joiner = new SeedJoiner(settings.seeds().isEmpty() ? neighbours : settings.seeds(),
-					settings.earlier(), lost, listener, view, protocol::syncMessage);
+			SeedJoiner joiner = new SeedJoiner(settings, lost, listener, view, protocol::syncMessage);
 			transport.listen()
 				.filter((message) -> MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier()))
 				.subscribe((message) -> reused.responded(message.sender(), joiner::isSeed,

@@ -62,7 +62,7 @@ final class SeedJoiner {
 
 	private final List<HostAndPort> seeds;
 
-	private final EarlierMembers earlier;
+	private final MembershipSettings settings;
 
 	private final EarlierMembers lost;
 
@@ -96,22 +96,24 @@ final class SeedJoiner {
 
 	/**
 	 * Create a joiner, which sends nothing before {@link #sendSync()}.
-	 * @param earlier earlier addresses of members, some of which get a SYNC in each round
+	 * @param settings contains the seeds, and earlier addresses of members, some of which
+	 * get a SYNC in each round
 	 * @param lost addresses of members that have disappeared since, which are treated in
 	 * the same way
 	 * @param listener this node's listener, which never gets a SYNC
 	 * @param view the nodes that are already known
 	 * @param sync returns the SYNC message
 	 */
-	SeedJoiner(List<HostAndPort> seeds, EarlierMembers earlier, EarlierMembers lost, GossipListener listener,
-			ClusterView view, Supplier<Message> sync) {
-		this.seeds = seeds;
-		this.earlier = earlier;
+	SeedJoiner(MembershipSettings settings, EarlierMembers lost, GossipListener listener, ClusterView view,
+			Supplier<Message> sync) {
+		List<HostAndPort> neighbours = settings.neighbours().apply(listener.bound());
+		this.seeds = settings.seeds().isEmpty() ? neighbours : settings.seeds();
+		this.settings = settings;
 		this.lost = lost;
 		this.listener = listener;
 		this.view = view;
 		this.sync = sync;
-		this.states = new SeedStates(seeds);
+		this.states = new SeedStates(this.seeds);
 		view.firstOther().thenRun(this.states::stopWaiting);
 		if (!isLooking()) {
 			this.states.stopWaiting();
@@ -146,7 +148,7 @@ final class SeedJoiner {
 	}
 
 	private boolean isLooking() {
-		return !this.seeds.isEmpty() || !this.earlier.addresses().isEmpty();
+		return !this.seeds.isEmpty() || !this.settings.earlier().addresses().isEmpty();
 	}
 
 	/**
@@ -185,7 +187,7 @@ final class SeedJoiner {
 			Set<String> members = this.view.members().stream().map(Node::gossipAddress).collect(Collectors.toSet());
 			AtomicInteger budget = new AtomicInteger(FIRST_SEEDS << (alone ? this.roundsAlone : 0));
 			shuffled(this.seeds).forEach((seed) -> sendSync(seed, members, budget));
-			sendSyncToSome(this.earlier, members);
+			sendSyncToSome(this.settings.earlier(), members);
 			sendSyncToSome(this.lost, members);
 		}
 		this.roundsAlone = alone ? Math.min(MAX_DOUBLINGS, this.roundsAlone + 1) : 0;
@@ -264,8 +266,7 @@ final class SeedJoiner {
 		if (cause != null && !(cause instanceof ClosedChannelException)) {
 			return ConnectFailures.of(cause);
 		}
-		return this.listener.transport().isEncrypted()
-				? "closed the connection: does it run without TLS? This node uses TLS."
+		return (this.settings.tls() != null) ? "closed the connection: does it run without TLS? This node uses TLS."
 				: "closed the connection: does it use TLS? This node does not, because 'rpcnet.cluster.ssl.enabled' is false.";
 	}
 

@@ -48,8 +48,6 @@ public interface GossipNetwork extends Transport {
 	 */
 	boolean isConnected();
 
-	boolean isEncrypted();
-
 	/**
 	 * Return the thread that delivers messages, one at a time. It ends with
 	 * {@link #close()}.

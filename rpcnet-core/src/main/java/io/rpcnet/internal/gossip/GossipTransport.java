@@ -149,11 +149,6 @@ public final class GossipTransport implements GossipNetwork {
 		return !this.connections.isEmpty() || this.inbound.isConnected();
 	}
 
-	@Override
-	public boolean isEncrypted() {
-		return this.tls != null;
-	}
-
 	private EventLoop eventLoop() {
 		return this.loops.group().next();
 	}

@@ -331,11 +331,6 @@ public final class SimulatedNetwork {
 		}
 
 		@Override
-		public boolean isEncrypted() {
-			return false;
-		}
-
-		@Override
 		public Scheduler scheduler() {
 			return VirtualTime.SCHEDULER;
 		}
