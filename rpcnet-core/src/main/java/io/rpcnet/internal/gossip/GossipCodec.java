@@ -94,14 +94,11 @@ public final class GossipCodec {
 	 * Create the message that asks another node for all members it knows. It names only
 	 * this node.
 	 * @param self this node
+	 * @param incarnation the incarnation of this node, which starts at 0
 	 * @return the message
 	 * @throws IOException never, as the message is well-formed
 	 */
-	public static Message sync(Member self) throws IOException {
-		return sync(self, 0);
-	}
-
-	static Message sync(Member self, int incarnation) throws IOException {
+	public static Message sync(Member self, int incarnation) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
 		ValueWriter writer = writeHeaders(buffer, MembershipProtocolImpl.SYNC, self);
 		writer.writeByte(WireKind.SYNC.ordinal());

@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import io.netty.buffer.ByteBuf;
@@ -52,7 +53,7 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 
 	private final WarningThrottle objections;
 
-	private final GossipRateLimiter.PausedCount paused = new GossipRateLimiter.PausedCount();
+	private final AtomicInteger paused = new AtomicInteger();
 
 	private final Set<Channel> handshaking = new LinkedHashSet<>();
 

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.gossip;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 import io.scalecube.cluster.membership.MembershipProtocolImpl;
@@ -25,7 +26,7 @@ final class GossipRateLimiter {
 
 	private static final int MEMBERS_PER_PERMIT = 16;
 
-	private final PausedCount paused;
+	private final AtomicInteger paused;
 
 	private final LongSupplier clock;
 
@@ -37,10 +38,10 @@ final class GossipRateLimiter {
 
 	/**
 	 * Create the limiter of a connection.
-	 * @param paused the paused connections of the same listener
+	 * @param paused counts the paused connections of the same listener
 	 * @param clock the time in nanoseconds, from any origin
 	 */
-	GossipRateLimiter(PausedCount paused, LongSupplier clock) {
+	GossipRateLimiter(AtomicInteger paused, LongSupplier clock) {
 		this.paused = paused;
 		this.clock = clock;
 		this.refilled = clock.getAsLong();
@@ -71,7 +72,7 @@ final class GossipRateLimiter {
 	 */
 	@Nullable Long pause() {
 		resume();
-		double perMillisecond = PERMITS_PER_SECOND / (1.0 + this.paused.count) / TimeUnit.SECONDS.toMillis(1);
+		double perMillisecond = PERMITS_PER_SECOND / (1.0 + this.paused.get()) / TimeUnit.SECONDS.toMillis(1);
 		long now = this.clock.getAsLong();
 		double passed = (double) (now - this.refilled) / TimeUnit.MILLISECONDS.toNanos(1);
 		this.refilled = now;
@@ -80,7 +81,7 @@ final class GossipRateLimiter {
 			return null;
 		}
 		this.waiting = true;
-		this.paused.count++;
+		this.paused.incrementAndGet();
 		return 1 + (long) (-this.permits / perMillisecond);
 	}
 
@@ -90,17 +91,8 @@ final class GossipRateLimiter {
 	void resume() {
 		if (this.waiting) {
 			this.waiting = false;
-			this.paused.count--;
+			this.paused.decrementAndGet();
 		}
-	}
-
-	/**
-	 * The number of paused connections of a listener.
-	 */
-	static final class PausedCount {
-
-		private int count;
-
 	}
 
 }

@@ -74,19 +74,14 @@ public final class KnownMembers {
 	/**
 	 * Begin to check records.
 	 * @param self this node, as the engine names it
+	 * @param gapListener receives the id of each member whose record is rejected because
+	 * of its incarnation, on the thread of the engine
 	 */
-	synchronized void begin(Member self) {
+	synchronized void begin(Member self, Consumer<String> gapListener) {
 		this.self = self;
+		this.gapListener = gapListener;
 		// With half the rate that others accept, so that they accept what this node does
 		this.members.put(self.id(), new KnownNode(self.address(), 0, 1, this.clock.getAsLong()));
-	}
-
-	/**
-	 * Set the listener for records that are rejected because of their incarnation.
-	 * @param listener receives the id of the member, on the thread of the engine
-	 */
-	synchronized void onGap(Consumer<String> listener) {
-		this.gapListener = listener;
 	}
 
 	/**

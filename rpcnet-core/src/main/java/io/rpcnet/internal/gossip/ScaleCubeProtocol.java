@@ -113,7 +113,7 @@ public final class ScaleCubeProtocol {
 		this.knownMembers = knownMembers;
 		this.self = new Member(UUID.randomUUID().toString(), null, transport.address(),
 				config.membershipConfig().namespace());
-		this.sync = GossipCodec.sync(this.self);
+		this.sync = GossipCodec.sync(this.self, 0);
 		this.engine = transport.scheduler();
 		this.rounds = new Rounds(this.engine);
 		this.liveness = new LivenessTracker(this.rounds);
@@ -131,9 +131,8 @@ public final class ScaleCubeProtocol {
 		this.removalCheck = new RemovalCheck(this.rounds, this.liveness, this::probe, this::sync, listener);
 		this.announcement = new CoalescingTask(this.engine, ANNOUNCEMENT_INTERVAL, this::announce);
 		this.incarnationCheck = new IncarnationCheck(this.engine, this::requestIncarnation);
-		knownMembers.onGap(this.incarnationCheck::confirm);
 		this.membership.listen().subscribe(this::changed);
-		knownMembers.begin(this.self);
+		knownMembers.begin(this.self, this.incarnationCheck::confirm);
 	}
 
 	private PartitionCheck detector(ClusterConfig config, Scheduler scheduler) {

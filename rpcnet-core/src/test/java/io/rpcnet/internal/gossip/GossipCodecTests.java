@@ -221,7 +221,8 @@ class GossipCodecTests {
 
 	private static ValueReader reader(ByteBuf content) {
 		KnownMembers knownMembers = new KnownMembers();
-		knownMembers.begin(alice);
+		knownMembers.begin(alice, (id) -> {
+		});
 		return new ValueReader(content, knownMembers);
 	}
 
@@ -243,7 +244,7 @@ class GossipCodecTests {
 
 	@Test
 	void questionForMembersNamesOnlyTheAsker() throws Exception {
-		Message question = GossipCodec.sync(alice);
+		Message question = GossipCodec.sync(alice, 0);
 		assertThat(question.qualifier()).isEqualTo("sc/membership/sync");
 		assertThat(question.sender()).isEqualTo("10.0.0.1:7946");
 		assertThat(question.correlationId()).isNull();

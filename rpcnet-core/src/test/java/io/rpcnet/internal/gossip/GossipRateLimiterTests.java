@@ -1,6 +1,7 @@
 package io.rpcnet.internal.gossip;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GossipRateLimiterTests {
 
-	private final GossipRateLimiter.PausedCount paused = new GossipRateLimiter.PausedCount();
+	private final AtomicInteger paused = new AtomicInteger();
 
 	private long now;
 

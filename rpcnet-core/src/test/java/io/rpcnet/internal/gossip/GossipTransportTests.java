@@ -338,7 +338,7 @@ class GossipTransportTests {
 
 	private Message message(GossipTransport sender, String correlationId) {
 		try {
-			Message question = GossipCodec.sync(new Member("id", null, sender.address(), "rpcnet"));
+			Message question = GossipCodec.sync(new Member("id", null, sender.address(), "rpcnet"), 0);
 			return Message.with(question).correlationId(correlationId).sender(sender.address()).build();
 		}
 		catch (IOException ex) {

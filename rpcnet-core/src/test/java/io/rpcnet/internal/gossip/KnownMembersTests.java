@@ -26,7 +26,8 @@ class KnownMembersTests {
 
 	@BeforeEach
 	void begin() {
-		this.knownMembers.begin(self);
+		this.knownMembers.begin(self, (id) -> {
+		});
 	}
 
 	@Test

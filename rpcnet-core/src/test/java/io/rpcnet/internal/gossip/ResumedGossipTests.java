@@ -121,7 +121,7 @@ class ResumedGossipTests {
 	}
 
 	private Message message(String text) throws IOException {
-		Message question = GossipCodec.sync(new Member("id", null, "127.0.0.1:1", "rpcnet"));
+		Message question = GossipCodec.sync(new Member("id", null, "127.0.0.1:1", "rpcnet"), 0);
 		return Message.with(question).correlationId(text).sender("127.0.0.1:1").build();
 	}
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 
@@ -236,7 +237,7 @@ public final class SimulatedNetwork {
 		// By receiver
 		private final Map<Endpoint, Link> links = new HashMap<>();
 
-		private final GossipRateLimiter.PausedCount paused = new GossipRateLimiter.PausedCount();
+		private final AtomicInteger paused = new AtomicInteger();
 
 		private final VirtualTime.Process process;
 

@@ -176,7 +176,7 @@ final class GossipVictim implements AutoCloseable {
 
 	private static Message question(Member asker) {
 		try {
-			return Message.with(GossipCodec.sync(asker)).correlationId(UUID.randomUUID().toString()).build();
+			return Message.with(GossipCodec.sync(asker, 0)).correlationId(UUID.randomUUID().toString()).build();
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);
