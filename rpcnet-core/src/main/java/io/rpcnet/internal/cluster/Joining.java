@@ -28,9 +28,7 @@ public interface Joining {
 	 * @return completes when the listeners have received the members that
 	 * {@link #decided()} waits for
 	 */
-	default CompletionStage<Void> settled() {
-		return decided();
-	}
+	CompletionStage<Void> settled();
 
 	/**
 	 * Return why this node is alone.

@@ -27,6 +27,11 @@ public final class JoiningMembership extends FixedMembership implements Joining 
 	}
 
 	@Override
+	public CompletionStage<Void> settled() {
+		return this.decided;
+	}
+
+	@Override
 	public String obstacle() {
 		return null;
 	}
