@@ -91,9 +91,8 @@ public final class CallGateAutoConfiguration {
 			ObjectProvider<RejectedCallListener> rejected) {
 		TokenCallers verifier = verifiers.getIfAvailable();
 		CertificateCallers certificates = CertificateCallers.of(properties, localIssuer.getIfAvailable());
-		TokenGate gate = new TokenGate(verifier, certificates, properties.enforce(), !node.attachTo().isEmpty(),
+		TokenGate gate = new TokenGate(verifier, certificates, properties, !node.attachTo().isEmpty(),
 				rejected.orderedStream().toList());
-		gate.use(properties.dpopWithoutProof());
 		if (!gate.acceptsAnyPermission(properties)) {
 			rules.requireReachable(rules.now(), certificates.granted());
 		}

@@ -41,8 +41,6 @@ public final class TokenGate implements CallGate {
 
 	private volatile Settings settings;
 
-	private volatile DpopWithoutProof dpop = DpopWithoutProof.RPC_ONLY;
-
 	private final List<RejectedCallListener> rejected;
 
 	private final WarningThrottle warnings = new WarningThrottle(LoggerFactory.getLogger(TokenGate.class));
@@ -50,24 +48,26 @@ public final class TokenGate implements CallGate {
 	/**
 	 * Create a gate.
 	 * @param tokens verifies tokens, or null when no token can be verified
-	 * @param enforced false to report calls that break a rule, and let them in
 	 * @param attached whether this node is an attached worker. Other nodes ignore
 	 * vouchers, with which a director could claim any permission
 	 * @param rejected the listeners for rejected calls
 	 */
-	public TokenGate(@Nullable TokenCallers tokens, CertificateCallers certificates, boolean enforced, boolean attached,
-			List<RejectedCallListener> rejected) {
+	public TokenGate(@Nullable TokenCallers tokens, CertificateCallers certificates, SecurityProperties properties,
+			boolean attached, List<RejectedCallListener> rejected) {
 		this.tokens = tokens;
 		this.attached = attached;
-		this.settings = new Settings(certificates, enforced);
 		this.rejected = List.copyOf(rejected);
+		use(certificates, properties);
 	}
 
 	/**
 	 * Replace the properties, also for the calls of open connections.
 	 */
-	public void use(CertificateCallers certificates, boolean enforced) {
-		this.settings = new Settings(certificates, enforced);
+	public void use(CertificateCallers certificates, SecurityProperties properties) {
+		this.settings = new Settings(certificates, properties);
+		if (this.tokens != null) {
+			this.tokens.setRequiresProof(properties.dpopWithoutProof() == DpopWithoutProof.REJECT);
+		}
 	}
 
 	/** Return the permissions of certificates that apply now. */
@@ -75,17 +75,9 @@ public final class TokenGate implements CallGate {
 		return this.settings.certificates();
 	}
 
-	/** Set where DPoP-bound tokens are accepted without a proof. */
-	public void use(DpopWithoutProof dpop) {
-		this.dpop = dpop;
-		if (this.tokens != null) {
-			this.tokens.setRequiresProof(dpop == DpopWithoutProof.REJECT);
-		}
-	}
-
 	@Override
 	public DpopWithoutProof dpopWithoutProof() {
-		return this.dpop;
+		return this.settings.properties().dpopWithoutProof();
 	}
 
 	/**
@@ -126,7 +118,7 @@ public final class TokenGate implements CallGate {
 		// A handler must not continue on one of the few threads that verify tokens
 		Mono<KnownCaller> verified = (known != null) ? Mono.just(known)
 				: this.tokens.verify(token, null).publishOn(RpcScheduler.CALLS.get());
-		return verified.flatMap((found) -> (found.needsProof() && this.dpop != DpopWithoutProof.ACCEPT)
+		return verified.flatMap((found) -> (found.needsProof() && dpopWithoutProof() != DpopWithoutProof.ACCEPT)
 				? Mono.error(DpopTokens.withoutProof()) : Mono.just(SingleCallCaller.of(found.caller())));
 	}
 
@@ -306,7 +298,7 @@ public final class TokenGate implements CallGate {
 		 * not enforced.
 		 */
 		private void reject(String route, Caller caller, RpcException rejection) {
-			boolean enforced = TokenGate.this.settings.enforced();
+			boolean enforced = TokenGate.this.settings.properties().enforce();
 			RejectedCall call = new RejectedCall(route, caller.principal(), this.peer.certificate(),
 					this.peer.address(), rejection.status(), String.valueOf(rejection.getMessage()), enforced);
 			TokenGate.this.rejected.forEach((listener) -> listener.rejected(call));
@@ -339,9 +331,10 @@ public final class TokenGate implements CallGate {
 	 * The properties that a refresh may replace.
 	 *
 	 * @param certificates identifies callers by their certificates
-	 * @param enforced whether calls that break a rule are rejected
+	 * @param properties decide whether rules are enforced, and where DPoP-bound tokens
+	 * need a proof
 	 */
-	private record Settings(CertificateCallers certificates, boolean enforced) {
+	private record Settings(CertificateCallers certificates, SecurityProperties properties) {
 	}
 
 }

@@ -62,8 +62,7 @@ public final class SecurityRefresh {
 				if (!gate.acceptsAnyPermission(read.properties())) {
 					this.rules.requireReachable(decisions, certificates.granted());
 				}
-				gate.use(certificates, read.properties().enforce());
-				gate.use(read.properties().dpopWithoutProof());
+				gate.use(certificates, read.properties());
 			}
 			boolean changed = !read.properties().equals(this.last) || !decisions.equals(this.rules.now());
 			this.last = read.properties();
