@@ -27,11 +27,10 @@ public final class AccessRulesAutoConfiguration {
 	@Bean
 	AccessRules rpcAccessRules(SecurityProperties properties, Environment environment,
 			ConfigurableListableBeanFactory beans) {
-		AccessRules rules = new AccessRules(RuleSettings.read(properties, environment, beans));
+		RuleSettings settings = RuleSettings.read(properties, environment, beans);
 		String[] offered = BoundProperties.list("rpcnet.http.contracts", environment).toArray(String[]::new);
-		rules.setBehindFilterChain(
+		return new AccessRules(settings,
 				(contract) -> PatternMatchUtils.simpleMatch(offered, contract) && HttpTokens.hasFilterChain(beans));
-		return rules;
 	}
 
 }

@@ -33,7 +33,7 @@ public final class AccessRules {
 
 	private final RuleSettings settings;
 
-	private Predicate<String> behindFilterChain = (contract) -> false;
+	private final Predicate<String> behindFilterChain;
 
 	private Supplier<List<ExportedContract>> exported = List::of;
 
@@ -42,13 +42,14 @@ public final class AccessRules {
 
 	private volatile Decisions decisions = new Decisions(List.of(), Map.of(), AccessRule.of(DefaultRule.PERMIT));
 
-	public AccessRules(RuleSettings settings) {
+	/**
+	 * Create the rules, which permit all calls until they are read.
+	 * @param behindFilterChain selects the contracts whose HTTP callers may get
+	 * authorities from a filter chain
+	 */
+	public AccessRules(RuleSettings settings, Predicate<String> behindFilterChain) {
 		this.settings = settings;
-	}
-
-	/** Name the contracts whose HTTP callers may get authorities from a filter chain. */
-	public void setBehindFilterChain(Predicate<String> contracts) {
-		this.behindFilterChain = contracts;
+		this.behindFilterChain = behindFilterChain;
 	}
 
 	/**

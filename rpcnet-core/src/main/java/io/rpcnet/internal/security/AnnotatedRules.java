@@ -20,6 +20,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.RequiresPermission;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Supertypes;
 
@@ -44,6 +45,7 @@ final class AnnotatedRules {
 		this.contract = type.isInterface() ? Supertypes.all(type).toList() : List.of(type);
 		this.others = type.isInterface() ? exported.siblings()
 			.stream()
+			.map(Contract::type)
 			.flatMap(Supertypes::all)
 			.filter((other) -> !this.contract.contains(other))
 			.collect(Collectors.toSet()) : Set.of();

@@ -93,7 +93,7 @@ public final class RouteTable {
 				ControllerFeatures.check(contract, service.type().get());
 				add(contract, service.bean(), nonBlocking);
 				this.ruled.add(new Ruled(contract,
-						() -> ExportedContract.of(contract, service.type().get(), service.factory(), exported)));
+						() -> new ExportedContract(contract, service.type().get(), service.factory(), exported)));
 			}
 		}
 		this.names = new RouteNames(this.routes.keySet());
@@ -118,8 +118,8 @@ public final class RouteTable {
 			add(contract, service, Set.of());
 			// Any peer that can connect may request the health of this node
 			if (contract.type() != Health.class) {
-				this.ruled
-					.add(new Ruled(contract, () -> ExportedContract.of(contract, service.getClass(), null, contracts)));
+				this.ruled.add(
+						new Ruled(contract, () -> new ExportedContract(contract, service.getClass(), null, contracts)));
 			}
 		}
 		this.names = new RouteNames(this.routes.keySet());
