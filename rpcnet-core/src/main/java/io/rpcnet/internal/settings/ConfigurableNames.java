@@ -22,21 +22,6 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 public record ConfigurableNames(String parent, String what, Collection<String> names, String advice) {
 
 	/**
-	 * Return the names of a record's components, as they are written in keys.
-	 * @param type the record
-	 * @param parent the parent key
-	 * @param what what the names stand for, for messages
-	 * @return the names, in alphabetical order
-	 */
-	public static ConfigurableNames of(Class<? extends Record> type, String parent, String what) {
-		List<String> names = Arrays.stream(type.getRecordComponents())
-			.map((component) -> DataObjectPropertyName.toDashedForm(component.getName()))
-			.sorted()
-			.toList();
-		return new ConfigurableNames(parent, what, names, "");
-	}
-
-	/**
 	 * Reject keys that are not components of a record. Such a key would have no effect.
 	 * Usually it is the rest of a name that was split at a dot or an underscore.
 	 * @param keys the value of the parent key, which is checked if it is a map
@@ -48,7 +33,12 @@ public record ConfigurableNames(String parent, String what, Collection<String> n
 	public static void requireComponents(@Nullable Object keys, Class<? extends Record> type, String parent,
 			String what) {
 		if (keys instanceof Map<?, ?> set) {
-			of(type, parent, "properties of " + what).namesByKey(set.keySet().stream().map(String::valueOf).toList());
+			List<String> names = Arrays.stream(type.getRecordComponents())
+				.map((component) -> DataObjectPropertyName.toDashedForm(component.getName()))
+				.sorted()
+				.toList();
+			ConfigurableNames components = new ConfigurableNames(parent, "properties of " + what, names, "");
+			set.keySet().forEach((key) -> components.name(String.valueOf(key)));
 		}
 	}
 
