@@ -21,21 +21,11 @@ public final class Backoff {
 
 	private static final Duration MAX_WHILE_DRAINING = Duration.ofSeconds(1);
 
-	private Duration next;
+	/** In milliseconds. */
+	private long next = FIRST.toMillis();
 
 	/** In nanoseconds of {@code System.nanoTime()}; 0 before the first connection. */
 	private long openedAt;
-
-	/**
-	 * Create the delays of a node that was never connected.
-	 */
-	public Backoff() {
-		this(FIRST);
-	}
-
-	private Backoff(Duration next) {
-		this.next = next;
-	}
 
 	/**
 	 * Record that the node is connected.
@@ -50,7 +40,7 @@ public final class Backoff {
 	public synchronized void ends() {
 		// A server that accepts connections and closes them at once still fails
 		if (this.openedAt != 0 && System.nanoTime() - this.openedAt > PROBATION.toNanos()) {
-			this.next = FIRST;
+			this.next = FIRST.toMillis();
 		}
 	}
 
@@ -59,8 +49,8 @@ public final class Backoff {
 	 * @return the delay in milliseconds, random between half and all of the present one
 	 */
 	public synchronized long nextMillis() {
-		long millis = this.next.toMillis();
-		this.next = Duration.ofMillis(Math.min(2 * millis, LONGEST.toMillis()));
+		long millis = this.next;
+		this.next = Math.min(2 * millis, LONGEST.toMillis());
 		return ThreadLocalRandom.current().nextLong(millis / 2, millis + 1);
 	}
 
@@ -69,8 +59,9 @@ public final class Backoff {
 	 * @return other delays
 	 */
 	public synchronized Backoff whileDraining() {
-		return new Backoff((this.next.compareTo(MIN_WHILE_DRAINING) < 0) ? MIN_WHILE_DRAINING
-				: (this.next.compareTo(MAX_WHILE_DRAINING) > 0) ? MAX_WHILE_DRAINING : this.next);
+		Backoff draining = new Backoff();
+		draining.next = Math.max(MIN_WHILE_DRAINING.toMillis(), Math.min(this.next, MAX_WHILE_DRAINING.toMillis()));
+		return draining;
 	}
 
 }
