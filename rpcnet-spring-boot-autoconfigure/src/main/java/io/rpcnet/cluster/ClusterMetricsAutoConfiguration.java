@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.internal.cluster.Reachability;
-import io.rpcnet.internal.cluster.Suspects;
+import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.observability.ClusterMetrics;
 import io.rpcnet.internal.observability.ContractMetrics;
@@ -28,7 +28,7 @@ public final class ClusterMetricsAutoConfiguration {
 	@Bean
 	ClusterMetrics clusterMetrics(NodeRegistry nodes, WorkerRegistry workers, ObjectProvider<Reachability> reachability,
 			ObjectProvider<ClusterMembership> membership, ObjectProvider<ClusterReadiness> readiness,
-			ObjectProvider<Suspects> suspects) {
+			ObjectProvider<ScaleCubeMembership> suspects) {
 		Reachability tracker = reachability.getIfAvailable(Reachability::new);
 		ClusterMembership members = membership.getIfAvailable();
 		return new ClusterMetrics(nodes, workers, tracker,

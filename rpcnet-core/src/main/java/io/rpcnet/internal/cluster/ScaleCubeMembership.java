@@ -51,7 +51,7 @@ import io.rpcnet.internal.thread.DaemonThreads;
  * Process Group Membership Protocol, 2002"
  */
 public final class ScaleCubeMembership implements ClusterMembership, OwnNode, ChangeableDescription, Joining,
-		AttachedMembers, Suspects, CensusExchange, SmartLifecycle, AutoCloseable {
+		AttachedMembers, CensusExchange, SmartLifecycle, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
@@ -356,7 +356,10 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 				: Duration.ZERO;
 	}
 
-	@Override
+	/**
+	 * Return the members that are suspected of having failed, because they did not
+	 * respond in time. They stay members until they refute the suspicion or are removed.
+	 */
 	public List<Node> suspected() {
 		return this.view.members()
 			.stream()
@@ -364,12 +367,15 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 			.toList();
 	}
 
-	@Override
+	/**
+	 * Return how often this node or another one suspected a member since membership has
+	 * started.
+	 */
 	public long suspicions() {
 		return this.suspicions.suspicions();
 	}
 
-	@Override
+	/** Return how often a suspected member has refuted the suspicion. */
 	public long refutations() {
 		return this.suspicions.refutations();
 	}

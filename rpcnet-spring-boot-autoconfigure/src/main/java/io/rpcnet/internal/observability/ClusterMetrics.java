@@ -16,7 +16,7 @@ import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.cluster.Reachability;
-import io.rpcnet.internal.cluster.Suspects;
+import io.rpcnet.internal.cluster.ScaleCubeMembership;
 
 /**
  * The gauges of the cluster, as this node sees it. Each pair of role and state has a
@@ -30,7 +30,7 @@ import io.rpcnet.internal.cluster.Suspects;
  * @param contracts the gauges of each contract, or null without a membership
  */
 public record ClusterMetrics(NodeRegistry nodes, WorkerRegistry workers, Reachability reachability,
-		BooleanSupplier partitioned, @Nullable Suspects suspects,
+		BooleanSupplier partitioned, @Nullable ScaleCubeMembership suspects,
 		@Nullable ContractMetrics contracts) implements MeterBinder, ApplicationListener<ContextRefreshedEvent> {
 
 	@Override
@@ -63,10 +63,10 @@ public record ClusterMetrics(NodeRegistry nodes, WorkerRegistry workers, Reachab
 			.description("1 while a majority of the expected nodes is not visible from this node, otherwise 0")
 			.register(registry);
 		if (this.suspects != null) {
-			FunctionCounter.builder("cluster.suspicions", this.suspects, Suspects::suspicions)
+			FunctionCounter.builder("cluster.suspicions", this.suspects, ScaleCubeMembership::suspicions)
 				.description("Times that a member was suspected of having failed, because it did not respond")
 				.register(registry);
-			FunctionCounter.builder("cluster.refutations", this.suspects, Suspects::refutations)
+			FunctionCounter.builder("cluster.refutations", this.suspects, ScaleCubeMembership::refutations)
 				.description("Times that a suspected member refuted the suspicion")
 				.register(registry);
 		}

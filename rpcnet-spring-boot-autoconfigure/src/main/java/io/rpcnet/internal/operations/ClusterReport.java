@@ -9,7 +9,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.Reachability;
-import io.rpcnet.internal.cluster.Suspects;
+import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.operations.NodeViews.Cluster;
 import io.rpcnet.internal.operations.NodeViews.Failed;
 import io.rpcnet.internal.operations.NodeViews.Suspected;
@@ -36,7 +36,7 @@ public record ClusterReport(@Nullable ClusterMembership membership, Reachability
 	}
 
 	List<Node> suspected() {
-		return (this.membership instanceof Suspects suspects) ? suspects.suspected() : List.of();
+		return (this.membership instanceof ScaleCubeMembership gossip) ? gossip.suspected() : List.of();
 	}
 
 	List<Node> attached() {

@@ -20,7 +20,6 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
-import io.rpcnet.internal.cluster.Suspects;
 import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
@@ -55,7 +54,7 @@ public final class NodeManagement implements SmartInitializingSingleton {
 		this.application = application;
 		this.membership = membership;
 		this.failedWorkers = new FailedWorkers(InstantSource.system(),
-				() -> (membership instanceof Suspects suspects) ? suspects.suspected() : List.of());
+				() -> (membership instanceof ScaleCubeMembership gossip) ? gossip.suspected() : List.of());
 		if (membership != null) {
 			membership.addListener(this.failedWorkers::changed);
 		}
