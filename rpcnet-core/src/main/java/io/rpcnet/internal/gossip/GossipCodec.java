@@ -100,8 +100,7 @@ public final class GossipCodec {
 	 */
 	public static Message sync(Member self, int incarnation) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
-		ValueWriter writer = writeHeaders(buffer, MembershipProtocolImpl.SYNC, self);
-		writer.writeByte(WireKind.SYNC.ordinal());
+		ValueWriter writer = writeHeaders(buffer, MembershipProtocolImpl.SYNC, self, WireKind.SYNC);
 		writer.writeInt(1);
 		writer.writeByte(WireKind.RECORD.ordinal());
 		writer.writeObject(self);
@@ -117,8 +116,7 @@ public final class GossipCodec {
 	 */
 	static Message metadataRequest(Member self, Member other) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
-		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_REQ, self);
-		writer.writeByte(WireKind.METADATA_REQUEST.ordinal());
+		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_REQ, self, WireKind.METADATA_REQUEST);
 		writer.writeObject(other);
 		return decode(buffer);
 	}
@@ -128,8 +126,8 @@ public final class GossipCodec {
 	 */
 	static Message metadataResponse(Member self, byte[] content) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
-		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_RESP, self);
-		writer.writeByte(WireKind.METADATA_RESPONSE.ordinal());
+		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_RESP, self,
+				WireKind.METADATA_RESPONSE);
 		writer.writeObject(self);
 		writer.writeInt(content.length);
 		writer.write(content);
@@ -151,7 +149,9 @@ public final class GossipCodec {
 		return new ByteBufInputStream(buffer);
 	}
 
-	private static ValueWriter writeHeaders(ByteBuf buffer, String qualifier, Member sender) throws IOException {
+	/** Write a message up to the content of its data. */
+	private static ValueWriter writeHeaders(ByteBuf buffer, String qualifier, Member sender, WireKind data)
+			throws IOException {
 		ValueWriter writer = new ValueWriter(new ByteBufOutputStream(buffer));
 		writer.writeByte(FORMAT);
 		writer.writeByte(WireKind.MESSAGE.ordinal());
@@ -160,6 +160,7 @@ public final class GossipCodec {
 		writer.writeObject(qualifier);
 		writer.writeUTF(Message.HEADER_SENDER);
 		writer.writeObject(sender.address());
+		writer.writeByte(data.ordinal());
 		return writer;
 	}
 
