@@ -33,14 +33,12 @@ import org.springframework.util.Assert;
 record TlsMaterial(SslBundle bundle, KeyManagerFactory keys, X509TrustManager trust, List<KeyChain> chains,
 		Instant since, PeerCheck peers) {
 
-	TlsMaterial(SslBundle bundle, KeyManagerFactory keys, TrustManagerFactory trust) {
-		this(bundle, keys, first(trust), KeyChain.of(keys, bundle.getKey().getAlias()), Instant.now(), (chain) -> {
-		});
-	}
-
 	static TlsMaterial of(SslBundle bundle) {
-		return new TlsMaterial(bundle, bundle.getManagers().getKeyManagerFactory(),
-				bundle.getManagers().getTrustManagerFactory());
+		KeyManagerFactory keys = bundle.getManagers().getKeyManagerFactory();
+		X509TrustManager trust = first(bundle.getManagers().getTrustManagerFactory());
+		List<KeyChain> chains = KeyChain.of(keys, bundle.getKey().getAlias());
+		return new TlsMaterial(bundle, keys, trust, chains, Instant.now(), (chain) -> {
+		});
 	}
 
 	// The JDK also uses only the first one

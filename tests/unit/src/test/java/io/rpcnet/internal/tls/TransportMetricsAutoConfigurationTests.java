@@ -26,6 +26,7 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConf
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleKey;
+import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
@@ -148,7 +149,8 @@ class TransportMetricsAutoConfigurationTests {
 		SslBundle bundle = new TestCertificates().bundle("node");
 		KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
 		keys.init(bundle.getStores().getKeyStore(), new char[0]);
-		TlsMaterial material = new TlsMaterial(bundle, keys, bundle.getManagers().getTrustManagerFactory());
+		SslManagerBundle managers = SslManagerBundle.of(keys, bundle.getManagers().getTrustManagerFactory());
+		TlsMaterial material = TlsMaterial.of(SslBundle.of(bundle.getStores(), bundle.getKey(), null, null, managers));
 		assertThat(ChainCertificate.of("node", material)).extracting(ChainCertificate::chain).containsExactly("ssl");
 	}
 
@@ -156,9 +158,8 @@ class TransportMetricsAutoConfigurationTests {
 	@CsvSource({ "ssl, 1", "other, 0" })
 	void onlyTheChainThatTheBundleNamesIsInUse(String alias, int chains) {
 		SslBundle all = new TestCertificates().bundle("node");
-		SslBundle one = SslBundle.of(all.getStores(), SslBundleKey.of(null, alias));
-		TlsMaterial material = new TlsMaterial(one, all.getManagers().getKeyManagerFactory(),
-				all.getManagers().getTrustManagerFactory());
+		SslBundle one = SslBundle.of(all.getStores(), SslBundleKey.of(null, alias), null, null, all.getManagers());
+		TlsMaterial material = TlsMaterial.of(one);
 		assertThat(ChainCertificate.of("node", material)).hasSize(chains);
 	}
 
