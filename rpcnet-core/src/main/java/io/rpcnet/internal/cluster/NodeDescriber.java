@@ -80,10 +80,7 @@ public final class NodeDescriber {
 	public static @Nullable Node read(byte[] description) {
 		Node read = NodeCodec.decode("unreadable", "", ByteBuffer.wrap(description));
 		boolean valid = read.state() != NodeState.UNREADABLE && isLabel(read.label()) && isWeight(read.weight())
-				&& read.tags()
-					.entrySet()
-					.stream()
-					.allMatch((tag) -> isTag(tag.getKey(), tag.getValue()));
+				&& read.tags().entrySet().stream().allMatch((tag) -> isTag(tag.getKey(), tag.getValue()));
 		return valid ? read : null;
 	}
 
