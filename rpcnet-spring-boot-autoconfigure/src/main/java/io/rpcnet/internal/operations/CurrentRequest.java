@@ -69,8 +69,10 @@ public record CurrentRequest(CrossOriginGuard guard) {
 				isHere(request, address));
 	}
 
+	// WebFlux replaces forwarded headers by an unresolved address
 	private static boolean isHere(HttpRequest request, @Nullable SocketAddress address) {
-		return address instanceof InetSocketAddress known && known.getAddress().isLoopbackAddress()
+		return address instanceof InetSocketAddress known && !known.isUnresolved()
+				&& known.getAddress().isLoopbackAddress()
 				&& FORWARDED.stream().noneMatch((header) -> request.getHeaders().containsHeader(header));
 	}
 

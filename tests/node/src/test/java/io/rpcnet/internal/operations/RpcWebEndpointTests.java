@@ -61,7 +61,11 @@ class RpcWebEndpointTests {
 
 	private static HttpResponse<String> post(String port, String path, String body, String... headers)
 			throws IOException, InterruptedException {
-		ConfigurableApplicationContext node = port.equals(SAME) ? same : separate;
+		return post(port.equals(SAME) ? same : separate, port, path, body, headers);
+	}
+
+	private static HttpResponse<String> post(ConfigurableApplicationContext node, String port, String path, String body,
+			String... headers) throws IOException, InterruptedException {
 		HttpRequest.Builder request = HttpRequest
 			.newBuilder(URI.create("http://127.0.0.1:%s/actuator/rpcnet/%s"
 				.formatted(node.getEnvironment().getProperty("local." + port + ".port"), path)))
@@ -116,6 +120,14 @@ class RpcWebEndpointTests {
 		assertThat(post(SAME, "resume", "", headers).statusCode()).isEqualTo(200);
 		headers[3] = "other.example.com";
 		assertThat(post(SAME, "resume", "", headers).statusCode()).isEqualTo(403);
+	}
+
+	@Test
+	void actionsWorkWhenWebFluxAppliesForwardedHeaders() throws Exception {
+		try (ConfigurableApplicationContext node = nodes.start(Node.class,
+				"--spring.main.web-application-type=reactive", "--server.forward-headers-strategy=framework")) {
+			assertThat(post(node, SAME, "resume", "", "X-Forwarded-For", "192.0.2.1").body()).isEqualTo(RESUMED);
+		}
 	}
 
 	@Test
