@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * A client finds the value where it finds a relayed token, as
  * {@code rpcnet.client.token.relay-from} determines. Metadata that is set for a single
  * call overrides the entries of {@link #send}. A handler that passes its context to a
- * call forwards its metadata, except the entries that {@link #receive} has looked up.
+ * call forwards its metadata, except the entries that {@link #receive} has looked up. If
+ * {@code receive} iterates over the entries or copies them, none is forwarded.
  * <p>
  * Metadata is only the caller's claim. Check {@link RpcContext#principal()} before you
  * trust it.

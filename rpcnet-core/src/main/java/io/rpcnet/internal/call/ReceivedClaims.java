@@ -13,7 +13,7 @@ import io.rpcnet.RpcContext;
 
 /**
  * The metadata of an incoming call, which records the entries that {@link RpcCallLocal}
- * beans look up. A handler that passes its context on must not forward these: the next
+ * beans read. A handler that passes its context on must not forward these: the next
  * service may trust this one, although a bean has not accepted the caller's claim.
  */
 final class ReceivedClaims extends AbstractMap<String, String> {
@@ -37,8 +37,20 @@ final class ReceivedClaims extends AbstractMap<String, String> {
 		return get(key) != null;
 	}
 
+	// The inherited keySet() and size() would count as reading all entries
+	@Override
+	public Set<String> keySet() {
+		return this.entries.keySet();
+	}
+
+	@Override
+	public int size() {
+		return this.entries.size();
+	}
+
 	@Override
 	public Set<Map.Entry<String, String>> entrySet() {
+		this.read.addAll(this.entries.keySet());
 		return this.entries.entrySet();
 	}
 

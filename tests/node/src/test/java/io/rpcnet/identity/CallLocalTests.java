@@ -1,6 +1,7 @@
 package io.rpcnet.identity;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,6 +73,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class CallLocalTests {
 
 	private static final String KEY = "text/x.local.user";
+
+	/** Makes {@link CurrentUser} iterate over the metadata. */
+	private static final String ITERATE = "text/x.iterate";
 
 	private static final BlockingQueue<String> noted = new LinkedBlockingQueue<>();
 
@@ -182,6 +186,12 @@ class CallLocalTests {
 	void claimThatReceiveHasIgnoredIsNotForwardedButOtherMetadataIs() {
 		RpcContext claim = RpcContext.builder().metadata(KEY, "ignored").metadata("text/x.other", "kept").build();
 		assertThat(client(member, Middle.class).forwarded(claim)).containsOnlyKeys("text/x.other");
+	}
+
+	@Test
+	void claimThatReceiveHasFoundByIteratingIsNotForwarded() {
+		RpcContext claim = RpcContext.builder().metadata(KEY, "ignored").metadata(ITERATE, "yes").build();
+		assertThat(client(member, Middle.class).forwarded(claim)).isEmpty();
 	}
 
 	@Test
@@ -455,7 +465,8 @@ class CallLocalTests {
 		@Override
 		public String receive(RpcContext call) {
 			this.thread = Thread.currentThread().getName();
-			String name = call.metadata().get(KEY);
+			Map<String, String> metadata = call.metadata();
+			String name = (metadata.keySet().contains(ITERATE) ? new HashMap<>(metadata) : metadata).get(KEY);
 			if ("mallory".equals(name)) {
 				throw new AccessDeniedException("Unknown user");
 			}
