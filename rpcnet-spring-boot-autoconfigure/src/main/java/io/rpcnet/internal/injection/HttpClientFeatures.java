@@ -118,6 +118,10 @@ public final class HttpClientFeatures {
 		if (set.test("dismiss404") || (feign.isPresent() && feign.getBoolean("dismiss404"))) {
 			lost.add("'dismiss404' (return an empty result, or catch NOT_FOUND)");
 		}
+		if (set.test("error-decoder")
+				|| (feign.isPresent() && !feignBeans(feign, "feign.codec.ErrorDecoder").isEmpty())) {
+			lost.add("an ErrorDecoder (declare business errors, or catch RpcException)");
+		}
 		if (registry && (set.test("url") || (feign.isPresent() && !text(feign, "url").isEmpty()))) {
 			lost.add("'url' (set the contract's 'addresses' to bypass the registry)");
 		}
@@ -149,19 +153,26 @@ public final class HttpClientFeatures {
 						"The Feign fallback {} does not apply to RPC calls. Let it implement RpcFallback<{}>",
 						feign.getClass(attribute).getName(), contract.getSimpleName()));
 		}
-		Class<?> interceptor = ClassUtils.resolveClassName("feign.RequestInterceptor",
-				feign.getType().getClassLoader());
-		Set<String> interceptors = new LinkedHashSet<>(namesOf(interceptor));
-		Stream.of(feign.getClassArray("configuration"))
-			.flatMap((configuration) -> Stream.of(configuration.getDeclaredMethods()))
-			.filter((method) -> interceptor.isAssignableFrom(method.getReturnType()))
-			.forEach((method) -> interceptors.add(method.getName()));
+		Set<String> interceptors = feignBeans(feign, "feign.RequestInterceptor");
 		if (!replacesHeaders(own, interceptors.size())) {
 			StartupWarning.FEIGN_INTERCEPTOR.report(logger,
 					"Feign's request interceptors {} do not apply to RPC calls, so their headers are not sent. "
 							+ "Set 'rpcnet.client.token.relay' for the user's JWT, and declare an RpcCallLocal or RpcClientInterceptor bean for other values",
 					interceptors);
 		}
+	}
+
+	/**
+	 * Return the beans of a type, in the application and in the client's configuration.
+	 */
+	private Set<String> feignBeans(MergedAnnotation<?> feign, String className) {
+		Class<?> type = ClassUtils.resolveClassName(className, feign.getType().getClassLoader());
+		Set<String> names = new LinkedHashSet<>(namesOf(type));
+		Stream.of(feign.getClassArray("configuration"))
+			.flatMap((configuration) -> Stream.of(configuration.getDeclaredMethods()))
+			.filter((method) -> type.isAssignableFrom(method.getReturnType()))
+			.forEach((method) -> names.add(method.getName()));
+		return names;
 	}
 
 	// A token or a call-local replaces one source of headers, an interceptor all

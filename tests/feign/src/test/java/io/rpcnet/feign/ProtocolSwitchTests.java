@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import feign.RequestInterceptor;
+import feign.codec.ErrorDecoder;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,13 @@ class ProtocolSwitchTests {
 				config + "echo.url=" + url(), config + "default.dismiss404=true",
 				config + "echo.defaultRequestHeaders.Tenant=acme");
 		assertThat(output).containsPattern("'dismiss404'.*'url'.*default headers.*\\[http-client-option:shop.Echo]");
+	}
+
+	@Tag("slow")
+	@Test
+	void errorDecoderCausesAWarning(CapturedOutput output) {
+		caller(WithFeign.class, PROTOCOL + "rpc", "--spring.main.sources=" + WithErrorDecoder.class.getName());
+		assertThat(output).containsPattern("an ErrorDecoder .*\\[http-client-option:shop.Echo]");
 	}
 
 	@Tag("slow")
@@ -248,6 +256,15 @@ class ProtocolSwitchTests {
 			return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(RestClient.create(url())))
 				.build()
 				.createClient(ExchangeEcho.class);
+		}
+
+	}
+
+	static class WithErrorDecoder {
+
+		@Bean
+		ErrorDecoder errorDecoder() {
+			return (method, response) -> new IllegalStateException(method);
 		}
 
 	}
