@@ -22,6 +22,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.io.Resource;
 import org.springframework.util.PatternMatchUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -131,10 +132,16 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 	}
 
 	/**
-	 * Return the fallback of one call. The items of a stream argument cannot be read
-	 * again, so this replaces that argument by one that records its use.
+	 * Return the fallback of one call. An open resource and the items of a stream
+	 * argument cannot be read again, so this replaces a stream by one that records its
+	 * use.
 	 */
 	ClientFallback forCall(ClientMethod method, @Nullable Object[] arguments) {
+		for (Object argument : arguments) {
+			if (argument instanceof Resource file && file.isOpen()) {
+				return new ClientFallback(this.bean, this.warnings, () -> true);
+			}
+		}
 		ContractMethod.Stream stream = method.contractMethod().stream();
 		Object items = (stream != null) ? arguments[stream.position()] : null;
 		if (stream == null || items == null) {

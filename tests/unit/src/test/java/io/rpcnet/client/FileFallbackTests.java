@@ -1,5 +1,7 @@
 package io.rpcnet.client;
 
+import java.io.ByteArrayInputStream;
+
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -7,6 +9,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.InputStreamResource;
 import org.springframework.core.io.Resource;
 
 import io.rpcnet.NodesExtension;
@@ -47,6 +50,13 @@ class FileFallbackTests {
 	@Test
 	void oversizedArgumentCausesNoFallback() {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> images.enlarge(OVERSIZED))
+			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
+	}
+
+	@Test
+	void argumentThatCanBeReadOnlyOnceCausesNoFallback() {
+		Resource once = new InputStreamResource(new ByteArrayInputStream(new byte[1]));
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> images.enlarge(once))
 			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
 	}
 
