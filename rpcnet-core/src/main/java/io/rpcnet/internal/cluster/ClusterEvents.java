@@ -1,5 +1,6 @@
 package io.rpcnet.internal.cluster;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,6 +22,7 @@ import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeUpdated;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.thread.DaemonThreads;
 
 /**
@@ -30,6 +32,11 @@ import io.rpcnet.internal.thread.DaemonThreads;
 public final class ClusterEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
+
+	/** Listeners that take longer for one event cause a warning. */
+	static final Duration SLOW = Duration.ofSeconds(3);
+
+	private final WarningThrottle warnings = new WarningThrottle(logger);
 
 	private final List<Consumer<ClusterEvent>> listeners = new CopyOnWriteArrayList<>();
 
@@ -80,12 +87,17 @@ public final class ClusterEvents {
 
 	private void deliver(ClusterEvent event) {
 		log(event);
+		long start = System.nanoTime();
 		this.listeners.forEach((listener) -> deliver(listener, event));
 		if (this.held != null) {
 			this.held.add(event);
 		}
 		else {
 			deliver(this.publisher, event);
+		}
+		if (System.nanoTime() - start > SLOW.toNanos()) {
+			this.warnings.warn("A listener for {} has delayed this node's view of the cluster: {}",
+					event.getClass().getSimpleName(), "move blocking work to another thread, for example with @Async");
 		}
 	}
 

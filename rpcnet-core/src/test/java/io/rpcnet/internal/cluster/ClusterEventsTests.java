@@ -2,6 +2,7 @@ package io.rpcnet.internal.cluster;
 
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -14,6 +15,7 @@ import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.TestNodes;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -29,6 +31,17 @@ class ClusterEventsTests {
 		Node node = TestNodes.node("a\u2028b\u202ec", NodeRole.WORKER, NodeState.UP);
 		events.publish(() -> List.of(new NodeJoined(node), new NodeLeft(node)));
 		await().until(() -> output.toString().contains("Node a\\u2028b\\u202Ec left"));
+		events.close();
+	}
+
+	@Test
+	@Tag("slow")
+	void blockingListenerCausesAWarning(CapturedOutput output) {
+		ClusterEvents events = new ClusterEvents(
+				(event) -> await().pollDelay(ClusterEvents.SLOW.plusMillis(100)).atMost(SOON).until(() -> true));
+		events.startPublishing();
+		events.publish(() -> List.of(new NodeLeft(TestNodes.node("a", NodeRole.WORKER, NodeState.UP))));
+		await().atMost(SOON).until(() -> output.toString().contains("A listener for NodeLeft has delayed"));
 		events.close();
 	}
 
