@@ -3,7 +3,6 @@ package io.rpcnet.internal.codec;
 import java.lang.reflect.Type;
 import java.util.List;
 
-import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
