@@ -70,7 +70,7 @@ class ForwardedStreamTests {
 		files = nodes
 			.start(ClientApplication.class,
 					"--rpcnet.client.contracts.[forwarded.Files].addresses=" + director.address(),
-					"--rpcnet.client.timeout=1m")
+					"--rpcnet.client.timeout=1m", "--rpcnet.client.wait-for-worker=1m")
 			.getBean(Files.class);
 	}
 

@@ -368,7 +368,7 @@ class ScaleCubeMembershipTests {
 		a.awaitLabels("a", "b");
 		Awaitility.await()
 			.during(STRANGER_TRIES)
-			.atMost(STRANGER_TRIES.plusSeconds(2))
+			.atMost(SOON)
 			.until(() -> stranger.labels().equals(List.of("stranger")) && a.labels().equals(List.of("a", "b"))
 					&& b.labels().equals(List.of("a", "b")));
 		assertThat(stranger.events()).isEmpty();
