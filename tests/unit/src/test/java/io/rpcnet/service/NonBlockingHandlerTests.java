@@ -92,6 +92,8 @@ class NonBlockingHandlerTests {
 		// The event loop has handled both cancellations before this call
 		remote.thread("");
 		assertThat(Service.kept).isNotDone();
+		// Otherwise, the shutdown would wait for it
+		Service.kept.complete(null);
 	}
 
 	@Test

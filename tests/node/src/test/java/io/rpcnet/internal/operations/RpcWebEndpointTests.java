@@ -11,6 +11,7 @@ import java.util.List;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class RpcWebEndpointTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void actionsWorkWhenWebFluxAppliesForwardedHeaders() throws Exception {
 		try (ConfigurableApplicationContext node = nodes.start(Node.class,
 				"--spring.main.web-application-type=reactive", "--server.forward-headers-strategy=framework")) {
