@@ -1,5 +1,6 @@
 package io.rpcnet.internal.client;
 
+import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -7,7 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.io.Resource;
+import org.springframework.core.io.InputStreamResource;
 import org.springframework.util.PatternMatchUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -49,9 +49,9 @@ import io.rpcnet.internal.thread.RpcScheduler;
  *
  * @param bean supplies the fallback on use, because it may depend on clients
  * @param warnings logs the failures that the fallback hides
- * @param consumed whether a call has begun to send its stream argument
+ * @param consumed whether a call has begun to read an argument that is readable once
  */
-public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warnings, BooleanSupplier consumed) {
+public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warnings, AtomicBoolean consumed) {
 
 	private static final String[] REJECTIONS = { "io.github.resilience4j.*.CallNotPermittedException",
 			"io.github.resilience4j.*.BulkheadFullException", "io.github.resilience4j.*.RequestNotPermitted",
@@ -82,7 +82,7 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 			.stream()
 			.findFirst()
 			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class),
-					new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)), () -> false))
+					new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)), new AtomicBoolean()))
 			.orElse(null);
 	}
 
@@ -132,29 +132,30 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 	}
 
 	/**
-	 * Return the fallback of one call. An open resource and the items of a stream
-	 * argument cannot be read again, so this replaces a stream by one that records its
-	 * use.
+	 * Return the fallback of one call. An {@link InputStreamResource} and the items of a
+	 * stream cannot be read again, so this replaces such arguments by ones that record
+	 * their use.
 	 */
 	ClientFallback forCall(ClientMethod method, @Nullable Object[] arguments) {
-		for (Object argument : arguments) {
-			if (argument instanceof Resource file && file.isOpen()) {
-				return new ClientFallback(this.bean, this.warnings, () -> true);
+		AtomicBoolean read = new AtomicBoolean();
+		ContractMethod.Stream stream = method.contractMethod().stream();
+		for (int position = 0; position < arguments.length; position++) {
+			Object argument = arguments[position];
+			if (argument instanceof InputStreamResource file
+					&& method.contractMethod().javaMethod().getParameterTypes()[position]
+						.isAssignableFrom(WatchedResource.class)) {
+				arguments[position] = new WatchedResource(file, read);
+			}
+			else if (argument != null && stream != null && position == stream.position()) {
+				arguments[position] = stream.adapter()
+					.fromPublisher(Flux.from(Publishers.of(stream.adapter(), argument)).doFirst(() -> read.set(true)));
 			}
 		}
-		ContractMethod.Stream stream = method.contractMethod().stream();
-		Object items = (stream != null) ? arguments[stream.position()] : null;
-		if (stream == null || items == null) {
-			return this;
-		}
-		AtomicBoolean subscribed = new AtomicBoolean();
-		arguments[stream.position()] = stream.adapter()
-			.fromPublisher(Flux.from(Publishers.of(stream.adapter(), items)).doFirst(() -> subscribed.set(true)));
-		return new ClientFallback(this.bean, this.warnings, subscribed::get);
+		return new ClientFallback(this.bean, this.warnings, read);
 	}
 
 	boolean appliesTo(Throwable failure) {
-		return reason(failure) != null && !this.consumed.getAsBoolean();
+		return reason(failure) != null && !this.consumed.get();
 	}
 
 	/** Invoke the fallback of a blocking or reactive method, and return its result. */
@@ -214,6 +215,31 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 		catch (Throwable ex) {
 			return Mono.error(ex);
 		}
+	}
+
+	/** Records that it was read. Applications often override the name and the length. */
+	private static final class WatchedResource extends InputStreamResource {
+
+		private final InputStreamResource file;
+
+		WatchedResource(InputStreamResource file, AtomicBoolean read) {
+			super(() -> {
+				read.set(true);
+				return file.getInputStream();
+			}, file.getDescription());
+			this.file = file;
+		}
+
+		@Override
+		public @Nullable String getFilename() {
+			return this.file.getFilename();
+		}
+
+		@Override
+		public long contentLength() throws IOException {
+			return this.file.contentLength();
+		}
+
 	}
 
 }

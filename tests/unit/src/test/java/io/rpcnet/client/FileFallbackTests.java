@@ -1,6 +1,7 @@
 package io.rpcnet.client;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.InputStreamResource;
 import org.springframework.core.io.Resource;
+import org.springframework.mock.web.MockMultipartFile;
+import reactor.core.publisher.Flux;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
@@ -22,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the fallback of calls whose files exceed the payload limit.
+ * Tests for the fallback of calls with files.
  */
 class FileFallbackTests {
 
@@ -55,9 +58,37 @@ class FileFallbackTests {
 
 	@Test
 	void argumentThatCanBeReadOnlyOnceCausesNoFallback() {
-		Resource once = new InputStreamResource(new ByteArrayInputStream(new byte[1]));
-		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> images.enlarge(once))
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> images.enlarge(upload("tea.png")))
 			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
+	}
+
+	@Test
+	void whenInterceptorFailsFirstThenFallbackGetsTheUnreadArgument() throws IOException {
+		Resource original = images.enlarge(upload("blocked.png"));
+		assertThat(original.contentLength()).isOne();
+		assertThat(original.getContentAsByteArray()).containsExactly(7);
+	}
+
+	@Test
+	void resourceOfAMultipartFileCanBeReadAgainByTheFallback() throws IOException {
+		Resource part = new MockMultipartFile("image", new byte[] { 7 }).getResource();
+		assertThat(images.enlarge(part).getContentAsByteArray()).containsExactly(7);
+	}
+
+	private static Resource upload(String filename) {
+		return new InputStreamResource(new ByteArrayInputStream(new byte[] { 7 })) {
+
+			@Override
+			public String getFilename() {
+				return filename;
+			}
+
+			@Override
+			public long contentLength() {
+				return 1;
+			}
+
+		};
 	}
 
 	@RpcContract(name = "studio.Images")
@@ -75,6 +106,12 @@ class FileFallbackTests {
 		@Bean
 		static RpcFallback<Images> original() {
 			return (cause) -> (image) -> image;
+		}
+
+		@Bean
+		static RpcClientInterceptor breaker() {
+			return (call, chain) -> "blocked.png".equals(((Resource) call.arguments().get(0)).getFilename())
+					? Flux.error(new RpcException(RpcStatus.UNAVAILABLE, "open")) : chain.proceed(call.context());
 		}
 
 		@Override
