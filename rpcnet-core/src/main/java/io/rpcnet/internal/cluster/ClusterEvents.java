@@ -22,7 +22,6 @@ import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeUpdated;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.thread.DaemonThreads;
 
 /**
@@ -35,8 +34,6 @@ public final class ClusterEvents {
 
 	/** Listeners that take longer for one event cause a warning. */
 	static final Duration SLOW = Duration.ofSeconds(3);
-
-	private final WarningThrottle warnings = new WarningThrottle(logger);
 
 	private final List<Consumer<ClusterEvent>> listeners = new CopyOnWriteArrayList<>();
 
@@ -87,17 +84,12 @@ public final class ClusterEvents {
 
 	private void deliver(ClusterEvent event) {
 		log(event);
-		long start = System.nanoTime();
 		this.listeners.forEach((listener) -> deliver(listener, event));
 		if (this.held != null) {
 			this.held.add(event);
 		}
 		else {
 			deliver(this.publisher, event);
-		}
-		if (System.nanoTime() - start > SLOW.toNanos()) {
-			this.warnings.warn("A listener for {} has delayed this node's view of the cluster: {}",
-					event.getClass().getSimpleName(), "move blocking work to another thread, for example with @Async");
 		}
 	}
 
@@ -115,13 +107,18 @@ public final class ClusterEvents {
 		});
 	}
 
-	/** Pass an event to a listener of the application, and log its failure. */
+	/** Pass an event to a listener of the application, and log a failure or a delay. */
 	public static <E> void deliver(Consumer<E> listener, E event) {
+		long start = System.nanoTime();
 		try {
 			listener.accept(event);
 		}
 		catch (RuntimeException ex) {
 			logger.warn("A listener failed to handle {}", Printable.text(event), UserCodeErrors.logged(ex));
+		}
+		if (System.nanoTime() - start > SLOW.toNanos()) {
+			logger.warn("A listener for {} has delayed this node's view of the cluster: {}",
+					event.getClass().getSimpleName(), "move blocking work to another thread, for example with @Async");
 		}
 	}
 

@@ -5,6 +5,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -34,13 +36,17 @@ class ClusterEventsTests {
 		events.close();
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
 	@Tag("slow")
-	void blockingListenerCausesAWarning(CapturedOutput output) {
+	void blockingListenerCausesAWarning(boolean afterStartup, CapturedOutput output) {
 		ClusterEvents events = new ClusterEvents(
 				(event) -> await().pollDelay(ClusterEvents.SLOW.plusMillis(100)).atMost(SOON).until(() -> true));
-		events.startPublishing();
+		if (afterStartup) {
+			events.startPublishing();
+		}
 		events.publish(() -> List.of(new NodeLeft(TestNodes.node("a", NodeRole.WORKER, NodeState.UP))));
+		events.startPublishing();
 		await().atMost(SOON).until(() -> output.toString().contains("A listener for NodeLeft has delayed"));
 		events.close();
 	}
