@@ -372,6 +372,8 @@ class ScaleCubeMembershipTests {
 			.until(() -> stranger.labels().equals(List.of("stranger")) && a.labels().equals(List.of("a", "b"))
 					&& b.labels().equals(List.of("a", "b")));
 		assertThat(stranger.events()).isEmpty();
+		assertThat(List.of(a, b)).flatMap(TestMember::events)
+			.noneMatch((event) -> event.node().label().equals("stranger"));
 	}
 
 }
