@@ -2,6 +2,7 @@ package io.rpcnet.internal.diagnosis;
 
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ final class Details {
 	private static final int MAX_MESSAGE = 300;
 
 	private static final int MAX_FRAMES = 200;
+
+	private static final boolean SQL_PRESENT = ClassUtils.isPresent("java.sql.SQLException",
+			Details.class.getClassLoader());
 
 	/** Decoders, token parsers and validators, whose messages quote their input. */
 	private static final Pattern QUOTING = Pattern.compile(
@@ -68,8 +72,16 @@ final class Details {
 	}
 
 	private static boolean quotesInput(Throwable thrown) {
-		return QUOTING.matcher(thrown.getClass().getName()).find() || Stream.of(thrown.getStackTrace())
-			.anyMatch((frame) -> OWN_DECODERS.matcher(frame.getClassName()).lookingAt());
+		return QUOTING.matcher(thrown.getClass().getName()).find() || rejectsData(thrown)
+				|| Stream.of(thrown.getStackTrace())
+					.anyMatch((frame) -> OWN_DECODERS.matcher(frame.getClassName()).lookingAt());
+	}
+
+	// Some drivers have one class for all errors. SQL states 22 and 23 are invalid data
+	// and violated constraints
+	private static boolean rejectsData(Throwable thrown) {
+		return SQL_PRESENT && thrown instanceof SQLException sql
+				&& String.valueOf(sql.getSQLState()).matches("2[23].*");
 	}
 
 	private static String describe(Throwable thrown, boolean quoting) {

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import java.sql.SQLDataException;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -95,10 +96,11 @@ class RecentCallsTests {
 		return Stream.of(catchThrowable(() -> JsonMapper.shared().readValue("\"s3cret\"", int.class)),
 				catchThrowable(() -> Integer.parseInt("s3cret")), catchThrowable(() -> Instant.parse("s3cret")),
 				new BadJwtException("s3cret"), new SQLDataException("Too long: s3cret"),
-				new IOException("{\"access_token\": \"s3cret\"}"), new IOException("Login[password=a s3cret]"),
-				new IOException("X-Api-Key: s3cret"), new IOException("<password>s3cret"),
-				new IOException("jdbc:oracle:thin:ada/s3cret@db"), new IOException("401 for Bearer s3cret"),
-				new IOException("eyJhbGciOiJIUzI1NiJ9.s3cret.abc"),
+				new SQLException("Key (email)=(s3cret) exists", "23505"),
+				new SQLException("Invalid integer: s3cret", "22P02"), new IOException("{\"access_token\": \"s3cret\"}"),
+				new IOException("Login[password=a s3cret]"), new IOException("X-Api-Key: s3cret"),
+				new IOException("<password>s3cret"), new IOException("jdbc:oracle:thin:ada/s3cret@db"),
+				new IOException("401 for Bearer s3cret"), new IOException("eyJhbGciOiJIUzI1NiJ9.s3cret.abc"),
 				new IOException("jdbc:postgresql://ada:s3cret@db/shop"), new IOException("s3cret".repeat(6)));
 	}
 
