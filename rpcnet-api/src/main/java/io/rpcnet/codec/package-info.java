@@ -132,9 +132,8 @@
  * <li>A {@code ByteBuf} argument belongs to the caller. Release it when the call has
  * ended, not before: each attempt to send it retains its own reference.</li>
  * <li>A {@code ByteBuf} that is returned as a result or a stream item is owned by the
- * runtime, which releases it, also if the call has ended. A cancelled {@code Mono} or
- * future returns nothing: use {@code doOnDiscard}, or the result of
- * {@code complete}.</li>
+ * runtime, which releases it, also if the call has ended. A cancelled publisher or future
+ * returns nothing: use {@code doOnDiscard}, or the result of {@code complete}.</li>
  * <li>A large {@code byte[]} that was received is not copied: it is the array that the
  * data was read into.</li>
  * <li>A {@code ByteBuf} that was received belongs to the receiver, which may release it

@@ -2,6 +2,7 @@ package io.rpcnet.internal.server;
 
 import java.util.function.Supplier;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
@@ -73,6 +74,8 @@ final class ScopedFlux<T> extends Flux<T> {
 
 		private Subscription upstream = Operators.emptySubscription();
 
+		private volatile boolean cancelled;
+
 		private Signals(ServerCall call, CoreSubscriber<? super T> actual) {
 			super(actual);
 			this.call = call;
@@ -93,6 +96,7 @@ final class ScopedFlux<T> extends Flux<T> {
 
 		@Override
 		public void cancel() {
+			this.cancelled = true;
 			try (RpcContext.Scope scope = this.call.enterQuietly()) {
 				this.upstream.cancel();
 			}
@@ -100,6 +104,11 @@ final class ScopedFlux<T> extends Flux<T> {
 
 		@Override
 		public void onNext(T item) {
+			// The operator that has ended the stream would drop the buffer unreleased
+			if (item instanceof ByteBuf && this.cancelled) {
+				this.call.discard(item);
+				return;
+			}
 			try (RpcContext.Scope scope = this.call.enterQuietly()) {
 				actual().onNext(item);
 			}
