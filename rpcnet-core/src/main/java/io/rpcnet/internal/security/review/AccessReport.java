@@ -51,8 +51,8 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		String tokens = acceptedIssuer();
 		int closed = services.stream().mapToInt((service) -> decided.count(service.contract())).sum();
 		logger.info(
-				"{} of {} methods have an access rule, and {} may call the "
-						+ "remaining methods. Callers are identified by {}",
+				"{} of {} methods have an access rule, and {} may call a "
+						+ "method without one. Callers are identified by {}",
 				closed, methods, switch (decided.otherwise().kind()) {
 					case PERMIT -> "any caller that can connect";
 					case AUTHENTICATED -> "every authenticated caller";
