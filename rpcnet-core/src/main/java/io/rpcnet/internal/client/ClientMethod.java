@@ -59,7 +59,7 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 
 	/**
 	 * Return whether calls to a node go without the application's token or a relayed one.
-	 * A token that is configured for this contract alone is always sent.
+	 * Any other token is configured for this contract alone, and is always sent.
 	 * @param names the names in the node's certificate, or null if they are unknown
 	 */
 	boolean withholdsToken(@Nullable List<String> names) {
