@@ -32,14 +32,14 @@ import org.springframework.util.unit.DataSize;
  * @param dataMimeType MIME type of the format in which clients serialize payloads, such
  * as 'application/cbor', 'application/json' or 'application/protobuf'.
  * @param contracts Client properties by contract name. Each entry can override 'timeout',
- * 'wait-for-worker', 'data-mime-type', 'attempt-timeout', 'retry.*' and 'token.*'. It
- * selects nodes by 'tags.*' or by 'addresses' ('host:port' or 'dns:host:port'), and
- * restricts their certificates with 'peer-identities'. With Spring Cloud, 'service-id'
- * names the service, and 'port' (7945 by default) applies to instances without
- * 'rpcnet.port' metadata. 'protocol' switches its Feign or HTTP service clients to 'rpc'
- * or back to 'http'. Under 'methods', each method supports 'timeout' (for a whole
- * stream), 'tags.*', 'attempt-timeout', 'retry.max-attempts' and 'retry.backoff'. Case,
- * dashes and dots in names are ignored.
+ * 'wait-for-worker', 'data-mime-type', 'attempt-timeout', 'retry.*' and 'token.*', but
+ * cannot disable the token. It selects nodes by 'tags.*' or by 'addresses' ('host:port'
+ * or 'dns:host:port'), and restricts their certificates with 'peer-identities'. With
+ * Spring Cloud, 'service-id' names the service, and 'port' (7945 by default) applies to
+ * instances without 'rpcnet.port' metadata. 'protocol' switches its Feign or HTTP service
+ * clients to 'rpc' or back to 'http'. Under 'methods', each method supports 'timeout'
+ * (for a whole stream), 'tags.*', 'attempt-timeout', 'retry.max-attempts' and
+ * 'retry.backoff'. Case, dashes and dots in names are ignored.
  * @param token Source of the token that authenticates this application to members of the
  * cluster.
  * @param discovery Source of the nodes that typed clients call: the members of the
@@ -47,8 +47,8 @@ import org.springframework.util.unit.DataSize;
  * each contract ('static').
  * @param retry Retry configuration.
  * @param attemptTimeout Time that one attempt of an idempotent call waits for the
- * response or the first stream item before the call is retried on another node. By
- * default, only the call's timeout applies.
+ * response or the first stream item before the call is retried, preferably on another
+ * node. By default, only the call's timeout applies.
  * @param loadBalancing Load balancing configuration.
  * @param directors Addresses ('host:port') of the directors, or of their load balancer,
  * that typed clients call instead of members, except for contracts with 'addresses'. The

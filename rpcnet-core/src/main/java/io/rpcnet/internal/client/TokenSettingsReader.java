@@ -91,6 +91,7 @@ public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) 
 		}
 		if (ofAll != null) {
 			warnOfFixedAddresses(contracts);
+			contracts.forEach(TokenSettingsReader::warnOfDisabledToken);
 		}
 		CachedToken own = (ofAll instanceof CachedToken cached) ? cached : null;
 		return new ClientTokens(own, (own != null) ? null : ofAll, ofContracts, withholding, callers(common, COMMON),
@@ -115,6 +116,17 @@ public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) 
 							+ "bean is not sent to them. Set 'file', 'value', 'registration', 'provider' or 'relay' under '{}', "
 							+ "or 'relay=false' there if the servers need no token.",
 					COMMON, String.join("', '", keys));
+		}
+	}
+
+	private static void warnOfDisabledToken(String name, ContractSettings contract) {
+		if (contract.addresses().isEmpty()
+				&& new RpcClientProperties.Token(null, null, null, null, false).equals(contract.token())) {
+			String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token";
+			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, logger,
+					"'{}' names no token source, so its calls still carry the token of '{}' or of an RpcTokenProvider bean, "
+							+ "even with 'relay=false'. To send none, set the token only for the contracts that need it.",
+					key, COMMON);
 		}
 	}
 

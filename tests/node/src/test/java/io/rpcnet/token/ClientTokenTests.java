@@ -190,7 +190,17 @@ class ClientTokenTests {
 				"--rpcnet.client.contracts.[token.Middle].addresses=dns:" + address,
 				"--rpcnet.client.contracts.[token.Names].addresses=" + address,
 				"--rpcnet.client.contracts.[token.Names].token.relay=false");
-		assertThat(output).containsOnlyOnce("under 'rpcnet.client.contracts[token.Middle].token', or");
+		assertThat(output).containsOnlyOnce("under 'rpcnet.client.contracts[token.Middle].token', or")
+			.doesNotContain("names no token source");
+	}
+
+	@Test
+	void whenAContractTriesToDisableTheTokenThenStartupWarns(CapturedOutput output) {
+		ConfigurableApplicationContext client = startClient("--rpcnet.client.token.value=" + token("shop"),
+				"--rpcnet.client.contracts.[token.Others].token.relay-from=explicit",
+				"--rpcnet.client.contracts.[token.Names].token.relay=false");
+		assertThat(who(client)).isEqualTo("shop");
+		assertThat(output).containsOnlyOnce("names no token source").contains("[ineffective-property:token.Names]");
 	}
 
 	@ParameterizedTest
