@@ -23,6 +23,7 @@ import org.springframework.context.aot.AbstractAotProcessor.Settings;
 import org.springframework.util.StringUtils;
 
 import io.rpcnet.aot.shop.ShopApplication;
+import io.rpcnet.internal.log.StartupWarnings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -75,7 +76,9 @@ class AheadOfTimeTests {
 			.groupId("io.rpcnet")
 			.artifactId("shop")
 			.build();
-		new SpringApplicationAotProcessor(ShopApplication.class, settings, arguments).process();
+		// The processor abandons the run, which leaves its warnings bound to this thread
+		new StartupWarnings(StartupWarnings.DEFAULTS)
+			.run(new SpringApplicationAotProcessor(ShopApplication.class, settings, arguments)::process);
 	}
 
 	private void compile() throws IOException {
