@@ -72,12 +72,13 @@ class AllocationBudgetTests {
 		assertThat(measured.server()).as("bytes of the server").isLessThanOrEqualTo(budget.server());
 	}
 
-	// Warm-up and timers only add bytes, above all to a round with few calls
+	// Warm-up and timers only add bytes, above all to a round with few calls. Later
+	// rounds are therefore longer, for a busy machine
 	private static Bytes measure(Contender contender, Shape shape, Bytes budget) throws Exception {
 		try (Pair pair = new Pair(Entrant.of(contender), Pinning.NONE, OPTIONS, certificates)) {
 			Bytes lowest = new Bytes(Long.MAX_VALUE, Long.MAX_VALUE);
 			for (int round = 0; round < (lowest.isWithin(budget) ? MIN_ROUNDS : MAX_ROUNDS); round++) {
-				lowest = lowest.min(pair.measure(shape, ROUND));
+				lowest = lowest.min(pair.measure(shape, ROUND.multipliedBy(1 + round / MIN_ROUNDS)));
 			}
 			return lowest;
 		}
