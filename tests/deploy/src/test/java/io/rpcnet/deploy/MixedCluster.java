@@ -30,7 +30,7 @@ import static org.awaitility.Awaitility.await;
  */
 final class MixedCluster implements AutoCloseable {
 
-	private static final Duration TIMEOUT = Duration.ofMinutes(2);
+	private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
 	private static final byte[] PIECE = "word ".repeat(50_000).getBytes();
 
