@@ -133,7 +133,9 @@
  * ended, not before: each attempt to send it retains its own reference.</li>
  * <li>A {@code ByteBuf} that is returned as a result or a stream item is owned by the
  * runtime, which releases it, also if the call has ended. A cancelled publisher or future
- * returns nothing: use {@code doOnDiscard}, or the result of {@code complete}.</li>
+ * returns nothing: use {@code doOnDiscard}, or the result of {@code complete}. Kotlin
+ * drops the result of a cancelled suspend function, so return no pooled buffer from
+ * one.</li>
  * <li>A large {@code byte[]} that was received is not copied: it is the array that the
  * data was read into.</li>
  * <li>A {@code ByteBuf} that was received belongs to the receiver, which may release it

@@ -131,6 +131,8 @@ abstract class AbstractCallEndingsTests {
 		InFlightCalls open = RequestLimits.callsIn(this.worker);
 		await(() -> assertThat(open.requests() + open.streams()).isZero());
 		assertAsyncMethodKeepsItsSlot(calls.get(Style.ASYNC.ordinal()));
+		// Kotlin drops the result of a coroutine that is cancelled while it runs
+		await(() -> assertThat(calls.get(Style.COROUTINE.ordinal()).run.awaited).isDone());
 		calls.forEach((call) -> call.run.finish("late"));
 		await(() -> assertThat(open.cancelledHandlers()).isEmpty());
 		this.worker.getBean(RpcDrain.class).resume();

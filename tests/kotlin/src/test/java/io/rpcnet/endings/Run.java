@@ -36,6 +36,9 @@ public final class Run {
 	/** Completes with the handler's last step. */
 	final CompletableFuture<Supplier<ByteBuf>> lastStep = new CompletableFuture<>();
 
+	/** The copy of the last step that the handler waits for, and may cancel. */
+	final CompletableFuture<Supplier<ByteBuf>> awaited = this.lastStep.copy();
+
 	/** The results that the handler has created. */
 	final List<ByteBuf> results = new CopyOnWriteArrayList<>();
 
@@ -54,7 +57,7 @@ public final class Run {
 		if (RpcContext.handled() != null) {
 			MDC.put(LEFT_BEHIND, id);
 		}
-		return run.lastStep.copy();
+		return run.awaited;
 	}
 
 	/** Let the handler return a pooled buffer, of which the test keeps one reference. */
