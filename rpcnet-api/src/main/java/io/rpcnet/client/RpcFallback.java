@@ -19,9 +19,10 @@ package io.rpcnet.client;
  * as an open circuit breaker does, or a {@code TimeoutException}</li>
  * </ul>
  * It never applies to business errors, other statuses, broadcasts, a stream that has
- * emitted an item, or a call that has begun to send a stream argument or an
- * {@code InputStreamResource}. The failed call may have been executed. The logger of this
- * interface warns about the cause, at most every ten seconds for each contract.
+ * emitted an item, or a call that has begun to send a stream argument or a file that can
+ * be read only once, such as an {@code InputStreamResource}. The failed call may have
+ * been executed. The logger of this interface warns about the cause, at most every ten
+ * seconds for each contract.
  * <p>
  * A fallback has the token, the trace and any deadline of its caller. It may block only
  * for a blocking or future method. The caller receives any exception that it throws, and

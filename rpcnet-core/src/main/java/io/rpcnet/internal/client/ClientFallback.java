@@ -1,6 +1,5 @@
 package io.rpcnet.internal.client;
 
-import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +21,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.io.InputStreamResource;
 import org.springframework.util.PatternMatchUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -132,24 +130,19 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 	}
 
 	/**
-	 * Return the fallback of one call. An {@link InputStreamResource} and the items of a
-	 * stream cannot be read again, so this replaces such arguments by ones that record
-	 * their use.
+	 * Return the fallback of one call. The items of a stream argument cannot be read
+	 * again, so this replaces the stream by one that records its use.
 	 */
 	ClientFallback forCall(ClientMethod method, @Nullable Object[] arguments) {
-		AtomicBoolean read = new AtomicBoolean();
 		ContractMethod.Stream stream = method.contractMethod().stream();
-		for (int position = 0; position < arguments.length; position++) {
-			Object argument = arguments[position];
-			if (argument instanceof InputStreamResource file
-					&& method.contractMethod().javaMethod().getParameterTypes()[position]
-						.isAssignableFrom(WatchedResource.class)) {
-				arguments[position] = new WatchedResource(file, read);
-			}
-			else if (argument != null && stream != null && position == stream.position()) {
-				arguments[position] = stream.adapter()
-					.fromPublisher(Flux.from(Publishers.of(stream.adapter(), argument)).doFirst(() -> read.set(true)));
-			}
+		if (stream == null && !method.codec().hasFileArguments()) {
+			return this;
+		}
+		AtomicBoolean read = new AtomicBoolean();
+		Object items = (stream != null) ? arguments[stream.position()] : null;
+		if (stream != null && items != null) {
+			arguments[stream.position()] = stream.adapter()
+				.fromPublisher(Flux.from(Publishers.of(stream.adapter(), items)).doFirst(() -> read.set(true)));
 		}
 		return new ClientFallback(this.bean, this.warnings, read);
 	}
@@ -215,31 +208,6 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 		catch (Throwable ex) {
 			return Mono.error(ex);
 		}
-	}
-
-	/** Records that it was read. Applications often override the name and the length. */
-	private static final class WatchedResource extends InputStreamResource {
-
-		private final InputStreamResource file;
-
-		WatchedResource(InputStreamResource file, AtomicBoolean read) {
-			super(() -> {
-				read.set(true);
-				return file.getInputStream();
-			}, file.getDescription());
-			this.file = file;
-		}
-
-		@Override
-		public @Nullable String getFilename() {
-			return this.file.getFilename();
-		}
-
-		@Override
-		public long contentLength() throws IOException {
-			return this.file.contentLength();
-		}
-
 	}
 
 }

@@ -72,7 +72,7 @@ public final class ClientInvoker {
 		String route = method.contractMethod().route();
 		boolean named = method.callers().isNamedBy(ClientCall.given(method, arguments));
 		if (method.contractMethod().result().many()) {
-			Flux<Object> remote = ClientMethodFlux.of(method, arguments);
+			Flux<Object> remote = ClientMethodFlux.of(method, arguments, fallback);
 			Flux<Object> items = (fallback != null) ? fallback.apply(method, arguments, remote) : remote;
 			Flux<Object> results = hasDeclaredErrors(method) ? items.onErrorMap(method.codec().errors()::decode)
 					: items;
@@ -105,14 +105,16 @@ public final class ClientInvoker {
 
 	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments,
 			@Nullable ClientFallback fallback) {
-		Mono<Object> remote = single(method, arguments);
+		Mono<Object> remote = remote(method, arguments, fallback);
 		Mono<Object> result = (fallback != null) ? fallback.apply(method, arguments, remote) : remote;
 		return hasDeclaredErrors(method) ? result.onErrorMap(method.codec().errors()::decode) : result;
 	}
 
-	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments) {
+	private static Mono<Object> remote(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable ClientFallback fallback) {
 		Mono<Object> result = (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL)
-				? ClientMethodFlux.of(method, arguments).next() : ClientMethodMono.of(method, arguments);
+				? ClientMethodFlux.of(method, arguments, fallback).next()
+				: ClientMethodMono.of(method, arguments, fallback);
 		return method.contractMethod().result().optional()
 				? result.<Object>map(Optional::of).switchIfEmpty(Mono.fromSupplier(Optional::empty)) : result;
 	}
@@ -127,7 +129,7 @@ public final class ClientInvoker {
 						.formatted(method.contractMethod().route(), Thread.currentThread().getName()));
 		}
 		try {
-			Object value = block(method, single(method, arguments));
+			Object value = block(method, remote(method, arguments, fallback));
 			return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
 		}
 		catch (RuntimeException ex) {

@@ -14,13 +14,16 @@ final class ClientMethodFlux extends Flux<Object> {
 
 	private final @Nullable Object[] arguments;
 
-	private ClientMethodFlux(ClientMethod method, @Nullable Object[] arguments) {
+	private final @Nullable ClientFallback fallback;
+
+	private ClientMethodFlux(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
 		this.method = method;
 		this.arguments = arguments;
+		this.fallback = fallback;
 	}
 
-	static Flux<Object> of(ClientMethod method, @Nullable Object[] arguments) {
-		return onAssembly(new ClientMethodFlux(method, arguments));
+	static Flux<Object> of(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
+		return onAssembly(new ClientMethodFlux(method, arguments, fallback));
 	}
 
 	@Override
@@ -30,7 +33,7 @@ final class ClientMethodFlux extends Flux<Object> {
 		try {
 			call = ClientCall.of(this.method, this.arguments, actual.currentContext());
 			results = this.method.interceptors().isEmpty() ? send(call)
-					: new InterceptedCall(call, ClientMethodFlux::send).results();
+					: new InterceptedCall(call, this::send).results();
 		}
 		catch (Throwable ex) {
 			Operators.error(actual, ex);
@@ -39,9 +42,9 @@ final class ClientMethodFlux extends Flux<Object> {
 		results.subscribe(call.receiver(actual));
 	}
 
-	private static Flux<Object> send(ClientCall call) {
+	private Flux<Object> send(ClientCall call) {
 		FileArguments files = call.files();
-		return (files != null) ? files.read().thenMany(ClientCallFlux.of(call)) : ClientCallFlux.of(call);
+		return (files != null) ? files.read(this.fallback).thenMany(ClientCallFlux.of(call)) : ClientCallFlux.of(call);
 	}
 
 }

@@ -17,13 +17,16 @@ final class ClientMethodMono extends Mono<Object> {
 
 	private final @Nullable Object[] arguments;
 
-	private ClientMethodMono(ClientMethod method, @Nullable Object[] arguments) {
+	private final @Nullable ClientFallback fallback;
+
+	private ClientMethodMono(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
 		this.method = method;
 		this.arguments = arguments;
+		this.fallback = fallback;
 	}
 
-	static Mono<Object> of(ClientMethod method, @Nullable Object[] arguments) {
-		return onAssembly(new ClientMethodMono(method, arguments));
+	static Mono<Object> of(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
+		return onAssembly(new ClientMethodMono(method, arguments, fallback));
 	}
 
 	@Override
@@ -48,9 +51,9 @@ final class ClientMethodMono extends Mono<Object> {
 				? Mono.from(result).publishOn(FutureThreads.scheduler()) : result;
 	}
 
-	private static Mono<Object> send(ClientCall call) {
+	private Mono<Object> send(ClientCall call) {
 		FileArguments files = call.files();
-		return (files != null) ? files.read().then(new ClientCallMono(call)) : new ClientCallMono(call);
+		return (files != null) ? files.read(this.fallback).then(new ClientCallMono(call)) : new ClientCallMono(call);
 	}
 
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.codec.MethodCodec;
+import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -20,6 +21,8 @@ final class FileArguments {
 
 	private volatile Supplier<ByteBuf> payload;
 
+	private volatile @Nullable ClientFallback fallback;
+
 	FileArguments(MethodCodec codec, @Nullable Object[] arguments) {
 		this.payload = () -> codec.arguments().encode(arguments);
 		this.reading = Mono
@@ -30,7 +33,7 @@ final class FileArguments {
 	private void encode() {
 		try {
 			// Jackson's codecs use unpooled heap buffers, which need no release
-			this.payload = this.payload.get()::retainedDuplicate;
+			this.payload = FileTypes.observe(this.payload, this::disableFallback)::retainedDuplicate;
 		}
 		catch (RuntimeException | Error ex) {
 			// The attempt reports it, like any other failure to encode
@@ -40,7 +43,16 @@ final class FileArguments {
 		}
 	}
 
-	Mono<Void> read() {
+	private void disableFallback() {
+		ClientFallback known = this.fallback;
+		if (known != null) {
+			known.consumed().set(true);
+		}
+	}
+
+	/** Read the files, and disable the call's fallback if it cannot read them again. */
+	Mono<Void> read(@Nullable ClientFallback fallback) {
+		this.fallback = fallback;
 		return this.reading;
 	}
 

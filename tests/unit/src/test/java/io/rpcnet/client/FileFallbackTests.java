@@ -2,6 +2,7 @@ package io.rpcnet.client;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.List;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.springframework.core.io.InputStreamResource;
 import org.springframework.core.io.Resource;
 import org.springframework.mock.web.MockMultipartFile;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
@@ -40,9 +42,13 @@ class FileFallbackTests {
 
 	private static Images images;
 
+	private static Albums albums;
+
 	@BeforeAll
 	static void start() {
-		images = nodes.start(Studio.class).getBean(RpcClientFactory.class).create(Images.class);
+		RpcClientFactory clients = nodes.start(Studio.class).getBean(RpcClientFactory.class);
+		albums = clients.create(Albums.class);
+		images = clients.create(Images.class);
 	}
 
 	@Test
@@ -64,9 +70,23 @@ class FileFallbackTests {
 
 	@Test
 	void whenInterceptorFailsFirstThenFallbackGetsTheUnreadArgument() throws IOException {
-		Resource original = images.enlarge(upload("blocked.png"));
-		assertThat(original.contentLength()).isOne();
-		assertThat(original.getContentAsByteArray()).containsExactly(7);
+		Resource upload = upload("blocked.png");
+		assertThat(images.enlarge(upload)).isSameAs(upload);
+		assertThat(upload.getContentAsByteArray()).containsExactly(7);
+	}
+
+	@Test
+	void anyOpenResourceThatWasReadCausesNoFallback() {
+		Resource open = new ByteArrayResource(new byte[1]) {
+
+			@Override
+			public boolean isOpen() {
+				return true;
+			}
+
+		};
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> images.enlarge(open))
+			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
 	}
 
 	@Test
@@ -75,17 +95,20 @@ class FileFallbackTests {
 		assertThat(images.enlarge(part).getContentAsByteArray()).containsExactly(7);
 	}
 
+	@Test
+	void nestedArgumentThatCanBeReadOnlyOnceCausesNoFallback() {
+		assertThat(albums.cover(new Album(List.of(SMALL))).block()).isSameAs(SMALL);
+		assertThatExceptionOfType(RpcException.class)
+			.isThrownBy(albums.cover(new Album(List.of(upload("tea.png"))))::block)
+			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
+	}
+
 	private static Resource upload(String filename) {
 		return new InputStreamResource(new ByteArrayInputStream(new byte[] { 7 })) {
 
 			@Override
 			public String getFilename() {
 				return filename;
-			}
-
-			@Override
-			public long contentLength() {
-				return 1;
 			}
 
 		};
@@ -98,10 +121,25 @@ class FileFallbackTests {
 
 	}
 
+	@RpcContract(name = "studio.Albums")
+	public interface Albums {
+
+		Mono<Resource> cover(Album album);
+
+	}
+
+	public record Album(List<Resource> images) {
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@RpcService
-	static class Studio implements Images {
+	static class Studio implements Images, Albums {
+
+		@Bean
+		static RpcFallback<Albums> firstImage() {
+			return (cause) -> (album) -> Mono.just(album.images().get(0));
+		}
 
 		@Bean
 		static RpcFallback<Images> original() {
@@ -110,13 +148,21 @@ class FileFallbackTests {
 
 		@Bean
 		static RpcClientInterceptor breaker() {
-			return (call, chain) -> "blocked.png".equals(((Resource) call.arguments().get(0)).getFilename())
-					? Flux.error(new RpcException(RpcStatus.UNAVAILABLE, "open")) : chain.proceed(call.context());
+			return (call,
+					chain) -> (call.arguments().get(0) instanceof Resource image
+							&& "blocked.png".equals(image.getFilename()))
+									? Flux.error(new RpcException(RpcStatus.UNAVAILABLE, "open"))
+									: chain.proceed(call.context());
 		}
 
 		@Override
 		public Resource enlarge(Resource image) {
 			return OVERSIZED;
+		}
+
+		@Override
+		public Mono<Resource> cover(Album album) {
+			return Mono.just(OVERSIZED);
 		}
 
 	}

@@ -2,6 +2,7 @@ package io.rpcnet.internal.codec.jackson;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ByteArrayResource;
@@ -35,6 +36,23 @@ public final class FileTypes extends ModelTypes {
 
 	private static final boolean WEB_PRESENT = ClassUtils.isPresent(MULTIPART, FileTypes.class.getClassLoader());
 
+	private static final ThreadLocal<@Nullable Runnable> observer = new ThreadLocal<>();
+
+	/**
+	 * Encode a payload on this thread.
+	 * @param consuming runs before each file that can be read only once, at any depth
+	 */
+	public static <T> T observe(Supplier<T> encoding, Runnable consuming) {
+		Runnable outer = observer.get();
+		observer.set(consuming);
+		try {
+			return encoding.get();
+		}
+		finally {
+			observer.set(outer);
+		}
+	}
+
 	/** Return whether a declared type is sent as a file. */
 	public static boolean isFile(Class<?> type) {
 		return InputStreamSource.class.isAssignableFrom(type)
@@ -62,10 +80,20 @@ public final class FileTypes extends ModelTypes {
 		if (value instanceof ReceivedResource received) {
 			return received.file;
 		}
+		Runnable consuming = observer.get();
+		if (consuming != null && isReadableOnce(value)) {
+			consuming.run();
+		}
 		byte[] content = read((InputStreamSource) value, context);
 		String filename = (value instanceof Resource resource) ? resource.getFilename() : null;
 		return WEB_PRESENT ? ReceivedMultipartFile.describe(value, filename, content)
 				: new FileContent(null, filename, null, content);
+	}
+
+	// The resource of a multipart file reports that it is open, but can be read again
+	private static boolean isReadableOnce(Object value) {
+		return value instanceof Resource file && file.isOpen()
+				&& !file.getClass().getName().equals(MULTIPART + "Resource");
 	}
 
 	// The receiver checks the size only when the sender has the whole file in memory
