@@ -1,6 +1,5 @@
 package io.rpcnet.internal.cluster;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,7 +19,6 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeUpdated;
-import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.thread.DaemonThreads;
 
@@ -28,12 +26,11 @@ import io.rpcnet.internal.thread.DaemonThreads;
  * Delivers events to listeners on its own thread. On the thread of the engine, a slow
  * listener would block the engine, and an exception would end its events for good.
  */
-public final class ClusterEvents {
+final class ClusterEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
-	/** Listeners that take longer for one event cause a warning. */
-	static final Duration SLOW = Duration.ofSeconds(3);
+	private final EventDelivery delivery = new EventDelivery();
 
 	private final List<Consumer<ClusterEvent>> listeners = new CopyOnWriteArrayList<>();
 
@@ -84,13 +81,9 @@ public final class ClusterEvents {
 
 	private void deliver(ClusterEvent event) {
 		log(event);
-		this.listeners.forEach((listener) -> deliver(listener, event));
-		if (this.held != null) {
-			this.held.add(event);
-		}
-		else {
-			deliver(this.publisher, event);
-		}
+		List<Consumer<ClusterEvent>> all = new ArrayList<>(this.listeners);
+		all.add((this.held != null) ? this.held::add : this.publisher);
+		this.delivery.deliver(event, all);
 	}
 
 	/**
@@ -101,25 +94,10 @@ public final class ClusterEvents {
 			List<ClusterEvent> before = this.held;
 			this.held = null;
 			if (before != null) {
-				before.forEach((event) -> deliver(this.publisher, event));
+				before.forEach((event) -> this.delivery.deliver(event, List.of(this.publisher)));
 			}
 			return List.of();
 		});
-	}
-
-	/** Pass an event to a listener of the application, and log a failure or a delay. */
-	public static <E> void deliver(Consumer<E> listener, E event) {
-		long start = System.nanoTime();
-		try {
-			listener.accept(event);
-		}
-		catch (RuntimeException ex) {
-			logger.warn("A listener failed to handle {}", Printable.text(event), UserCodeErrors.logged(ex));
-		}
-		if (System.nanoTime() - start > SLOW.toNanos()) {
-			logger.warn("A listener for {} has delayed this node's view of the cluster: {}",
-					event.getClass().getSimpleName(), "move blocking work to another thread, for example with @Async");
-		}
 	}
 
 	private static void log(ClusterEvent event) {

@@ -26,7 +26,7 @@ import io.rpcnet.cluster.PartitionEnded;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.Census;
 import io.rpcnet.internal.cluster.CensusExchange;
-import io.rpcnet.internal.cluster.ClusterEvents;
+import io.rpcnet.internal.cluster.EventDelivery;
 import io.rpcnet.internal.readiness.ExpectedNodes.Loss;
 import io.rpcnet.internal.thread.RpcScheduler;
 
@@ -54,6 +54,8 @@ public final class Majority implements AutoCloseable {
 	private final ClusterMembership membership;
 
 	private final Consumer<Object> publisher;
+
+	private final EventDelivery delivery = new EventDelivery();
 
 	private final LongSupplier clock;
 
@@ -155,7 +157,7 @@ public final class Majority implements AutoCloseable {
 		Object event = this.closed ? null : update();
 		if (event != null) {
 			this.listeners.forEach(Runnable::run);
-			ClusterEvents.deliver(this.publisher, event);
+			this.delivery.deliver(event, List.of(this.publisher));
 		}
 	}
 

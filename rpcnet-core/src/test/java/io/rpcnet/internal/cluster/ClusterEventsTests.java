@@ -1,6 +1,7 @@
 package io.rpcnet.internal.cluster;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeLeft;
@@ -36,12 +38,26 @@ class ClusterEventsTests {
 		events.close();
 	}
 
+	@Test
+	@Tag("slow")
+	void delaysOfSeveralListenersAddUp(CapturedOutput output) {
+		Consumer<ClusterEvent> listener = (event) -> await().pollDelay(EventDelivery.SLOW.dividedBy(2).plusMillis(100))
+			.atMost(SOON)
+			.until(() -> true);
+		ClusterEvents events = new ClusterEvents(listener);
+		events.addListener(listener);
+		events.startPublishing();
+		events.publish(() -> List.of(new NodeLeft(TestNodes.node("a", NodeRole.WORKER, NodeState.UP))));
+		await().atMost(SOON).until(() -> output.toString().contains("A listener for NodeLeft has delayed"));
+		events.close();
+	}
+
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Tag("slow")
 	void blockingListenerCausesAWarning(boolean afterStartup, CapturedOutput output) {
 		ClusterEvents events = new ClusterEvents(
-				(event) -> await().pollDelay(ClusterEvents.SLOW.plusMillis(100)).atMost(SOON).until(() -> true));
+				(event) -> await().pollDelay(EventDelivery.SLOW.plusMillis(100)).atMost(SOON).until(() -> true));
 		if (afterStartup) {
 			events.startPublishing();
 		}
