@@ -10,11 +10,11 @@
  * <h2>Peer identities of a contract</h2>
  * <p>
  * The {@code peer-identities} of a client's contract need TLS. They apply to all calls of
- * typed clients, including one-way calls, broadcasts and calls to fixed addresses, and to
- * the form of the node's web UI. They are checked against the certificate with which a
- * connection was opened. The caller connects to an excluded node to check its
- * certificate, but sends its token only if the node may serve another contract that the
- * caller uses.
+ * typed clients, including one-way calls, broadcasts and calls to fixed addresses, to the
+ * lookups of a director in the catalog, and to the form of the node's web UI. They are
+ * checked against the certificate with which a connection was opened. The caller connects
+ * to an excluded node to check its certificate, but sends its token only if the node may
+ * serve another contract that the caller uses.
  * <p>
  * A client that calls the contract through directors cannot see which worker is called,
  * and fails to start with this property. The director's property applies to members and

@@ -80,6 +80,14 @@ public final class NodeManagement implements SmartInitializingSingleton {
 		return this.others.get();
 	}
 
+	/** Return whether a certificate with these names may serve a contract. */
+	boolean mayServe(String contract, List<String> names) {
+		return this.application.getBeanFactory()
+			.getBean(ClientRuntime.class)
+			.servers()
+			.mismatch(contract, names) == null;
+	}
+
 	public AllNodes allNodes() {
 		return new AllNodes(this.report, this.others, JSON);
 	}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ public record NodeService(Supplier<NodeManagement> management) implements NodeOp
 	}
 
 	/**
-	 * Ask a node that exports a contract to describe it, on behalf of a caller. Without
+	 * Ask a node that may serve a contract to describe it, on behalf of a caller. Without
 	 * such a node, ask the regions to which its calls fail over. Blocks.
 	 * @param contract the name of the contract
 	 * @param context the call to this node
@@ -76,11 +77,12 @@ public record NodeService(Supplier<NodeManagement> management) implements NodeOp
 		byte[] name = NodeManagement.JSON.get().writeValueAsBytes(contract);
 		ClusterReport cluster = this.management.get().report().cluster();
 		RegionCatalogs regions = new RegionCatalogs(cluster.reachability().regions(), NodeManagement.JSON.get());
+		Predicate<List<String>> allowed = (names) -> this.management.get().mayServe(contract, names);
 		return Flux.fromIterable(cluster.others())
 			.filter((node) -> node.isCallable() && node.exports(contract))
 			// The next one is asked if a node does not respond
 			.concatMapDelayError((node) -> new CatalogRequests(
-					(route, data) -> this.management.get().others().ask(node, route, data, caller))
+					(route, data) -> this.management.get().others().askIf(allowed, node, route, data, caller))
 				.contract(name, CATALOG_TIMEOUT))
 			.next()
 			.switchIfEmpty(Mono.defer(() -> regions.describe(contract, caller, context)))

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.rsocket.RSocket;
@@ -20,6 +21,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -92,13 +94,28 @@ public final class RemoteNodeClient {
 	}
 
 	Mono<byte[]> ask(Node node, String route, byte[] argument, @Nullable Caller caller, Duration patience) {
+		return ask(node, request(node, route, argument, caller, patience), patience, (names) -> true);
+	}
+
+	/**
+	 * Ask a node only if its certificate is allowed, and otherwise send nothing.
+	 * @param allowed tests the names in the certificate
+	 * @return the response, or empty if the node was not asked
+	 */
+	Mono<byte[]> askIf(Predicate<List<String>> allowed, Node node, String route, byte[] argument, Caller caller) {
+		return ask(node, request(node, route, argument, caller, PATIENCE), PATIENCE, allowed);
+	}
+
+	private Mono<byte[]> ask(Node node, InternalRequest request, Duration patience, Predicate<List<String>> allowed) {
 		String address = node.rpcAddress();
 		if (address == null) {
 			return Mono.error(
 					new RpcException(RpcStatus.UNAVAILABLE, "Node '%s' has no RPC listener.".formatted(node.label())));
 		}
-		InternalRequest request = request(node, route, argument, caller, patience);
-		Mono<byte[]> response = send(node.id(), node.label(), address, request::send).singleOrEmpty();
+		Mono<byte[]> response = send(node.id(), node.label(), address,
+				(connection) -> allowed.test(RpcConnectionFactory.serverNames(connection)) ? request.send(connection)
+						: Mono.empty())
+			.singleOrEmpty();
 		// The connection may be one that the node has just closed
 		return response.onErrorResume(WireErrors::isInterrupted, (lost) -> response)
 			.timeout(patience, RpcScheduler.TIMERS.get())

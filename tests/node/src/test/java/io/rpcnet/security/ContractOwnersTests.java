@@ -50,6 +50,7 @@ import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
+import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.export.Health;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.transport.RpcServer;
@@ -167,6 +168,30 @@ class ContractOwnersTests {
 				caller.getBean(RpcBroadcast.class).call(Health.class, Health::health).blockLast(SOON);
 				return idle.getBean(Recorder.class).hasSeen("secret");
 			});
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void directorLooksUpAContractOnlyOnAllowedNodes() {
+		try (ConfigurableApplicationContext stock = nodes.start(RecordingWorker.class,
+				nodes.certificate("stock.example.com"), "--rpcnet.node.role=worker", NodesExtension.seed(shop));
+				ConfigurableApplicationContext director = startCaller("--rpcnet.node.role=director",
+						"--rpcnet.director.forward=owners.*",
+						"--rpcnet.director.contracts.[owners.Users].peer-identities=shop.example.com",
+						"--rpcnet.director.contracts.[owners.Tokens].peer-identities=shop.example.com");
+				ConfigurableApplicationContext caller = startCaller("--rpcnet.cluster.enabled=false",
+						"--rpcnet.client.wait-for-worker=1m", "--rpcnet.client.directors=" + address(director),
+						"--rpcnet.client.ssl.verify-host-names=false", "--rpcnet.client.token.value=secret")) {
+			Catalog catalog = caller.getBean(RpcClientFactory.class).create(Catalog.class);
+			Awaitility.await()
+				.atMost(SOON)
+				.until(() -> !director.getBean(WorkerRegistry.class).select("owners.Tokens", Map.of()).isEmpty());
+			Awaitility.await().atMost(SOON).ignoreExceptions().untilAsserted(() -> {
+				assertThat(catalog.contract("owners.Users", null).contracts()).hasSize(1);
+				assertThat(catalog.contract("owners.Tokens", null).contracts()).isEmpty();
+			});
+			assertThat(stock.getBean(Recorder.class).calls).noneMatch((call) -> call.contains("secret"));
 		}
 	}
 
@@ -376,6 +401,11 @@ class ContractOwnersTests {
 		private boolean hasSeen(String text) {
 			return this.calls.stream().anyMatch((call) -> call.contains(text));
 		}
+
+	}
+
+	@Import({ Recorder.class, TokenService.class })
+	static class RecordingWorker {
 
 	}
 
