@@ -30,7 +30,10 @@ import static org.awaitility.Awaitility.await;
  */
 final class MixedCluster implements AutoCloseable {
 
-	private static final Duration TIMEOUT = Duration.ofMinutes(5);
+	private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+	/** All nodes start at once, which is slow on a busy machine. */
+	private static final Duration STARTUP = Duration.ofMinutes(5);
 
 	private static final byte[] PIECE = "word ".repeat(50_000).getBytes();
 
@@ -93,7 +96,7 @@ final class MixedCluster implements AutoCloseable {
 	private void awaitCallsBetweenAll() {
 		List<String> all = nodes().stream().map((node) -> node.label() + " " + node.version() + " UP").toList();
 		for (UpdatedNode node : nodes()) {
-			await().atMost(TIMEOUT)
+			await().atMost(STARTUP)
 				.ignoreExceptions()
 				.untilAsserted(() -> assertThat(members(node)).containsExactlyInAnyOrderElementsOf(all));
 		}
