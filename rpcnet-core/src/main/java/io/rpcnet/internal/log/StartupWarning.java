@@ -17,6 +17,9 @@ public enum StartupWarning {
 	/** A client accepts any server with a certificate from a public CA. */
 	ANY_SERVER_TRUSTED,
 
+	/** A cancelled handler may leak the buffer that it returns. */
+	BUFFER_LEAK,
+
 	/** A controller is exported without a replacement for its security filter chain. */
 	BYPASSED_FILTER_CHAIN,
 
@@ -154,6 +157,9 @@ public enum StartupWarning {
 
 	/** No token can be verified. */
 	UNVERIFIED_TOKENS,
+
+	/** A timeout for many methods limits a whole client stream. */
+	UPLOAD_TIMEOUT,
 
 	/** Cancelling a call may close the sockets of its handler. */
 	VIRTUAL_THREAD_INTERRUPTS,

@@ -8,8 +8,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -34,6 +36,7 @@ import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.pool.HandlerExecutor;
@@ -91,6 +94,7 @@ public final class ServiceMethod {
 				new JsonViews(method, AopUtils.getTargetClass(service)));
 		this.codecs = this.codecFactory.apply(method);
 		this.codecs.check(method);
+		warnIfLeaking(method);
 		// Only methods that use the pool get a place in its queue
 		this.executor = new Lazy<>(() -> HandlerExecutor.of(handlers, method.service()));
 		if (this.mayBlock) {
@@ -100,6 +104,16 @@ public final class ServiceMethod {
 		this.monitor = monitor.monitor(Side.SERVER, method);
 		this.contract = method.service();
 		this.name = method.name();
+	}
+
+	// RpcNet never sees a result that withContext or a similar function discards
+	private static void warnIfLeaking(ContractMethod method) {
+		if (method.result().style() == ResultStyle.SUSPENDING && method.result().type() == ByteBuf.class) {
+			StartupWarning.BUFFER_LEAK.reportFor(method.service(), LoggerFactory.getLogger(ServiceMethod.class),
+					"The suspend function '{}' returns a ByteBuf, which Kotlin does not release if the call is cancelled or times out. "
+							+ "A pooled buffer then leaks. Return a ByteArray or a ByteBuffer",
+					method.route());
+		}
 	}
 
 	private static MethodHandle handle(Method method, Object service) {
