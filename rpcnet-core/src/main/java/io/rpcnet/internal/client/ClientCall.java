@@ -54,7 +54,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	private final @Nullable CallToken tokens;
 
-	private final @Nullable FileArguments files;
+	private @Nullable FileArguments files;
 
 	/** The request that is forwarded, whose method stands for a whole contract. */
 	private @Nullable ForwardedRequest forwarded;
@@ -73,15 +73,15 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		this.policy = policy;
 		this.deadline = deadline;
 		this.tokens = tokens;
-		this.files = (original != null) ? original.files
-				: method.codec().hasFileArguments() ? new FileArguments(method.codec(), arguments) : null;
+		this.files = (original != null) ? original.files : null;
 	}
 
 	/**
 	 * Create a call. Nothing is sent yet.
 	 * @param reactor the context of the subscriber
 	 */
-	static ClientCall of(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
+	static ClientCall of(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback,
+			ContextView reactor) {
 		boolean reactive = reactor.hasKey(RpcContext.class);
 		RpcContext ambient = reactive ? RpcContext.from(reactor) : RpcContext.current();
 		RpcContext handled = reactive ? RpcContext.handled(reactor) : (ambient != null) ? RpcContext.handled() : null;
@@ -100,10 +100,12 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		ClientMethod.Policy policy = method.policy().get();
 		Map<String, String> tags = (chosen != null && !chosen.tags().isEmpty()) ? chosen.tags()
 				: policy.settings().tags();
-		return new ClientCall(method, policy, arguments, requestId(chosen, handled), tags,
+		ClientCall call = new ClientCall(method, policy, arguments, requestId(chosen, handled), tags,
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
 				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, handled), null,
 				handled, token);
+		call.files = method.codec().hasFileArguments() ? new FileArguments(method.codec(), arguments, fallback) : null;
+		return call;
 	}
 
 	/** Create a call that forwards another application's request. */

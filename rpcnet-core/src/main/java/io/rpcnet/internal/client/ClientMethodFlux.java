@@ -31,9 +31,9 @@ final class ClientMethodFlux extends Flux<Object> {
 		ClientCall call;
 		Flux<Object> results;
 		try {
-			call = ClientCall.of(this.method, this.arguments, actual.currentContext());
+			call = ClientCall.of(this.method, this.arguments, this.fallback, actual.currentContext());
 			results = this.method.interceptors().isEmpty() ? send(call)
-					: new InterceptedCall(call, this::send).results();
+					: new InterceptedCall(call, ClientMethodFlux::send).results();
 		}
 		catch (Throwable ex) {
 			Operators.error(actual, ex);
@@ -42,9 +42,9 @@ final class ClientMethodFlux extends Flux<Object> {
 		results.subscribe(call.receiver(actual));
 	}
 
-	private Flux<Object> send(ClientCall call) {
+	private static Flux<Object> send(ClientCall call) {
 		FileArguments files = call.files();
-		return (files != null) ? files.read(this.fallback).thenMany(ClientCallFlux.of(call)) : ClientCallFlux.of(call);
+		return (files != null) ? files.read().thenMany(ClientCallFlux.of(call)) : ClientCallFlux.of(call);
 	}
 
 }

@@ -34,7 +34,7 @@ final class ClientMethodMono extends Mono<Object> {
 		ClientCall call;
 		CorePublisher<Object> result;
 		try {
-			call = ClientCall.of(this.method, this.arguments, actual.currentContext());
+			call = ClientCall.of(this.method, this.arguments, this.fallback, actual.currentContext());
 			result = result(call);
 		}
 		catch (Throwable ex) {
@@ -51,9 +51,9 @@ final class ClientMethodMono extends Mono<Object> {
 				? Mono.from(result).publishOn(FutureThreads.scheduler()) : result;
 	}
 
-	private Mono<Object> send(ClientCall call) {
+	private static Mono<Object> send(ClientCall call) {
 		FileArguments files = call.files();
-		return (files != null) ? files.read(this.fallback).then(new ClientCallMono(call)) : new ClientCallMono(call);
+		return (files != null) ? files.read().then(new ClientCallMono(call)) : new ClientCallMono(call);
 	}
 
 }

@@ -21,9 +21,11 @@ final class FileArguments {
 
 	private volatile Supplier<ByteBuf> payload;
 
-	private volatile @Nullable ClientFallback fallback;
+	/** Is disabled by reading a file that it could not read again. */
+	private final @Nullable ClientFallback fallback;
 
-	FileArguments(MethodCodec codec, @Nullable Object[] arguments) {
+	FileArguments(MethodCodec codec, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
+		this.fallback = fallback;
 		this.payload = () -> codec.arguments().encode(arguments);
 		this.reading = Mono
 			.defer(() -> Mono.<Void>fromRunnable(this::encode).subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
@@ -44,15 +46,12 @@ final class FileArguments {
 	}
 
 	private void disableFallback() {
-		ClientFallback known = this.fallback;
-		if (known != null) {
-			known.consumed().set(true);
+		if (this.fallback != null) {
+			this.fallback.consumed().set(true);
 		}
 	}
 
-	/** Read the files, and disable the call's fallback if it cannot read them again. */
-	Mono<Void> read(@Nullable ClientFallback fallback) {
-		this.fallback = fallback;
+	Mono<Void> read() {
 		return this.reading;
 	}
 
