@@ -19,8 +19,10 @@ package io.rpcnet.client;
  * as an open circuit breaker does, or a {@code TimeoutException}</li>
  * </ul>
  * It never applies to business errors, other statuses, broadcasts, a stream that has
- * emitted an item, or a call that has begun to send a stream argument or a file that can
- * be read only once, such as an {@code InputStreamResource}. The failed call may have
+ * emitted an item, or a call that has begun to send a stream argument. Nor does it apply
+ * after a file that is readable only once, such as an {@code InputStreamResource}, was
+ * read. Files are read after the interceptors, even if no node is available, so pass a
+ * {@code MultipartFile} or a {@code ByteArrayResource} instead. The failed call may have
  * been executed. The logger of this interface warns about the cause, at most every ten
  * seconds for each contract.
  * <p>
