@@ -78,15 +78,25 @@ public record NodeService(Supplier<NodeManagement> management) implements NodeOp
 		ClusterReport cluster = this.management.get().report().cluster();
 		RegionCatalogs regions = new RegionCatalogs(cluster.reachability().regions(), NodeManagement.JSON.get());
 		Predicate<List<String>> allowed = (names) -> this.management.get().mayServe(contract, names);
-		return Flux.fromIterable(cluster.others())
+		List<Node> exporting = cluster.others()
+			.stream()
 			.filter((node) -> node.isCallable() && node.exports(contract))
+			.toList();
+		return Flux.fromIterable(exporting)
 			// The next one is asked if a node does not respond
 			.concatMapDelayError((node) -> new CatalogRequests(
 					(route, data) -> this.management.get().others().askIf(allowed, node, route, data, caller))
 				.contract(name, CATALOG_TIMEOUT))
 			.next()
 			.switchIfEmpty(Mono.defer(() -> regions.describe(contract, caller, context)))
+			.switchIfEmpty(exporting.isEmpty() ? Mono.empty() : Mono.error(() -> allExcluded(contract)))
 			.block();
+	}
+
+	private static RpcException allExcluded(String contract) {
+		return new RpcException(RpcStatus.UNAVAILABLE,
+				"The director's 'peer-identities' for '%s' exclude every node that exports it."
+					.formatted(Printable.text(contract)));
 	}
 
 	@Override

@@ -189,7 +189,8 @@ class ContractOwnersTests {
 				.until(() -> !director.getBean(WorkerRegistry.class).select("owners.Tokens", Map.of()).isEmpty());
 			Awaitility.await().atMost(SOON).ignoreExceptions().untilAsserted(() -> {
 				assertThat(catalog.contract("owners.Users", null).contracts()).hasSize(1);
-				assertThat(catalog.contract("owners.Tokens", null).contracts()).isEmpty();
+				assertThatExceptionOfType(RpcException.class).isThrownBy(() -> catalog.contract("owners.Tokens", null))
+					.withMessageContaining("'peer-identities' for 'owners.Tokens' exclude every node");
 			});
 			assertThat(stock.getBean(Recorder.class).calls).noneMatch((call) -> call.contains("secret"));
 		}
