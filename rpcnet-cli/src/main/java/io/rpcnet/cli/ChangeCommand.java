@@ -32,7 +32,7 @@ record ChangeCommand(Session session) {
 			if (!words.get(1).matches("[0-9]{1,9}")) {
 				throw new UsageException("the weight must be a non-negative integer, not '%s'".formatted(words.get(1)));
 			}
-			change = change.with("weight", new Json.Literal(words.get(1)));
+			change = change.with("weight", Json.literal(words.get(1)));
 		}
 		try (NodeClient node = this.session.target().connect()) {
 			Json result = change(node, change);

@@ -70,7 +70,7 @@ record WhyCommand(Session session) {
 	}
 
 	private static Json number(double value) {
-		return new Json.Literal(String.format(Locale.ROOT, "%.2f", value));
+		return Json.literal(String.format(Locale.ROOT, "%.2f", value));
 	}
 
 	// The first node may be the one that is broken

@@ -37,6 +37,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
+import io.rpcnet.cli.json.Json;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -142,6 +144,21 @@ class ArchitectureTests {
 			.filter((type) -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
 			.collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
 		assertThat(sizes).allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(MAX_PACKAGE_SIZE));
+	}
+
+	@Test
+	void onlyJsonInstantiatesTheClassesOfItsConstants() {
+		ArchRuleDefinition.constructors()
+			.that()
+			.areDeclaredIn(Json.Literal.class)
+			.or()
+			.areDeclaredIn(Json.Fields.class)
+			.should()
+			.onlyBeCalled()
+			.byClassesThat()
+			.belongToAnyOf(Json.class)
+			.because("they and Json initialize each other, so two threads deadlock unless both begin with Json")
+			.check(classes);
 	}
 
 	@Test

@@ -66,7 +66,7 @@ public record ValueAssembler(Validator validator) {
 					: this.validator.validateField(object, name, path);
 			fields.put(name, assemble(fields.get(name), nested, field, path + "." + name, depth + 1));
 		});
-		return new Json.Fields(fields);
+		return Json.object(fields);
 	}
 
 	private static boolean hasFields(Schema type) {

@@ -83,10 +83,10 @@ public final class Words {
 	private static @Nullable Json convert(String word, Schema type, String path) {
 		return switch (type.kind()) {
 			case STRING -> Json.of(type.isBytes() ? Base64.getEncoder().encodeToString(bytes(word)) : word);
-			case INTEGER -> JsonReader.isNumber(word) ? new Json.Literal(word) : null;
-			case NUMBER -> JsonReader.isNumber(word) ? new Json.Literal(word)
+			case INTEGER -> JsonReader.isNumber(word) ? Json.literal(word) : null;
+			case NUMBER -> JsonReader.isNumber(word) ? Json.literal(word)
 					: List.of("NaN", "Infinity", "-Infinity").contains(word) ? Json.of(word) : null;
-			case BOOLEAN -> (word.equals("true") || word.equals("false")) ? new Json.Literal(word) : null;
+			case BOOLEAN -> (word.equals("true") || word.equals("false")) ? Json.literal(word) : null;
 			case LIST, OBJECT -> startsLikeJson(word) ? parse(word, path) : null;
 			case SEALED -> (startsLikeJson(word) || isJson(word)) ? parse(word, path) : null;
 			case ANY -> isJson(word) ? parse(word, path)

@@ -32,6 +32,16 @@ public sealed interface Json {
 		return new Literal(Boolean.toString(value));
 	}
 
+	/** Return a number or a boolean that is written exactly as given. */
+	static Json literal(String text) {
+		return new Literal(text);
+	}
+
+	/** Return an object with these fields. */
+	static Json object(Map<String, Json> fields) {
+		return new Fields(fields);
+	}
+
 	static Json ofStrings(Collection<String> values) {
 		return of(values.stream().map(Json::of).toList());
 	}

@@ -126,7 +126,7 @@ public final class JsonReader {
 			while (skip(','));
 			expect('}');
 		}
-		return new Json.Fields(fields);
+		return Json.object(fields);
 	}
 
 	private Json array(int depth) {
@@ -189,7 +189,7 @@ public final class JsonReader {
 		for (int i = 0; i < literal.length(); i++) {
 			this.text.take();
 		}
-		return literal.equals("null") ? Json.NULL : new Json.Literal(literal);
+		return literal.equals("null") ? Json.NULL : Json.literal(literal);
 	}
 
 	private static boolean isPartOfLiteral(int next) {

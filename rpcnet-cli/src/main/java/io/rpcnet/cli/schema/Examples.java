@@ -93,7 +93,7 @@ public final class Examples {
 			}
 		}
 		List<String> required = type.keyword("required").items().stream().map(Json::text).toList();
-		return fields.keySet().containsAll(required) ? new Json.Fields(fields) : null;
+		return fields.keySet().containsAll(required) ? Json.object(fields) : null;
 	}
 
 	private @Nullable Json subtype(SealedType type) {

@@ -32,7 +32,7 @@ final class ScalarExamples {
 		}
 		return switch (type.kind()) {
 			case BOOLEAN -> Json.of(!has(type, "AssertFalse"));
-			case INTEGER, NUMBER -> new Json.Literal(number(type, index).toPlainString());
+			case INTEGER, NUMBER -> Json.literal(number(type, index).toPlainString());
 			default -> Json.of(string(type, index));
 		};
 	}

@@ -87,7 +87,7 @@ public final class Measurement {
 	}
 
 	private static Json millis(long micros) {
-		return new Json.Literal(String.format(Locale.ROOT, "%.2f", micros / 1000.0));
+		return Json.literal(String.format(Locale.ROOT, "%.2f", micros / 1000.0));
 	}
 
 }
