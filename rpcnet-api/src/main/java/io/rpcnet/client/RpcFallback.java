@@ -19,12 +19,12 @@ package io.rpcnet.client;
  * as an open circuit breaker does, or a {@code TimeoutException}</li>
  * </ul>
  * It never applies to business errors, other statuses, broadcasts, a stream that has
- * emitted an item, or a call that has begun to send a stream argument. Nor does it apply
- * after a file that is readable only once, such as an {@code InputStreamResource}, was
- * read. Files are read after the interceptors, even if no node is available, so pass a
- * {@code MultipartFile} or a {@code ByteArrayResource} instead. The failed call may have
- * been executed. The logger of this interface warns about the cause, at most every ten
- * seconds for each contract.
+ * emitted an item, or a call that has begun to send a stream argument. If an argument is
+ * a file that is readable only once, such as an {@code InputStreamResource}, the fallback
+ * gets a copy. Such a file inside a record or a list disables the fallback once it is
+ * read, which is after the interceptors and before a node is selected. The failed call
+ * may have been executed. The logger of this interface warns about the cause, at most
+ * every ten seconds for each contract.
  * <p>
  * A fallback has the token, the trace and any deadline of its caller. It may block only
  * for a blocking or future method. The caller receives any exception that it throws, and

@@ -104,7 +104,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
 				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, handled), null,
 				handled, token);
-		call.files = method.codec().hasFileArguments() ? new FileArguments(method.codec(), arguments, fallback) : null;
+		call.files = method.codec().hasFileArguments() ? new FileArguments(method, arguments, fallback) : null;
 		return call;
 	}
 

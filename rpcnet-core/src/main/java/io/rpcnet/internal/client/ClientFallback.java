@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,9 +48,9 @@ import io.rpcnet.internal.thread.RpcScheduler;
  *
  * @param bean supplies the fallback on use, because it may depend on clients
  * @param warnings logs the failures that the fallback hides
- * @param consumed whether a call has begun to read an argument that is readable once
+ * @param consumed the number of streams and files of a call that cannot be read again
  */
-public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warnings, AtomicBoolean consumed) {
+public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warnings, AtomicInteger consumed) {
 
 	private static final String[] REJECTIONS = { "io.github.resilience4j.*.CallNotPermittedException",
 			"io.github.resilience4j.*.BulkheadFullException", "io.github.resilience4j.*.RequestNotPermitted",
@@ -80,7 +81,7 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 			.stream()
 			.findFirst()
 			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class),
-					new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)), new AtomicBoolean()))
+					new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)), new AtomicInteger()))
 			.orElse(null);
 	}
 
@@ -138,17 +139,17 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 		if (stream == null && !method.codec().hasFileArguments()) {
 			return this;
 		}
-		AtomicBoolean read = new AtomicBoolean();
+		AtomicInteger read = new AtomicInteger();
 		Object items = (stream != null) ? arguments[stream.position()] : null;
 		if (stream != null && items != null) {
 			arguments[stream.position()] = stream.adapter()
-				.fromPublisher(Flux.from(Publishers.of(stream.adapter(), items)).doFirst(() -> read.set(true)));
+				.fromPublisher(Flux.from(Publishers.of(stream.adapter(), items)).doFirst(read::incrementAndGet));
 		}
 		return new ClientFallback(this.bean, this.warnings, read);
 	}
 
 	boolean appliesTo(Throwable failure) {
-		return reason(failure) != null && !this.consumed.get();
+		return reason(failure) != null && this.consumed.get() == 0;
 	}
 
 	/** Invoke the fallback of a blocking or reactive method, and return its result. */

@@ -1,12 +1,14 @@
 package io.rpcnet.internal.client;
 
+import java.lang.reflect.Method;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.Resource;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.thread.RpcScheduler;
 
@@ -21,12 +23,12 @@ final class FileArguments {
 
 	private volatile Supplier<ByteBuf> payload;
 
-	/** Is disabled by reading a file that it could not read again. */
-	private final @Nullable ClientFallback fallback;
-
-	FileArguments(MethodCodec codec, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
-		this.fallback = fallback;
-		this.payload = () -> codec.arguments().encode(arguments);
+	FileArguments(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
+		Supplier<ByteBuf> encoding = () -> method.codec().arguments().encode(arguments);
+		this.payload = (fallback != null)
+				? () -> FileTypes.observe(encoding,
+						new FallbackCopies(method.contractMethod().javaMethod(), arguments, fallback.consumed()))
+				: encoding;
 		this.reading = Mono
 			.defer(() -> Mono.<Void>fromRunnable(this::encode).subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
 			.cache();
@@ -35,7 +37,7 @@ final class FileArguments {
 	private void encode() {
 		try {
 			// Jackson's codecs use unpooled heap buffers, which need no release
-			this.payload = FileTypes.observe(this.payload, this::disableFallback)::retainedDuplicate;
+			this.payload = this.payload.get()::retainedDuplicate;
 		}
 		catch (RuntimeException | Error ex) {
 			// The attempt reports it, like any other failure to encode
@@ -45,18 +47,38 @@ final class FileArguments {
 		}
 	}
 
-	private void disableFallback() {
-		if (this.fallback != null) {
-			this.fallback.consumed().set(true);
-		}
-	}
-
 	Mono<Void> read() {
 		return this.reading;
 	}
 
 	ByteBuf payload() {
 		return this.payload.get();
+	}
+
+	/**
+	 * Replaces a consumed argument by a copy for the fallback. A file inside an argument
+	 * cannot be replaced, and so stays counted as consumed.
+	 */
+	private record FallbackCopies(Method method, @Nullable Object[] arguments,
+			AtomicInteger consumed) implements FileTypes.Observer {
+
+		@Override
+		public void beforeRead() {
+			this.consumed.incrementAndGet();
+		}
+
+		@Override
+		public void afterRead(Object file, Resource copy) {
+			Class<?>[] types = this.method.getParameterTypes();
+			for (int i = 0; i < this.arguments.length; i++) {
+				if (this.arguments[i] == file && types[i].isInstance(copy)) {
+					this.arguments[i] = copy;
+					this.consumed.decrementAndGet();
+					return;
+				}
+			}
+		}
+
 	}
 
 }

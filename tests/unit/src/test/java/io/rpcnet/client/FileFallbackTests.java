@@ -44,10 +44,15 @@ class FileFallbackTests {
 
 	private static Albums albums;
 
+	private static Prints prints;
+
 	@BeforeAll
 	static void start() {
-		RpcClientFactory clients = nodes.start(Studio.class).getBean(RpcClientFactory.class);
+		RpcClientFactory clients = nodes
+			.start(Studio.class, "--rpcnet.client.contracts.[studio.Prints].wait-for-worker=1ms")
+			.getBean(RpcClientFactory.class);
 		albums = clients.create(Albums.class);
+		prints = clients.create(Prints.class);
 		images = clients.create(Images.class);
 	}
 
@@ -63,9 +68,24 @@ class FileFallbackTests {
 	}
 
 	@Test
-	void argumentThatCanBeReadOnlyOnceCausesNoFallback() {
-		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> images.enlarge(upload("tea.png")))
-			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
+	void fallbackGetsACopyOfAnArgumentThatCanBeReadOnlyOnce() throws IOException {
+		Resource copy = images.enlarge(upload("tea.png"));
+		assertThat(copy.getFilename()).isEqualTo("tea.png");
+		assertThat(copy.getContentAsByteArray()).containsExactly(7);
+	}
+
+	@Test
+	void whenNoWorkerExistsThenEachSubscriptionFallsBackWithTheContent() throws IOException {
+		Mono<Resource> print = prints.print(upload("tea.png"), List.of());
+		assertThat(print.block().getContentAsByteArray()).containsExactly(7);
+		assertThat(print.block().getContentAsByteArray()).containsExactly(7);
+	}
+
+	@Test
+	void copyOfOneArgumentDoesNotHideThatANestedFileWasConsumed() {
+		assertThatExceptionOfType(RpcException.class)
+			.isThrownBy(prints.print(upload("tea.png"), List.of(upload("frame.png")))::block)
+			.returns(RpcStatus.UNIMPLEMENTED, RpcException::status);
 	}
 
 	@Test
@@ -76,7 +96,7 @@ class FileFallbackTests {
 	}
 
 	@Test
-	void anyOpenResourceThatWasReadCausesNoFallback() {
+	void anyOpenResourceThatWasReadIsReplacedByACopy() {
 		Resource open = new ByteArrayResource(new byte[1]) {
 
 			@Override
@@ -85,8 +105,7 @@ class FileFallbackTests {
 			}
 
 		};
-		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> images.enlarge(open))
-			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
+		assertThat(images.enlarge(open).isOpen()).isFalse();
 	}
 
 	@Test
@@ -128,13 +147,26 @@ class FileFallbackTests {
 
 	}
 
+	@RpcContract(name = "studio.Prints")
+	public interface Prints {
+
+		Mono<Resource> print(Resource image, List<Resource> frames);
+
+	}
+
 	public record Album(List<Resource> images) {
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
+	@ImportRpcClients(types = Prints.class)
 	@RpcService
 	static class Studio implements Images, Albums {
+
+		@Bean
+		static RpcFallback<Prints> unframed() {
+			return (cause) -> (image, frames) -> Mono.just(image);
+		}
 
 		@Bean
 		static RpcFallback<Albums> firstImage() {

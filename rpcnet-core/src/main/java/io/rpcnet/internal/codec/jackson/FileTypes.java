@@ -36,14 +36,14 @@ public final class FileTypes extends ModelTypes {
 
 	private static final boolean WEB_PRESENT = ClassUtils.isPresent(MULTIPART, FileTypes.class.getClassLoader());
 
-	private static final ThreadLocal<@Nullable Runnable> observer = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Observer> observer = new ThreadLocal<>();
 
 	/**
 	 * Encode a payload on this thread.
-	 * @param consuming runs before each file that can be read only once, at any depth
+	 * @param consuming is told of each file that can be read only once, at any depth
 	 */
-	public static <T> T observe(Supplier<T> encoding, Runnable consuming) {
-		Runnable outer = observer.get();
+	public static <T> T observe(Supplier<T> encoding, Observer consuming) {
+		Observer outer = observer.get();
 		observer.set(consuming);
 		try {
 			return encoding.get();
@@ -80,14 +80,18 @@ public final class FileTypes extends ModelTypes {
 		if (value instanceof ReceivedResource received) {
 			return received.file;
 		}
-		Runnable consuming = observer.get();
-		if (consuming != null && isReadableOnce(value)) {
-			consuming.run();
+		Observer consuming = isReadableOnce(value) ? observer.get() : null;
+		if (consuming != null) {
+			consuming.beforeRead();
 		}
 		byte[] content = read((InputStreamSource) value, context);
 		String filename = (value instanceof Resource resource) ? resource.getFilename() : null;
-		return WEB_PRESENT ? ReceivedMultipartFile.describe(value, filename, content)
+		FileContent file = WEB_PRESENT ? ReceivedMultipartFile.describe(value, filename, content)
 				: new FileContent(null, filename, null, content);
+		if (consuming != null) {
+			consuming.afterRead(value, new ReceivedResource(file));
+		}
+		return file;
 	}
 
 	// The resource of a multipart file reports that it is open, but can be read again
@@ -132,6 +136,15 @@ public final class FileTypes extends ModelTypes {
 		FileContent file = (FileContent) model;
 		return type.isTypeOrSuperTypeOf(ReceivedResource.class) ? new ReceivedResource(file)
 				: new ReceivedMultipartFile(file);
+	}
+
+	/** Is told when encoding consumes a file that can be read only once. */
+	public interface Observer {
+
+		void beforeRead();
+
+		void afterRead(Object file, Resource copy);
+
 	}
 
 	/** The files of a payload exceed the {@link #BUDGET}. */
