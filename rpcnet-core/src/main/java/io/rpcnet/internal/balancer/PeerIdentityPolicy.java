@@ -8,11 +8,13 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
+import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
@@ -78,10 +80,17 @@ public final class PeerIdentityPolicy {
 		return null;
 	}
 
-	/** Return why a certificate may not serve a contract, or null if it may. */
-	public @Nullable String mismatch(String contract, List<String> names) {
+	/**
+	 * Check that the certificate of a connection may serve a contract.
+	 * @param label the label of the connected node
+	 * @throws ExcludedNodeException if it may not
+	 */
+	public void check(String contract, String label, RSocket connection) {
 		Rule rule = rule(contract);
-		return (rule != null) ? rule.mismatch(names) : null;
+		String mismatch = (rule != null) ? rule.mismatch(RpcConnectionFactory.serverNames(connection)) : null;
+		if (mismatch != null) {
+			throw new ExcludedNodeException("Node '%s' may not serve '%s': %s.".formatted(label, contract, mismatch));
+		}
 	}
 
 	/** Return whether a certificate may not serve a contract. Logs nothing. */

@@ -17,6 +17,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
@@ -80,12 +81,8 @@ public final class NodeManagement implements SmartInitializingSingleton {
 		return this.others.get();
 	}
 
-	/** Return whether a certificate with these names may serve a contract. */
-	boolean mayServe(String contract, List<String> names) {
-		return this.application.getBeanFactory()
-			.getBean(ClientRuntime.class)
-			.servers()
-			.mismatch(contract, names) == null;
+	PeerIdentityPolicy peerIdentities() {
+		return this.application.getBeanFactory().getBean(ClientRuntime.class).servers();
 	}
 
 	public AllNodes allNodes() {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +16,8 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.balancer.ExcludedNodeException;
+import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.AccessRule;
@@ -77,19 +79,24 @@ public record NodeService(Supplier<NodeManagement> management) implements NodeOp
 		byte[] name = NodeManagement.JSON.get().writeValueAsBytes(contract);
 		ClusterReport cluster = this.management.get().report().cluster();
 		RegionCatalogs regions = new RegionCatalogs(cluster.reachability().regions(), NodeManagement.JSON.get());
-		Predicate<List<String>> allowed = (names) -> this.management.get().mayServe(contract, names);
+		PeerIdentityPolicy identities = this.management.get().peerIdentities();
+		RemoteNodeClient client = this.management.get().others();
+		AtomicInteger excluded = new AtomicInteger();
 		List<Node> exporting = cluster.others()
 			.stream()
 			.filter((node) -> node.isCallable() && node.exports(contract))
 			.toList();
 		return Flux.fromIterable(exporting)
 			// The next one is asked if a node does not respond
-			.concatMapDelayError((node) -> new CatalogRequests(
-					(route, data) -> this.management.get().others().askIf(allowed, node, route, data, caller))
-				.contract(name, CATALOG_TIMEOUT))
+			.concatMapDelayError((node) -> new CatalogRequests((route, data) -> client.ask(node, route, data, caller,
+					(connection) -> identities.check(contract, node.label(), connection)))
+				.contract(name, CATALOG_TIMEOUT)
+				.doOnError(ExcludedNodeException.class, (ex) -> excluded.incrementAndGet())
+				.onErrorComplete(ExcludedNodeException.class))
 			.next()
 			.switchIfEmpty(Mono.defer(() -> regions.describe(contract, caller, context)))
-			.switchIfEmpty(exporting.isEmpty() ? Mono.empty() : Mono.error(() -> allExcluded(contract)))
+			.switchIfEmpty(Mono.defer(() -> (!exporting.isEmpty() && excluded.get() == exporting.size())
+					? Mono.error(allExcluded(contract)) : Mono.empty()))
 			.block();
 	}
 

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.rsocket.RSocket;
@@ -21,7 +20,6 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -94,28 +92,25 @@ public final class RemoteNodeClient {
 	}
 
 	Mono<byte[]> ask(Node node, String route, byte[] argument, @Nullable Caller caller, Duration patience) {
-		return ask(node, request(node, route, argument, caller, patience), patience, (names) -> true);
+		return ask(node, request(node, route, argument, caller, patience), patience, (connection) -> {
+		});
 	}
 
 	/**
-	 * Ask a node only if its certificate is allowed, and otherwise send nothing.
-	 * @param allowed tests the names in the certificate
-	 * @return the response, or empty if the node was not asked
+	 * Ask a node if its connection passes a check.
+	 * @param check receives the connection, and throws to prevent the request
 	 */
-	Mono<byte[]> askIf(Predicate<List<String>> allowed, Node node, String route, byte[] argument, Caller caller) {
-		return ask(node, request(node, route, argument, caller, PATIENCE), PATIENCE, allowed);
+	Mono<byte[]> ask(Node node, String route, byte[] argument, Caller caller, Consumer<RSocket> check) {
+		return ask(node, request(node, route, argument, caller, PATIENCE), PATIENCE, check);
 	}
 
-	private Mono<byte[]> ask(Node node, InternalRequest request, Duration patience, Predicate<List<String>> allowed) {
+	private Mono<byte[]> ask(Node node, InternalRequest request, Duration patience, Consumer<RSocket> check) {
 		String address = node.rpcAddress();
 		if (address == null) {
 			return Mono.error(
 					new RpcException(RpcStatus.UNAVAILABLE, "Node '%s' has no RPC listener.".formatted(node.label())));
 		}
-		Mono<byte[]> response = send(node.id(), node.label(), address,
-				(connection) -> allowed.test(RpcConnectionFactory.serverNames(connection)) ? request.send(connection)
-						: Mono.empty())
-			.singleOrEmpty();
+		Mono<byte[]> response = send(node.id(), node.label(), address, checked(check, request::send)).singleOrEmpty();
 		// The connection may be one that the node has just closed
 		return response.onErrorResume(WireErrors::isInterrupted, (lost) -> response)
 			.timeout(patience, RpcScheduler.TIMERS.get())
@@ -140,11 +135,17 @@ public final class RemoteNodeClient {
 		InternalRequest request = new InternalRequest(route, arguments, CallMetadata.newRequestId(), CALL, Map.of(),
 				null);
 		String address = Objects.requireNonNull(node.rpcAddress());
-		return send(node.id(), node.label(), address,
-				(connection) -> Mono.fromRunnable(() -> check.accept(connection))
-					.thenMany(Flux.defer(() -> stream ? request.stream(connection) : request.send(connection))))
+		return send(node.id(), node.label(), address, checked(check, stream ? request::stream : request::send))
 			.onErrorMap((ex) -> !(ex instanceof RpcException),
 					(ex) -> WireErrors.decode(ex, request.requestId(), true));
+	}
+
+	private static Function<RSocket, Publisher<byte[]>> checked(Consumer<RSocket> check,
+			Function<RSocket, Publisher<byte[]>> request) {
+		return (connection) -> Flux.defer(() -> {
+			check.accept(connection);
+			return request.apply(connection);
+		});
 	}
 
 	// A request that a closing connection did not send is retried on a new one

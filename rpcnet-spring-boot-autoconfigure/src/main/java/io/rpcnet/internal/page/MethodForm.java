@@ -16,11 +16,11 @@ import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.page.CallResult;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.balancer.ExcludedNodeException;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cli.call.Payload;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.NoticeReader;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.operations.NodeManagement;
@@ -72,11 +72,7 @@ record MethodForm(NodeManagement nodes, PageCatalog catalog, Supplier<PeerIdenti
 		if (required.isBetterThan(NoticeReader.of(connection).readiness())) {
 			throw new ExcludedNodeException("Node '%s' is not ready.".formatted(node.label()));
 		}
-		String mismatch = this.servers.get().mismatch(contract, RpcConnectionFactory.serverNames(connection));
-		if (mismatch != null) {
-			throw new ExcludedNodeException(
-					"Node '%s' may not serve '%s': %s.".formatted(node.label(), contract, mismatch));
-		}
+		this.servers.get().check(contract, node.label(), connection);
 	}
 
 	private List<Member> find(MethodCall call) {
@@ -124,14 +120,6 @@ record MethodForm(NodeManagement nodes, PageCatalog catalog, Supplier<PeerIdenti
 		else if (last.isOnNext()) {
 			result.truncate();
 		}
-	}
-
-	private static final class ExcludedNodeException extends RpcException {
-
-		private ExcludedNodeException(String message) {
-			super(RpcStatus.UNAVAILABLE, message);
-		}
-
 	}
 
 }
