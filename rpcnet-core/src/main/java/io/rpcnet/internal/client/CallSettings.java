@@ -3,12 +3,7 @@ package io.rpcnet.internal.client;
 import java.time.Duration;
 import java.util.Map;
 
-import org.slf4j.LoggerFactory;
-
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.Interaction;
-import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.settings.ConfigurableNames;
 
 /**
  * The settings of one method. A call may override them.
@@ -43,19 +38,6 @@ public record CallSettings(Duration timeout, String timeoutKey, boolean wholeStr
 	/** Return whether neither a property nor an annotation has changed the timeout. */
 	public boolean hasDefaultTimeout() {
 		return this.timeoutKey.equals(CLIENT_TIMEOUT) && this.timeout.equals(DEFAULT_TIMEOUT);
-	}
-
-	/** Warn if a timeout that was not set for the method limits its whole upload. */
-	public void checkUpload(ContractMethod method) {
-		if (method.interaction() == Interaction.REQUEST_CHANNEL && !method.result().many() && !this.wholeStream
-				&& !hasDefaultTimeout()) {
-			StartupWarning.UPLOAD_TIMEOUT.reportFor(method.service(), LoggerFactory.getLogger(CallSettings.class),
-					"'{}' limits the whole upload of '{}' to {}, because only the default timeout restarts with each item. "
-							+ "Set '{}.methods.{}.timeout' to the time that an upload may take",
-					this.timeoutKey, method.route(), CallDeadline.text(this.timeout),
-					ConfigurableNames.key(ContractSettingsReader.CONTRACTS, method.service()),
-					method.javaMethod().getName());
-		}
 	}
 
 	public CallSettings withTags(Map<String, String> tags) {

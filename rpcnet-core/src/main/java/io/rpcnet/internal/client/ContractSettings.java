@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.ConfigurableNames;
 
 /**
@@ -50,7 +53,7 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		RpcClientProperties.Method own = this.methods.get(method.javaMethod().getName());
 		Map<String, String> set = (own != null && !own.tags().isEmpty()) ? own.tags() : this.tags;
 		Map<String, String> used = chosen.isEmpty() ? set : chosen;
-		String path = "%s.methods.%s".formatted(key(method), method.javaMethod().getName());
+		String path = methodKey(method);
 		RetryPolicy policy = ((own != null) ? RetryPolicyReader.read(this.retry, own, path) : this.retry).of(method);
 		if (own != null && own.timeout() != null) {
 			return new CallSettings(own.timeout(), path + ".timeout", true, used, policy);
@@ -63,6 +66,18 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 				: new CallSettings(this.clientTimeout, CallSettings.CLIENT_TIMEOUT, false, used, policy);
 	}
 
+	/** Warn if a timeout that was not set for the method limits its whole upload. */
+	public void checkUpload(ContractMethod method) {
+		CallSettings call = of(method, Map.of());
+		if (method.interaction() == Interaction.REQUEST_CHANNEL && !method.result().many() && !call.wholeStream()
+				&& !call.hasDefaultTimeout()) {
+			StartupWarning.UPLOAD_TIMEOUT.reportFor(method.service(), LoggerFactory.getLogger(ContractSettings.class),
+					"'{}' limits the whole upload of '{}' to {}, because only the default timeout restarts with each item. "
+							+ "Set '{}.timeout' to the time that an upload may take",
+					call.timeoutKey(), method.route(), CallDeadline.text(call.timeout()), methodKey(method));
+		}
+	}
+
 	/**
 	 * Add the methods that are configured under another spelling of the contract's name.
 	 */
@@ -71,6 +86,10 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		all.putAll(other.methods);
 		return new ContractSettings(this.clientTimeout, this.timeout, this.waitForWorker, this.dataMimeType, this.tags,
 				this.addresses, all, this.token, this.serviceId, this.port, this.retry, this.peerIdentities);
+	}
+
+	private static String methodKey(ContractMethod method) {
+		return "%s.methods.%s".formatted(key(method), method.javaMethod().getName());
 	}
 
 	private static String key(ContractMethod method) {

@@ -242,7 +242,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			RetryBudget budget) {
 		MethodCodec codec = new MethodCodecs(method, this.formats).preferred(own.dataMimeType());
 		codec.check(Side.CLIENT, method.route());
-		own.of(method, Map.of()).checkUpload(method);
+		own.checkUpload(method);
 		boolean fixed = !own.addresses().isEmpty();
 		String contract = method.service();
 		return new ClientMethod(method, version, codec, selector, policy(method, version, codec, Map.of()),
