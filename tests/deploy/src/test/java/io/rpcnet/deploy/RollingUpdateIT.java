@@ -13,6 +13,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.rpcnet.deploy.Script.Result;
@@ -29,8 +32,18 @@ class RollingUpdateIT {
 
 	private static final Map<String, UpdatedNode> nodes = new LinkedHashMap<>();
 
-	@TempDir
+	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	private static Path directory;
+
+	@RegisterExtension
+	private static final TestExecutionExceptionHandler diagnosis = (context, failure) -> {
+		for (UpdatedNode node : nodes.values()) {
+			node.dumpThreads();
+		}
+		failure.addSuppressed(new IllegalStateException(
+				"The logs and thread dumps are in %s. cluster-health: %s".formatted(directory, clusterHealth())));
+		throw failure;
+	};
 
 	private static UpdateServer updates;
 
@@ -58,7 +71,7 @@ class RollingUpdateIT {
 	@BeforeEach
 	void awaitHealth() {
 		await().atMost(Duration.ofMinutes(2))
-			.untilAsserted(() -> assertThat(clusterHealth()).extracting(Result::status).isEqualTo(0));
+			.untilAsserted(() -> assertThat(clusterHealth()).matches((health) -> health.status() == 0, "healthy"));
 		calls.awaitAnswers();
 		// On a busy machine, a node's first responses take longer than the script waits
 		for (UpdatedNode node : nodes.values()) {

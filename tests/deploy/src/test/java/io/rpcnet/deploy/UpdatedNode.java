@@ -142,6 +142,13 @@ final class UpdatedNode implements AutoCloseable {
 		return this.version;
 	}
 
+	/** Make the node write a thread dump to its log. */
+	void dumpThreads() throws Exception {
+		if (isAlive()) {
+			Script.result(new ProcessBuilder("sh", "-c", "kill -QUIT " + this.process.pid()).start());
+		}
+	}
+
 	boolean isAlive() {
 		return this.process.isAlive();
 	}
