@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
@@ -140,6 +141,11 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 */
 	public record Result(ResultStyle style, @Nullable ReactiveAdapter adapter, boolean many, boolean optional,
 			@Nullable Type type) {
+
+		/** Return whether the values are buffers that must be released. */
+		public boolean isReferenceCounted() {
+			return this.type == ByteBuf.class;
+		}
 
 	}
 

@@ -112,7 +112,7 @@ final class HandlerInvoker {
 	}
 
 	private static boolean needsReleaseHook(ContractMethod.Result declared) {
-		return LateResults.arePossible(declared)
+		return declared.isReferenceCounted()
 				&& (declared.style() == ResultStyle.PLAIN || declared.style() == ResultStyle.FUTURE);
 	}
 

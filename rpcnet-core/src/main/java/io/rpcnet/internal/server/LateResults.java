@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
-import io.rpcnet.internal.contract.ContractMethod;
-
 /**
  * Releases the buffer that a handler returns after its call has ended, as sending it
  * would have.
@@ -26,10 +24,6 @@ final class LateResults {
 		.put("reactor.onNextDropped.local", (Consumer<Object>) LateResults::release);
 
 	private LateResults() {
-	}
-
-	static boolean arePossible(ContractMethod.Result declared) {
-		return declared.type() == ByteBuf.class;
 	}
 
 	static void release(@Nullable Object result) {

@@ -62,11 +62,13 @@ abstract class RunningCall extends MonitoredServerCall {
 		}
 	}
 
-	/** Release a result that is too late to be sent. */
-	final void discard(@Nullable Object result) {
-		if (LateResults.arePossible(serviceMethod().contractMethod().result())) {
+	/** Release a result that is too late to be sent. Return whether it needed that. */
+	final boolean discard(@Nullable Object result) {
+		boolean counted = serviceMethod().contractMethod().result().isReferenceCounted();
+		if (counted) {
 			LateResults.release(result);
 		}
+		return counted;
 	}
 
 	/** Set the publisher that a fatal error aborts. */

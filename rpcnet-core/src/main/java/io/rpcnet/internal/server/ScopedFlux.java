@@ -105,9 +105,7 @@ final class ScopedFlux<T> extends Flux<T> {
 		@Override
 		public void onNext(T item) {
 			// The operator that has ended the stream would drop the buffer unreleased
-			if (item instanceof ByteBuf && this.cancelled
-					&& LateResults.arePossible(this.call.serviceMethod().contractMethod().result())) {
-				LateResults.release(item);
+			if (item instanceof ByteBuf && this.cancelled && this.call.discard(item)) {
 				return;
 			}
 			try (RpcContext.Scope scope = this.call.enterQuietly()) {

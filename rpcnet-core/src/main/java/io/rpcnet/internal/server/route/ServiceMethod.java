@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.LoggerFactory;
@@ -108,7 +107,7 @@ public final class ServiceMethod {
 
 	// RpcNet never sees a result that withContext or a similar function discards
 	private static void warnIfLeaking(ContractMethod method) {
-		if (method.result().style() == ResultStyle.SUSPENDING && method.result().type() == ByteBuf.class) {
+		if (method.result().style() == ResultStyle.SUSPENDING && method.result().isReferenceCounted()) {
 			StartupWarning.BUFFER_LEAK.reportFor(method.service(), LoggerFactory.getLogger(ServiceMethod.class),
 					"The suspend function '{}' returns a ByteBuf, which Kotlin does not release if the call is cancelled or times out. "
 							+ "A pooled buffer then leaks. Return a ByteArray or a ByteBuffer",
