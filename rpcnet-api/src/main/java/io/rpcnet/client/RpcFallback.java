@@ -21,10 +21,11 @@ package io.rpcnet.client;
  * It never applies to business errors, other statuses, broadcasts, a stream that has
  * emitted an item, or a call that has begun to send a stream argument. If an argument is
  * a file that is readable only once, such as an {@code InputStreamResource}, the fallback
- * gets a copy. Such a file inside a record or a list disables the fallback once it is
- * read, which is after the interceptors and before a node is selected. The failed call
- * may have been executed. The logger of this interface warns about the cause, at most
- * every ten seconds for each contract.
+ * gets a copy. There is no copy, and so no fallback, while the file is being read, or
+ * once a file inside another value, such as a record, a list or an {@code Optional}, was
+ * read. Files are read after the interceptors, and before a node is selected. The failed
+ * call may have been executed. The logger of this interface warns about the cause, at
+ * most every ten seconds for each contract.
  * <p>
  * A fallback has the token, the trace and any deadline of its caller. It may block only
  * for a blocking or future method. The caller receives any exception that it throws, and

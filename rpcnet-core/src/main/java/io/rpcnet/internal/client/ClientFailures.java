@@ -80,15 +80,20 @@ final class ClientFailures {
 	}
 
 	static RpcException deadlineExceeded(ClientCall call, @Nullable Throwable cause) {
-		ClientMethod method = call.clientMethod();
 		// A call whose deadline had already passed has not looked for a node
-		String missing = (call.node() == null && !Duration.ZERO.equals(call.deadline().limit()))
-				? " " + method.selector().missing(call.tags()) : "";
+		String missing = (call.node() == null && !Duration.ZERO.equals(call.deadline().limit())) ? " " + whyUnsent(call)
+				: "";
 		String text = call.hasItems() ? "The stream of '%s' did not complete within %s.%s"
 				: "No response from '%s' within %s.%s";
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,
 				text.formatted(call.printableRoute(), call.deadline().describe(call.policy().settings()), missing),
 				cause);
+	}
+
+	private static String whyUnsent(ClientCall call) {
+		FileArguments files = call.files();
+		return (files != null && !files.isEncoded()) ? "The files in its arguments were still being read."
+				: call.clientMethod().selector().missing(call.tags());
 	}
 
 	/** Return the failure of an attempt that has reached the attempt timeout. */

@@ -23,6 +23,8 @@ final class FileArguments {
 
 	private volatile Supplier<ByteBuf> payload;
 
+	private volatile boolean encoded;
+
 	FileArguments(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
 		Supplier<ByteBuf> encoding = () -> method.codec().arguments().encode(arguments);
 		this.payload = (fallback != null)
@@ -45,6 +47,11 @@ final class FileArguments {
 				throw ex;
 			};
 		}
+		this.encoded = true;
+	}
+
+	boolean isEncoded() {
+		return this.encoded;
 	}
 
 	Mono<Void> read() {

@@ -2,6 +2,8 @@ package io.rpcnet.client;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.util.List;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -16,10 +18,12 @@ import org.springframework.core.io.Resource;
 import org.springframework.mock.web.MockMultipartFile;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 
@@ -46,6 +50,8 @@ class FileFallbackTests {
 
 	private static Prints prints;
 
+	private static Scans scans;
+
 	@BeforeAll
 	static void start() {
 		RpcClientFactory clients = nodes
@@ -53,6 +59,7 @@ class FileFallbackTests {
 			.getBean(RpcClientFactory.class);
 		albums = clients.create(Albums.class);
 		prints = clients.create(Prints.class);
+		scans = clients.create(Scans.class);
 		images = clients.create(Images.class);
 	}
 
@@ -122,6 +129,15 @@ class FileFallbackTests {
 			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
 	}
 
+	@Test
+	void timeoutWhileAFileIsReadNamesThatCause() throws IOException {
+		try (PipedOutputStream stalled = new PipedOutputStream()) {
+			Mono<Long> size = scans.store(new InputStreamResource(new PipedInputStream(stalled)));
+			assertThatExceptionOfType(RpcException.class).isThrownBy(size.subscribeOn(Schedulers.parallel())::block)
+				.withMessageContaining("files in its arguments were still being read");
+		}
+	}
+
 	private static Resource upload(String filename) {
 		return new InputStreamResource(new ByteArrayInputStream(new byte[] { 7 })) {
 
@@ -151,6 +167,14 @@ class FileFallbackTests {
 	public interface Prints {
 
 		Mono<Resource> print(Resource image, List<Resource> frames);
+
+	}
+
+	@RpcContract(name = "studio.Scans")
+	public interface Scans {
+
+		@RpcMethod(timeout = "2s")
+		Mono<Long> store(Resource image);
 
 	}
 
