@@ -78,7 +78,8 @@ class PartitionsIT {
 		for (String node : nodes().toList()) {
 			this.hosts.start(node, settings);
 		}
-		await().atMost(TIMEOUT).until(() -> nodes().allMatch((node) -> members(node) == 8));
+		// Eight JVMs start at once
+		await().atMost(Duration.ofMinutes(5)).until(() -> nodes().allMatch((node) -> members(node) == 8));
 		this.hosts.network().signal(SEED, "TERM");
 		awaitOneView();
 	}

@@ -30,6 +30,9 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class RollingUpdateIT {
 
+	/** On a busy machine, a single node needs more than a minute. */
+	private static final Duration STARTUP = Duration.ofMinutes(5);
+
 	private static final Map<String, UpdatedNode> nodes = new LinkedHashMap<>();
 
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -70,7 +73,7 @@ class RollingUpdateIT {
 
 	@BeforeEach
 	void awaitHealth() {
-		await().atMost(Duration.ofMinutes(2))
+		await().atMost(STARTUP)
 			.untilAsserted(() -> assertThat(clusterHealth()).matches((health) -> health.status() == 0, "healthy"));
 		calls.awaitAnswers();
 		// On a busy machine, a node's first responses take longer than the script waits
@@ -147,8 +150,8 @@ class RollingUpdateIT {
 	}
 
 	private static Result update(String version, Stream<UpdatedNode> updated, String... options) throws Exception {
-		Stream<String> arguments = Stream.of("--to", version, "--restart", updates.command(), "--watch=5", "--url",
-				nodes.get("director-2").actuator());
+		Stream<String> arguments = Stream.of("--to", version, "--restart", updates.command(), "--watch=5",
+				"--timeout=" + STARTUP.toSeconds(), "--url", nodes.get("director-2").actuator());
 		return Script.run("rolling-update",
 				Stream.of(arguments, Stream.of(options), updated.map(UpdatedNode::actuator))
 					.flatMap((part) -> part)
