@@ -79,8 +79,10 @@ class EndpointTests {
 	void cluster() throws Exception {
 		awaitMember("worker");
 		assertThat(names(ask("worker", "view", "cluster"))).containsAll(names(shown("cluster")));
-		assertThat(ask("worker", "view", "snapshot").get("nodes"))
-			.isEqualTo(ask("worker", "view", "cluster").get("members"));
+		// A member may join between the two requests
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(ask("worker", "view", "snapshot").get("nodes"))
+				.isEqualTo(ask("worker", "view", "cluster").get("members")));
 	}
 
 	@Test
