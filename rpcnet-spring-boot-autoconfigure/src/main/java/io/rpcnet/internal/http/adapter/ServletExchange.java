@@ -53,6 +53,13 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 	/** How long a failure waits for the request thread, which an interrupt may free. */
 	private static final long HELD_UP_MILLIS = 100;
 
+	/**
+	 * Calls have their own deadlines, and streams may have none. With -1, Tomcat's
+	 * periodic check can time out a request that has just completed. The stale event then
+	 * detaches the next request from its connection, so its response is lost.
+	 */
+	private static final long NO_TIMEOUT = Long.MAX_VALUE;
+
 	private final ServletGatewayAdapter adapter;
 
 	private final RequestHead head;
@@ -186,8 +193,7 @@ final class ServletExchange extends BaseSubscriber<Void> implements HttpExchange
 			security.keepUser(current.request(), current.response());
 		}
 		AsyncWebRequest request = WebAsyncUtils.createAsyncWebRequest(current.request(), target(current.response()));
-		// Calls have their own deadlines, and streams may have none
-		DeferredResult<Object> result = new DeferredResult<>(-1L);
+		DeferredResult<Object> result = new DeferredResult<>(NO_TIMEOUT);
 		result.onError((failure) -> close());
 		result.onCompletion(this::close);
 		WebAsyncManager manager = WebAsyncUtils.getAsyncManager(current.request());

@@ -9,16 +9,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import org.apache.coyote.Processor;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.tomcat.TomcatWebServer;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -86,7 +91,6 @@ class ServletCallTests {
 
 	@Test
 	void whenCallIsCutThenResponseDoesNotWaitForTheHandler() {
-
 		CompletableFuture<HttpResponse<String>> held = hold();
 		RequestLimits.callsIn(node).cutRequests(new RpcException(RpcStatus.DEADLINE_EXCEEDED, "Too late"));
 		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(504);
@@ -99,11 +103,29 @@ class ServletCallTests {
 	@Test
 	@Tag("slow")
 	void streamWhoseFirstItemRacesWithTheEndOfTheDispatchIsNotCut() {
-		Flux<HttpResponse<String>> responses = Flux.range(0, 20_000).flatMap((i) -> Mono.fromFuture(send("items")), 16);
-		assertThat(responses.map(HttpResponse::body)
-			.filter((body) -> !body.contains("event: complete"))
-			.collectList()
-			.block()).isEmpty();
+		assertThatStreamsComplete(20_000);
+	}
+
+	@Test
+	@Tag("slow")
+	void requestThatRacesWithTheTimeoutCheckOfTomcatGetsItsResponse() {
+		TomcatWebServer server = (TomcatWebServer) ((WebServerApplicationContext) node).getWebServer();
+		Set<?> waiting = (Set<?>) new DirectFieldAccessor(server.getTomcat().getConnector().getProtocolHandler())
+			.getPropertyValue("waitingProcessors");
+		AtomicBoolean running = new AtomicBoolean(true);
+		// Tomcat runs this check only once per second, which makes the race rare
+		CompletableFuture<Void> checks = CompletableFuture.runAsync(() -> {
+			while (running.get()) {
+				waiting.forEach((processor) -> ((Processor) processor).timeoutAsync(System.currentTimeMillis()));
+			}
+		});
+		try {
+			assertThatStreamsComplete(5_000);
+		}
+		finally {
+			running.set(false);
+		}
+		assertThat(checks).succeedsWithin(SOON);
 	}
 
 	@Test
@@ -120,6 +142,14 @@ class ServletCallTests {
 	void openInViewDoesNotApplyButOtherWebRequestInterceptorsDo() {
 		send("thread").join();
 		assertThat(RecordingInterceptor.applied).containsExactly(RecordingInterceptor.class);
+	}
+
+	private static void assertThatStreamsComplete(int count) {
+		Flux<HttpResponse<String>> responses = Flux.range(0, count).flatMap((i) -> Mono.fromFuture(send("items")), 16);
+		assertThat(responses.map(HttpResponse::body)
+			.filter((body) -> !body.contains("event: complete"))
+			.collectList()
+			.block()).isEmpty();
 	}
 
 	private static CompletableFuture<HttpResponse<String>> hold() {
