@@ -1,8 +1,6 @@
 package io.rpcnet.deploy;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -44,7 +42,7 @@ final class Browser implements AutoCloseable {
 	 * @param directory where it keeps its profile and writes its log
 	 */
 	Browser(Path directory) throws Exception {
-		int port = freePort();
+		int port = FreePorts.next();
 		this.driver = new ProcessBuilder("chromedriver", "--port=" + port, "--allowed-ips=127.0.0.1")
 			.redirectErrorStream(true)
 			.redirectOutput(directory.resolve("browser.log").toFile())
@@ -64,12 +62,6 @@ final class Browser implements AutoCloseable {
 				Map.of("capabilities", Map.of("alwaysMatch", Map.of("browserName", "chrome", "goog:loggingPrefs",
 						Map.of("browser", "ALL"), "goog:chromeOptions", Map.of("args", arguments)))));
 		this.session = address + "/session/" + created.get("sessionId").asString();
-	}
-
-	private static int freePort() throws IOException {
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return socket.getLocalPort();
-		}
 	}
 
 	private JsonNode send(String method, String address, Object body) throws IOException, InterruptedException {

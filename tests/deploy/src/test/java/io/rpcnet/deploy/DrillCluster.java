@@ -29,7 +29,6 @@ import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.security.oauth2.jwt.JwtEncoder;
 import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
 import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -88,11 +87,7 @@ final class DrillCluster implements AutoCloseable {
 	}
 
 	synchronized int port(String label, String listener) {
-		return this.ports.computeIfAbsent(label + listener,
-				(key) -> Stream.generate(TestSocketUtils::findAvailableTcpPort)
-					.filter((port) -> port < 32768 && !this.ports.containsValue(port))
-					.findFirst()
-					.orElseThrow());
+		return this.ports.computeIfAbsent(label + listener, (key) -> FreePorts.next());
 	}
 
 	String addresses(Collection<String> labels, String listener) {

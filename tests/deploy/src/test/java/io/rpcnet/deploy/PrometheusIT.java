@@ -37,7 +37,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.io.FileSystemResource;
-import org.springframework.test.util.TestSocketUtils;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -65,7 +64,7 @@ class PrometheusIT {
 
 	private static final Path DASHBOARD = Path.of("../../deploy/grafana/rpcnet.json").toAbsolutePath().normalize();
 
-	private static final int ALERTS_PORT = TestSocketUtils.findAvailableTcpPort();
+	private static final int ALERTS_PORT = FreePorts.next();
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

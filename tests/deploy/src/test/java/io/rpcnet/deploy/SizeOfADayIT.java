@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -38,7 +37,7 @@ class SizeOfADayIT {
 		Process imported = start("promtool", "tsdb", "create-blocks-from", "openmetrics", counters.toString(),
 				data.toString());
 		assertThat(imported.waitFor()).as("promtool: %s", log()).isZero();
-		String address = "127.0.0.1:" + TestSocketUtils.findAvailableTcpPort();
+		String address = "127.0.0.1:" + FreePorts.next();
 		Path configuration = Files.writeString(this.directory.resolve("prometheus.yml"), "");
 		Process prometheus = start("prometheus", "--config.file=" + configuration, "--storage.tsdb.path=" + data,
 				"--web.listen-address=" + address);

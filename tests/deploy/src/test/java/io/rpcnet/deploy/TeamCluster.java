@@ -42,7 +42,7 @@ final class TeamCluster implements AutoCloseable {
 		this.directory = directory;
 		SampleJars.extractLibraries(ReleasedSamples.build(revision), this.directory.resolve(OLD));
 		SampleJars.extractLibraries(Path.of("../.."), this.directory.resolve(NEW));
-		int seed = UpdatedNode.freePort();
+		int seed = FreePorts.next();
 		this.membership = UpdatedNode.membership("127.0.0.1:" + seed);
 		startDirector(NEW, seed);
 		startDirector(OLD, 0);
@@ -74,7 +74,7 @@ final class TeamCluster implements AutoCloseable {
 	}
 
 	private void startDirector(String version, int gossipPort) throws Exception {
-		int port = UpdatedNode.freePort();
+		int port = FreePorts.next();
 		this.directors.put(version, "127.0.0.1:" + port);
 		run(version, "director", "director", this.membership, "--rpcnet.node.role=director",
 				"--rpcnet.server.port=" + port, "--rpcnet.cluster.port=" + gossipPort,

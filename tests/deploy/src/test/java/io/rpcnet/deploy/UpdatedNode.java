@@ -2,8 +2,6 @@ package io.rpcnet.deploy;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -38,11 +36,11 @@ final class UpdatedNode implements AutoCloseable {
 
 	private final Path directory;
 
-	private final int rpcPort = freePort();
+	private final int rpcPort = FreePorts.next();
 
-	private final int gossipPort = freePort();
+	private final int gossipPort = FreePorts.next();
 
-	private final int managementPort = freePort();
+	private final int managementPort = FreePorts.next();
 
 	private Process process;
 
@@ -50,17 +48,11 @@ final class UpdatedNode implements AutoCloseable {
 
 	private Path project = Path.of("../..");
 
-	UpdatedNode(String label, Path directory) throws IOException {
+	UpdatedNode(String label, Path directory) {
 		this.label = label;
 		this.directory = directory;
 		// An interrupted test does not get to its end
 		Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-	}
-
-	static int freePort() throws IOException {
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return socket.getLocalPort();
-		}
 	}
 
 	/**
@@ -145,7 +137,7 @@ final class UpdatedNode implements AutoCloseable {
 	/** Make the node write a thread dump to its log. */
 	void dumpThreads() throws Exception {
 		if (isAlive()) {
-			Script.result(new ProcessBuilder("sh", "-c", "kill -QUIT " + this.process.pid()).start());
+			Programs.signal(this.process.pid(), "QUIT");
 		}
 	}
 
