@@ -420,10 +420,13 @@ public final class LoadBalancingSelector implements NodeSelector {
 		this.connections.refresh();
 		Mono<NodeConnection> picked = this.waiting.add(selector);
 		long began = System.nanoTime();
+		Mono<NodeConnection> failure = Mono.error(() -> none(tags,
+				(this.waitForWorker != null) ? this.waitForWorker : Duration.ofNanos(System.nanoTime() - began)));
+		// Check once more: the timer can fire before the first check, or before the event
+		// loop has passed a node to the call
 		return picked.timeout(
 				joined().then(Mono.delay(waitTime(), RpcScheduler.TIMERS.get())).then(untilNoneIsExpected(coming)),
-				Mono.error(() -> none(tags, (this.waitForWorker != null) ? this.waitForWorker
-						: Duration.ofNanos(System.nanoTime() - began))));
+				Mono.defer(() -> Mono.justOrEmpty(selector.get())).switchIfEmpty(failure));
 	}
 
 	private @Nullable String neverComes() {

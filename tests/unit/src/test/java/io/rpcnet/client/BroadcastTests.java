@@ -28,7 +28,9 @@ import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link RpcBroadcast}.
@@ -81,6 +83,19 @@ class BroadcastTests {
 		assertThat(broadcast.call(Names.class, Names::forget).collectList().block(Duration.ofMinutes(1))).hasSize(2)
 			.allSatisfy((answer) -> assertThat(answer.value()).isNull())
 			.allSatisfy((answer) -> assertThat(answer.failure()).isNull());
+	}
+
+	@Test
+	void connectedNodeIsCalledEvenIfWaitForWorkerExpiresAtOnce() {
+		this.callers.join("a", byLabel.get("a"), Map.of(), "broadcast.Names");
+		ConfigurableApplicationContext caller = this.callers.start(ClientApplication.class,
+				"--rpcnet.client.wait-for-worker=1ns");
+		await().atMost(SOON).ignoreExceptions().until(() -> caller.getBean(Names.class).name().block(), "a"::equals);
+		// The timer races with the first check for a node
+		for (int i = 0; i < 500; i++) {
+			assertThat(caller.getBean(RpcBroadcast.class).call(Names.class, Names::name).blockLast(SOON).value())
+				.isEqualTo("a");
+		}
 	}
 
 	@Test
