@@ -2,6 +2,7 @@ package io.rpcnet.fuzz;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -17,6 +18,10 @@ import io.rpcnet.internal.call.DroppedOneWayCalls;
  * {@link Error} that only the log gets is one all the same.
  */
 public final class LogWatch extends AppenderBase<ILoggingEvent> {
+
+	/** The loggers that limit their own warnings, however many inputs there are. */
+	private static final Set<String> RATE_LIMITED = Set.of(DroppedOneWayCalls.class.getName(),
+			"io.rpcnet.internal.codec.RenamedFields");
 
 	private final List<String> lines = new ArrayList<>();
 
@@ -39,9 +44,7 @@ public final class LogWatch extends AppenderBase<ILoggingEvent> {
 
 	@Override
 	protected synchronized void append(ILoggingEvent event) {
-		// Dropped one-way calls have a rate limit of their own
-		if (event.getLevel().isGreaterOrEqual(Level.WARN)
-				&& !event.getLoggerName().equals(DroppedOneWayCalls.class.getName())) {
+		if (event.getLevel().isGreaterOrEqual(Level.WARN) && !RATE_LIMITED.contains(event.getLoggerName())) {
 			this.lines.add(event.getFormattedMessage() + cause(event));
 		}
 		if (event.getThrowableProxy() instanceof ThrowableProxy proxy && proxy.getThrowable() instanceof Error cause) {
