@@ -422,11 +422,12 @@ public final class LoadBalancingSelector implements NodeSelector {
 		long began = System.nanoTime();
 		Mono<NodeConnection> failure = Mono.error(() -> none(tags,
 				(this.waitForWorker != null) ? this.waitForWorker : Duration.ofNanos(System.nanoTime() - began)));
-		// Check once more: the timer can fire before the first check, or before the event
-		// loop has passed a node to the call
-		return picked.timeout(
+		// Checked before the timer starts, to stay on the thread with the call's context,
+		// and when it fires, because an event loop may be about to pass on a node
+		Mono<NodeConnection> available = Mono.defer(() -> Mono.justOrEmpty(selector.get()));
+		return available.switchIfEmpty(picked.timeout(
 				joined().then(Mono.delay(waitTime(), RpcScheduler.TIMERS.get())).then(untilNoneIsExpected(coming)),
-				Mono.defer(() -> Mono.justOrEmpty(selector.get())).switchIfEmpty(failure));
+				available.switchIfEmpty(failure)));
 	}
 
 	private @Nullable String neverComes() {

@@ -86,14 +86,17 @@ class BroadcastTests {
 	}
 
 	@Test
-	void connectedNodeIsCalledEvenIfWaitForWorkerExpiresAtOnce() {
+	void connectedNodeIsCalledOnTheSubscribingThreadEvenIfWaitForWorkerExpires() {
 		this.callers.join("a", byLabel.get("a"), Map.of(), "broadcast.Names");
 		ConfigurableApplicationContext caller = this.callers.start(ClientApplication.class,
 				"--rpcnet.client.wait-for-worker=1ns");
 		await().atMost(SOON).ignoreExceptions().until(() -> caller.getBean(Names.class).name().block(), "a"::equals);
-		// The timer races with the first check for a node
+		Thread subscriber = Thread.currentThread();
+		Function<Names, Mono<String>> call = (names) -> (Thread.currentThread() == subscriber) ? names.name()
+				: Mono.just("called on " + Thread.currentThread().getName());
+		// A timer would race with the first check for a node
 		for (int i = 0; i < 500; i++) {
-			assertThat(caller.getBean(RpcBroadcast.class).call(Names.class, Names::name).blockLast(SOON).value())
+			assertThat(caller.getBean(RpcBroadcast.class).call(Names.class, call).blockLast(SOON).value())
 				.isEqualTo("a");
 		}
 	}
