@@ -23,6 +23,11 @@ public interface RpcBroadcast {
 	 * Call all nodes that export a contract at the time of the subscription, in parallel.
 	 * If no node is available, wait for one as a normal call does.
 	 * <p>
+	 * The calls take their token, trace and other context from the subscription, as a
+	 * normal call does. After a wait, the function runs on another thread, with the
+	 * thread-locals that Micrometer's context propagation supports. It may block only if
+	 * the subscribing thread may, and then calls one node after the other.
+	 * <p>
 	 * A draining node is not called. Its {@link NodeAnswer} reports this as a failure,
 	 * because the node may resume later with its current state.
 	 * @param <C> the contract type

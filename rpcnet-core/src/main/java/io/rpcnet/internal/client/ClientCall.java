@@ -322,7 +322,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	 * subscriber also sets the handler's MDC keys.
 	 */
 	CoreSubscriber<? super Object> receiver(CoreSubscriber<? super Object> actual) {
-		return (this.handled != null) ? new LoggedSubscriber(actual, this.handled) : actual;
+		return (this.handled != null) ? new LoggedSubscriber<>(actual, this.handled) : actual;
 	}
 
 }

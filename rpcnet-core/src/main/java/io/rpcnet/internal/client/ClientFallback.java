@@ -28,7 +28,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.ContextView;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.client.RpcFallback;
@@ -181,20 +180,14 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 
 	/**
 	 * Return the fallback with the thread-locals from which the call takes its token and
-	 * values. Its results are emitted without them, because they may be shared with other
-	 * callers.
+	 * values.
 	 */
 	private Function<Throwable, Flux<Object>> inContextOfCall(ClientMethod method, @Nullable Object[] arguments,
 			ContextView reactor) {
-		RpcContext handled = RpcContext.handled(reactor);
-		StageContext context = (handled == null || handled == RpcContext.handled())
-				? StageContext.capture(method.tracer()) : StageContext.from(reactor);
+		StageContext context = StageContext.ofCall(method.tracer(), reactor);
 		Scheduler delivery = (method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? FutureThreads.scheduler() : RpcScheduler.CALLS.get();
-		return (failure) -> Flux.<Object>from(
-				(subscriber) -> context.runnable(() -> results(method, arguments, failure).subscribe(subscriber)).run())
-			.hide()
-			.publishOn(delivery);
+		return (failure) -> context.defer(() -> results(method, arguments, failure), delivery);
 	}
 
 	private Publisher<Object> results(ClientMethod method, @Nullable Object[] arguments, Throwable failure) {

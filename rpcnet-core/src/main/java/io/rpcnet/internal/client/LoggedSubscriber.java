@@ -12,12 +12,14 @@ import io.rpcnet.internal.call.PassingSubscriber;
  * The subscriber of a call that a handler makes. Results arrive on an event loop of the
  * client. This sets the MDC keys of the handler's call there, so that log lines of the
  * handler have them.
+ *
+ * @param <T> the type of the results
  */
-final class LoggedSubscriber extends PassingSubscriber<Object, Object> implements Scannable {
+final class LoggedSubscriber<T> extends PassingSubscriber<T, T> implements Scannable {
 
 	private final RpcContext handled;
 
-	LoggedSubscriber(CoreSubscriber<? super Object> actual, RpcContext handled) {
+	LoggedSubscriber(CoreSubscriber<? super T> actual, RpcContext handled) {
 		super(actual);
 		this.handled = handled;
 	}
@@ -29,7 +31,7 @@ final class LoggedSubscriber extends PassingSubscriber<Object, Object> implement
 	}
 
 	@Override
-	public void onNext(Object item) {
+	public void onNext(T item) {
 		logged(() -> actual().onNext(item));
 	}
 

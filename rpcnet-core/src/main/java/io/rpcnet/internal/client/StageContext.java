@@ -12,6 +12,9 @@ import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -21,8 +24,9 @@ import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 
 /**
- * The context in which a stage of a {@link ContextualFuture} was attached. It replaces
- * that of the thread which runs the stage, which may belong to another caller.
+ * The context in which a stage of a {@link ContextualFuture} was attached, or in which a
+ * fallback or {@link DeferredCalls} were subscribed to. It replaces that of the thread
+ * which runs the stage, which may belong to another caller.
  *
  * @param threadLocals all values that Micrometer's context propagation supports
  * @param trace a trace without an observation, or null
@@ -53,8 +57,13 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace, @Nul
 				: null;
 	}
 
-	static StageContext from(ContextView reactor) {
-		return new StageContext(snapshots.captureFrom(reactor), null, RpcContext.handled(reactor));
+	/**
+	 * Return the thread-locals from which a subscriber's call takes its token and values.
+	 */
+	static StageContext ofCall(@Nullable CallTracer tracer, ContextView reactor) {
+		RpcContext handled = RpcContext.handled(reactor);
+		return (handled == null || handled == RpcContext.handled()) ? capture(tracer)
+				: new StageContext(snapshots.captureFrom(reactor), null, handled);
 	}
 
 	static StageContext capture(@Nullable CallTracer tracer) {
@@ -85,6 +94,14 @@ record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace, @Nul
 	Runnable runnable(Runnable stage) {
 		Objects.requireNonNull(stage);
 		return () -> run(stage);
+	}
+
+	/**
+	 * Create a publisher and subscribe to it in this context. Its results are emitted
+	 * without the context, because they may be shared with other callers.
+	 */
+	<T> Flux<T> defer(Supplier<Publisher<T>> results, Scheduler delivery) {
+		return Flux.<T>from((subscriber) -> run(() -> results.get().subscribe(subscriber))).hide().publishOn(delivery);
 	}
 
 	// A cached Mono, for example, gives the result to the subscribers of other callers

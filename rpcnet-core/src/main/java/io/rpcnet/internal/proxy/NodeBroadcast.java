@@ -1,5 +1,6 @@
 package io.rpcnet.internal.proxy;
 
+import java.util.List;
 import java.util.function.Function;
 
 import org.reactivestreams.Publisher;
@@ -12,6 +13,7 @@ import io.rpcnet.client.NodeAnswer;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.client.DeferredCalls;
 
 /**
  * Broadcasts with one client for each node.
@@ -22,8 +24,13 @@ public record NodeBroadcast(ProxyRpcClientFactory clients) implements RpcBroadca
 
 	@Override
 	public <C, R> Flux<NodeAnswer<R>> call(Class<C> contract, Function<C, ? extends Publisher<R>> call) {
-		return this.clients.nodes(contract)
-			.flatMapMany(Flux::fromIterable)
+		return DeferredCalls.after(this.clients.nodes(contract), (nodes) -> callAll(nodes, contract, call),
+				this.clients.tracer());
+	}
+
+	private <C, R> Flux<NodeAnswer<R>> callAll(List<Node> nodes, Class<C> contract,
+			Function<C, ? extends Publisher<R>> call) {
+		return Flux.fromIterable(nodes)
 			.flatMap((node) -> (node.state() == NodeState.DRAINING) ? Mono.just(notCalled(node))
 					: call(node, contract, call), Integer.MAX_VALUE);
 	}

@@ -172,6 +172,10 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			});
 	}
 
+	@Nullable CallTracer tracer() {
+		return this.tracer;
+	}
+
 	private Client client(Class<?> contract) {
 		Assert.isTrue(contract.isInterface(), () -> "'contract' must be an interface: " + contract.getName());
 		return this.clients.computeIfAbsent(contract,
