@@ -26,25 +26,25 @@ public enum FuzzTarget {
 	 * What a client sends.
 	 */
 	SERVER_CONNECTION(ServerConnectionFuzzTarget.class, ServerConnectionFuzzTarget::fuzzerTestOneInput, 8192,
-			"io.rpcnet.transport.**:io.rpcnet.service.**:io.rsocket.**"),
+			"io.rpcnet.internal.**:io.rsocket.**"),
 
 	/**
 	 * What a server sends.
 	 */
 	CLIENT_CONNECTION(ClientConnectionFuzzTarget.class, ClientConnectionFuzzTarget::fuzzerTestOneInput, 8192,
-			"io.rpcnet.transport.**:io.rpcnet.service.**:io.rsocket.**"),
+			"io.rpcnet.internal.**:io.rsocket.**"),
 
 	/**
 	 * The metadata of a request.
 	 */
 	CALL_METADATA(CallMetadataFuzzTarget.class, CallMetadataFuzzTarget::fuzzerTestOneInput, 2048,
-			"io.rpcnet.transport.**:io.rsocket.metadata.**"),
+			"io.rpcnet.internal.**:io.rsocket.metadata.**"),
 
 	/**
 	 * What a method is called with.
 	 */
 	PAYLOAD(PayloadFuzzTarget.class, PayloadFuzzTarget::fuzzerTestOneInput, 4096,
-			"io.rpcnet.codec.**:tools.jackson.**"),
+			"io.rpcnet.internal.**:tools.jackson.**"),
 
 	/**
 	 * The body of a call over HTTP.
@@ -56,7 +56,7 @@ public enum FuzzTarget {
 	 * What a member says.
 	 */
 	GOSSIP(GossipFuzzTarget.class, GossipFuzzTarget::fuzzerTestOneInput, 4096,
-			"io.rpcnet.cluster.**:io.scalecube.**:tools.jackson.dataformat.cbor.**");
+			"io.rpcnet.internal.**:io.scalecube.**:tools.jackson.dataformat.cbor.**");
 
 	private final Class<?> type;
 
