@@ -408,7 +408,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Wait for the node with the given id. */
 	Mono<NodeConnection> pickOrWait(String id) {
-		return await(Map.of(), () -> pick(id), () -> this.candidates.firstResponses(id));
+		return await(Map.of(), () -> pick(id), () -> this.candidates.firstResponses(id)).onErrorMap(
+				(none) -> isServed(),
+				(none) -> new NoNodeDiagnosis(this.contract, waitTime(), Map.of(), this.candidates.obstacle(id))
+					.notConnected(id));
 	}
 
 	private Mono<NodeConnection> await(Map<String, String> tags, Supplier<@Nullable NodeConnection> selector,

@@ -60,6 +60,12 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 					last()));
 	}
 
+	/** Explain that one node of a broadcast cannot be called, although others can. */
+	RpcException notConnected(String id) {
+		return unavailable("No connection for '%s' within %d ms: node '%s' is not connected.%s"
+			.formatted(this.contract.name(), this.waited.toMillis(), Printable.text(id), last()));
+	}
+
 	/** Explain why no director can be called. */
 	RpcException among(DirectorNodes directors) {
 		String obstacle = directors.obstacle();

@@ -102,6 +102,23 @@ class BroadcastTests {
 	}
 
 	@Test
+	void failureOfAnUnreachableNodeNamesThatNode() {
+		Node unreachable = FixedMembership.node("gone", "127.0.0.1:1", Map.of(), "broadcast.Names");
+		this.callers.membership().join(unreachable);
+		this.callers.join("a", byLabel.get("a"), Map.of(), "broadcast.Names");
+		ConfigurableApplicationContext caller = this.callers.start(ClientApplication.class,
+				"--rpcnet.client.wait-for-worker=100ms");
+		await().atMost(SOON).ignoreExceptions().until(() -> caller.getBean(Names.class).name().block(), "a"::equals);
+		Map<String, NodeAnswer<String>> answers = caller.getBean(RpcBroadcast.class)
+			.call(Names.class, Names::name)
+			.collectMap((answer) -> answer.node().label())
+			.block(SOON);
+		assertThat(answers.get("a").value()).isEqualTo("a");
+		assertThat(answers.get("gone").failure()).hasMessageContaining("node '%s' is not connected", unreachable.id())
+			.satisfies((failure) -> assertThat(failure.status()).isEqualTo(RpcStatus.UNAVAILABLE));
+	}
+
+	@Test
 	void nodeThatDrainsHasAResponseThatSaysSo() {
 		RpcBroadcast broadcast = start("a");
 		this.callers.membership().join(draining("b"));

@@ -164,7 +164,16 @@ public final class Candidates {
 	 * known.
 	 */
 	public @Nullable String obstacle(Map<String, String> tags) {
-		return Stream.concat(tagged(tags).map(NodeConnection::obstacle), tagged(tags).map(Candidates::opening))
+		return obstacle(tagged(tags).toList());
+	}
+
+	/** Return why a certain node is not connected, or null when nothing is known. */
+	public @Nullable String obstacle(String id) {
+		return obstacle(withId(id).toList());
+	}
+
+	private static @Nullable String obstacle(List<NodeConnection> nodes) {
+		return Stream.concat(nodes.stream().map(NodeConnection::obstacle), nodes.stream().map(Candidates::opening))
 			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);
