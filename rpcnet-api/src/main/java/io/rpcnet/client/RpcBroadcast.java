@@ -21,12 +21,15 @@ public interface RpcBroadcast {
 
 	/**
 	 * Call all nodes that export a contract at the time of the subscription, in parallel.
-	 * If no node is available, wait for one as a normal call does.
+	 * If no node is available, wait for one for up to
+	 * {@code rpcnet.client.wait-for-worker}, but not beyond the deadline of the
+	 * subscriber's context. The method's timeout starts after this wait.
 	 * <p>
 	 * The calls take their token, trace and other context from the subscription, as a
-	 * normal call does. After a wait, the function runs on another thread, with the
-	 * thread-locals that Micrometer's context propagation supports. It may block only if
-	 * the subscribing thread may, and then calls one node after the other.
+	 * normal call does. After a wait, the function and the client interceptors run on
+	 * another thread, with the thread-locals that Micrometer's context propagation
+	 * supports. The function may block only if the subscribing thread may, and then calls
+	 * one node after the other.
 	 * <p>
 	 * A draining node is not called. Its {@link NodeAnswer} reports this as a failure,
 	 * because the node may resume later with its current state.

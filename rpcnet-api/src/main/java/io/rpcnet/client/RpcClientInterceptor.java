@@ -14,7 +14,8 @@ import io.rpcnet.cluster.Node;
  * metadata or retry. Declare it as a bean. {@code @Order} sets the order, and the first
  * interceptor is the outermost. There is no overhead if no interceptors are declared.
  * <p>
- * Interceptors run on the calling or subscribing thread and must not block.
+ * Interceptors run on the calling or subscribing thread, unless an {@link RpcBroadcast}
+ * has waited for a node. They must not block.
  *
  * <pre class="code">
  * Flux&lt;Object&gt; intercept(Call call, Chain chain) {

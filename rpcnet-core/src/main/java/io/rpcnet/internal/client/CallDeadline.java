@@ -63,7 +63,7 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 				firstItem, onlyToStart, upload ? new AtomicLong(now) : null);
 	}
 
-	private static @Nullable Duration earlier(@Nullable Duration one, @Nullable Duration other) {
+	static @Nullable Duration earlier(@Nullable Duration one, @Nullable Duration other) {
 		if (one == null || other == null) {
 			return (one != null) ? one : other;
 		}

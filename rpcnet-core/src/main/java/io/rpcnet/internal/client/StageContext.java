@@ -25,8 +25,8 @@ import io.rpcnet.internal.call.CallTracer;
 
 /**
  * The context in which a stage of a {@link ContextualFuture} was attached, or in which a
- * fallback or {@link DeferredCalls} were subscribed to. It replaces that of the thread
- * which runs the stage, which may belong to another caller.
+ * fallback or a broadcast was subscribed to. It replaces that of the thread which runs
+ * the stage, which may belong to another caller.
  *
  * @param threadLocals all values that Micrometer's context propagation supports
  * @param trace a trace without an observation, or null

@@ -13,7 +13,6 @@ import io.rpcnet.client.NodeAnswer;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeState;
-import io.rpcnet.internal.client.DeferredCalls;
 
 /**
  * Broadcasts with one client for each node.
@@ -24,8 +23,7 @@ public record NodeBroadcast(ProxyRpcClientFactory clients) implements RpcBroadca
 
 	@Override
 	public <C, R> Flux<NodeAnswer<R>> call(Class<C> contract, Function<C, ? extends Publisher<R>> call) {
-		return DeferredCalls.after(this.clients.nodes(contract), (nodes) -> callAll(nodes, contract, call),
-				this.clients.tracer());
+		return this.clients.broadcast(contract, (nodes) -> callAll(nodes, contract, call));
 	}
 
 	private <C, R> Flux<NodeAnswer<R>> callAll(List<Node> nodes, Class<C> contract,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.Assert;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
@@ -38,6 +40,7 @@ import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.client.BroadcastWait;
 import io.rpcnet.internal.client.CallSettings;
 import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientInvoker;
@@ -89,6 +92,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	private final ConfigurableListableBeanFactory beans;
 
+	private final BroadcastWait broadcasts;
+
 	private final ContractNames names = new ContractNames();
 
 	private final Map<Class<?>, Client> clients = new ConcurrentHashMap<>();
@@ -119,6 +124,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		this.tokens = tokens;
 		this.regions = regions;
 		this.beans = beans;
+		this.broadcasts = new BroadcastWait(tracer, !interceptors.isEmpty());
 	}
 
 	@Override
@@ -148,12 +154,17 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		return proxy(contract, client.with((method) -> method.with(one)));
 	}
 
+	/** Make calls as soon as the nodes that export a contract are known. */
+	<R> Flux<R> broadcast(Class<?> contract, Function<List<Node>, Flux<R>> calls) {
+		return this.broadcasts.call(client(contract).name(), nodes(contract), calls);
+	}
+
 	/**
 	 * Find the nodes that export a contract, including those that drain.
 	 * @return the nodes, as soon as one is connected; fails as a call does if there is
 	 * none, unless all of them drain
 	 */
-	Mono<List<Node>> nodes(Class<?> contract) {
+	private Mono<List<Node>> nodes(Class<?> contract) {
 		LoadBalancingSelector balancer = client(contract).balancer();
 		if (balancer.isOfDirectors()) {
 			return Mono.error(new RpcException(RpcStatus.UNIMPLEMENTED,
@@ -170,10 +181,6 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 						&& known.stream().allMatch((node) -> node.state() == NodeState.DRAINING);
 				return allDrain ? Mono.just(known) : Mono.error(failure);
 			});
-	}
-
-	@Nullable CallTracer tracer() {
-		return this.tracer;
 	}
 
 	private Client client(Class<?> contract) {

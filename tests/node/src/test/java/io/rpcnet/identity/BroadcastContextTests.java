@@ -1,6 +1,7 @@
 package io.rpcnet.identity;
 
 import java.security.Principal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +21,11 @@ import org.reactivestreams.Publisher;
 import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
@@ -28,15 +34,19 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.client.RpcClientFactory;
+import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.identity.CallLocalTests.CurrentUser;
 import io.rpcnet.identity.Tokens.Kind;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -126,6 +136,33 @@ class BroadcastContextTests {
 		assertThat(waiting).succeedsWithin(SOON).isEqualTo("token=ada value=%s mdc=true".formatted(value));
 		assertThat(as("ada", () -> front.broadcast(style, value).block(SOON))).as("without waiting")
 			.startsWith("token=ada value=" + value);
+	}
+
+	@Test
+	@SuppressWarnings("try")
+	void waitEndsAtTheDeadlineOfTheContext() {
+		start(false, "--rpcnet.client.wait-for-worker=1h");
+		RpcContext hurried = RpcContext.builder().deadlineAfter(Duration.ofMillis(50)).build();
+		assertExpires(broadcast("mono").contextWrite(hurried::putInto));
+		try (RpcContext.Scope scope = hurried.makeCurrent()) {
+			assertExpires(broadcast("mono"));
+		}
+	}
+
+	private static void assertExpires(Mono<String> result) {
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> result.block(SOON))
+			.withMessageContaining("No node for 'broadcast.Users'")
+			.satisfies((failure) -> assertThat(failure.status()).isEqualTo(RpcStatus.DEADLINE_EXCEEDED));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void interceptorsOnAnotherThreadAreReportedOnce(CapturedOutput output) {
+		start(false, "--intercepted=true");
+		List<CompletableFuture<String>> ada = as("ada", () -> broadcastInEveryStyle(false));
+		joinWorker();
+		ada.forEach((result) -> assertThat(result).succeedsWithin(SOON).isEqualTo("token=ada value=ada"));
+		assertThat(output).containsOnlyOnce("its client interceptors run on another thread");
 	}
 
 	private void start(boolean auto, String... arguments) {
@@ -240,6 +277,12 @@ class BroadcastContextTests {
 	@ImportRpcClients(types = Users.class)
 	@Import({ FrontService.class, CurrentUser.class, Tokens.class })
 	static class Caller {
+
+		@Bean
+		@ConditionalOnBooleanProperty("intercepted")
+		RpcClientInterceptor interceptor() {
+			return (call, chain) -> chain.proceed(call.context());
+		}
 
 	}
 
