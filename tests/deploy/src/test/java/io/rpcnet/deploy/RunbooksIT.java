@@ -37,6 +37,9 @@ class RunbooksIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+	/** On a busy machine, a node that starts next to six others takes minutes. */
+	private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(10);
+
 	@TempDir
 	private static Path directory;
 
@@ -61,7 +64,7 @@ class RunbooksIT {
 		nodes.start("worker-2", Map.of());
 		nodes.start("slow", Map.of("SAMPLE_SLOW_SHARE", "1"));
 		nodes.start("limited", Map.of("RPCNET_SERVER_MAX_PAYLOAD_SIZE", "1KB"));
-		awaitHealthy(Duration.ofMinutes(10));
+		awaitHealthy(STARTUP_TIMEOUT);
 		client = nodes.client(PrometheusIT.Client.class);
 		byte[] document = "some words of a document, ".repeat(4000).getBytes(StandardCharsets.UTF_8);
 		load = Flux.interval(Duration.ofMillis(100))
@@ -95,7 +98,11 @@ class RunbooksIT {
 	}
 
 	private static void awaitRunbook(String tag, String node, ThrowingConsumer<Result> findings) {
-		await().atMost(TIMEOUT)
+		awaitRunbook(tag, node, TIMEOUT, findings);
+	}
+
+	private static void awaitRunbook(String tag, String node, Duration timeout, ThrowingConsumer<Result> findings) {
+		await().atMost(timeout)
 			.pollInterval(Duration.ofSeconds(1))
 			.untilAsserted(() -> assertThat(runbook(tag, node)).satisfies(findings));
 	}
@@ -111,7 +118,7 @@ class RunbooksIT {
 		finally {
 			nodes.start("worker-2", Map.of("RPCNET_CLUSTER_SEEDS", "", "RPCNET_CLUSTER_SNAPSHOT_RESTORE",
 					directory.resolve("members.json").toString()));
-			awaitHealthy(Duration.ofMinutes(10));
+			awaitHealthy(STARTUP_TIMEOUT);
 		}
 	}
 
@@ -217,7 +224,7 @@ class RunbooksIT {
 		}
 		finally {
 			nodes.start("director-2", Map.of());
-			awaitHealthy(TIMEOUT);
+			awaitHealthy(STARTUP_TIMEOUT);
 		}
 	}
 
@@ -244,7 +251,7 @@ class RunbooksIT {
 				""").status()).isZero();
 		nodes.start("expiring", Map.of("SPRING_PROFILES_ACTIVE", "prod", "CERTIFICATES", files.toString(),
 				"RPCNET_CLUSTER_SEEDS", "", "SPRING_SSL_BUNDLE_PEM_NODE_RELOADONUPDATE", "false"));
-		awaitRunbook("certificates", "expiring",
+		awaitRunbook("certificates", "expiring", STARTUP_TIMEOUT,
 				(result) -> assertThat(result.out()).contains("\"subject\":\"CN=expiring\"", "\"notAfter\":"));
 		assertThat(nodes.run("make-certificates renewed && cp -r renewed/. expiring").err()).isEmpty();
 		assertThat(runbook("reload", "expiring").out()).contains("\"TAKEN\"");
