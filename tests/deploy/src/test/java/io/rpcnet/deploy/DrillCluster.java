@@ -77,11 +77,18 @@ final class DrillCluster implements AutoCloseable {
 
 	/** Start {@code stock} twice, {@code orders} and {@code shop}. */
 	static DrillCluster shop(Path directory) throws Exception {
+		return shop(directory, "2s", "5s");
+	}
+
+	/** Start the same nodes with other timeouts for their calls. */
+	static DrillCluster shop(Path directory, String ordersTimeout, String shopTimeout) throws Exception {
 		DrillCluster cluster = new DrillCluster(directory, "orders", "stock-1");
 		cluster.add("stock-1", DrillProgram.StockService.class);
 		cluster.add("stock-2", DrillProgram.StockService.class);
-		cluster.add("orders", DrillProgram.OrderService.class, "--rpcnet.client.token.provider=issuerTokens");
-		cluster.add("shop", DrillProgram.Storefront.class, "--rpcnet.node.role=client", "--rpcnet.client.timeout=5s");
+		cluster.add("orders", DrillProgram.OrderService.class, "--rpcnet.client.token.provider=issuerTokens",
+				"--rpcnet.client.timeout=" + ordersTimeout);
+		cluster.add("shop", DrillProgram.Storefront.class, "--rpcnet.node.role=client",
+				"--rpcnet.client.timeout=" + shopTimeout);
 		cluster.awaitHealth();
 		return cluster;
 	}

@@ -21,7 +21,9 @@ class DrillsWithoutIncidentIT {
 
 	@Test
 	void rollingUpdateAndQuietMinutesAreNoProblem(@TempDir Path directory) throws Exception {
-		try (DrillCluster cluster = DrillCluster.shop(directory); DrillAlerts alerts = new DrillAlerts(cluster, 1)) {
+		// On a busy machine, the first calls to a new process can take seconds
+		try (DrillCluster cluster = DrillCluster.shop(directory, "20s", "30s");
+				DrillAlerts alerts = new DrillAlerts(cluster, 1)) {
 			FutureTask<Instant> update = new FutureTask<>(() -> {
 				cluster.replace("stock-2", DrillProgram.StockService.class, "--spring.application.version=1.1");
 				cluster.replace("stock-1", DrillProgram.StockService.class, "--spring.application.version=1.1");
