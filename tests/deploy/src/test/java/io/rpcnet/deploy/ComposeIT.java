@@ -53,6 +53,9 @@ class ComposeIT {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+	/** The time for six JVMs to start at once on a busy machine. */
+	private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(10);
+
 	private static final String IMAGE_USER = "10001";
 
 	private static final Pattern ANALYSIS = Pattern
@@ -199,7 +202,7 @@ class ComposeIT {
 	}
 
 	private static void awaitHealthy(String name) {
-		await().atMost(TIMEOUT)
+		await().atMost(STARTUP_TIMEOUT)
 			.failFast(() -> assertThat(processes.get(name).isAlive()).as(() -> log(name)).isTrue())
 			.until(() -> Script.run(management(name), "health-check", "--endpoint=ready").status() == 0);
 	}
