@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * all callers. Defaults to 'authenticated' if any method has a rule, otherwise to
  * 'permit'.
  * @param enforce Whether to reject calls that violate an access rule. If false, such
- * calls are executed, logged and counted.
+ * calls are logged, counted and, except for 'rpcnet.Node', executed.
  * @param identities Permissions of callers without a token, by certificate identity: a
  * DNS name such as '*.shop.example.com', a SPIFFE ID such as
  * 'spiffe://example.com/director/*', or '*' for any certificate.
