@@ -38,7 +38,10 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 
 	private static final int BEGUN = 1;
 
-	private static final int OVER = 2;
+	/** Another thread is about to fail the call, so the source can no longer end it. */
+	private static final int ABORTING = 2;
+
+	private static final int OVER = 3;
 
 	protected final C call;
 
@@ -226,7 +229,7 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 	}
 
 	private boolean end(boolean responded) {
-		if (STATE.getAndSet(this, OVER) == OVER) {
+		if ((responded && this.state == ABORTING) || STATE.getAndSet(this, OVER) == OVER) {
 			return false;
 		}
 		DeadlineWatch.Watched watching = this.watched;
@@ -259,6 +262,8 @@ public abstract class CallMono<C extends UserCodeErrors.Log, I, O> extends Mono<
 				tell(thrown);
 			}
 		});
+		// Only now, because scheduling may overflow the stack again
+		STATE.compareAndSet(this, BEGUN, ABORTING);
 	}
 
 	private void tell(Throwable thrown) {

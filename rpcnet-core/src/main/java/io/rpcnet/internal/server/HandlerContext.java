@@ -49,10 +49,13 @@ final class HandlerContext extends DerivedContext {
 	}
 
 	private void dropped(Throwable failure) {
+		if (this.call.hasFailedWith(failure)) {
+			return;
+		}
 		if (Exceptions.isFatal(failure) && !this.call.hasEnded()) {
 			this.call.failIfFatal(failure);
 		}
-		else if (!this.call.hasFailedWith(failure)) {
+		else {
 			ServerFailures.logLate(this.call, failure);
 		}
 	}

@@ -11,6 +11,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.security.HiddenCaller;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.RequestLimits;
@@ -87,10 +88,13 @@ abstract class RunningCall extends MonitoredServerCall {
 	}
 
 	/**
-	 * Return whether the call has failed with this error, which Reactor then rethrows.
+	 * Return whether the call has failed with this error or one of its causes. Reactor
+	 * rethrows such an error, so several stages of the call see it.
 	 */
 	final boolean hasFailedWith(Throwable thrown) {
-		return this.fatal == thrown;
+		Throwable known = this.fatal;
+		return known != null
+				&& (known == thrown || Causes.of(UserCodeErrors.described(thrown)).anyMatch((cause) -> cause == known));
 	}
 
 	/** Record that a thread has begun to run the blocking handler. */

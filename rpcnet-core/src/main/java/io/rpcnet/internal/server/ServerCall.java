@@ -499,9 +499,17 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	/**
 	 * Return a failure with the status that the caller receives, as interceptors see it.
+	 * An error that has aborted the response is a cancellation to them: only the response
+	 * maps and logs it, possibly on another thread.
 	 */
-	@SuppressWarnings("try")
 	RpcException mapFailure(Throwable failure) {
+		return hasFailedWith(failure) ? new RpcException(RpcStatus.CANCELLED, "The call has failed.", failure)
+				: mapFinalFailure(failure);
+	}
+
+	/** Map the failure that ends the call, and log it if it is unexpected. */
+	@SuppressWarnings("try")
+	RpcException mapFinalFailure(Throwable failure) {
 		try (RpcContext.Scope scope = enterQuietly()) {
 			return this.runtime.failures().map(failure, this.method, this);
 		}

@@ -198,11 +198,6 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 
 		@Override
 		public Throwable failure(Throwable failure) {
-			// Another thread is aborting the call, and mapping the error would log it
-			// twice
-			if (this.call.hasFailedWith(failure)) {
-				return failure;
-			}
 			// The call cancels the handler's future before it cancels the interceptors
 			boolean cancelled = failure instanceof CancellationException && this.call.isAbandoned();
 			return cancelled ? new RpcException(RpcStatus.CANCELLED, "The call was cancelled.", failure)

@@ -116,7 +116,7 @@ final class ServerFailures {
 	}
 
 	private static RpcException end(ServerCall call, Throwable failure) {
-		RpcException mapped = call.mapFailure(failure);
+		RpcException mapped = call.mapFinalFailure(failure);
 		// The gate reports the callers that it does not admit
 		if (call.end(mapped.status(), mapped) && call.isAdmitted() && AccessFailures.isRejection(mapped)) {
 			reportAccessDenied(call, mapped.status());

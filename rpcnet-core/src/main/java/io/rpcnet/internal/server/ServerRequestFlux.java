@@ -41,9 +41,7 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 
 	@Override
 	public Throwable failure(Throwable failure) {
-		// Mapping the error again would log it twice
-		return this.call.hasFailedWith(failure) ? new RpcException(RpcStatus.CANCELLED, "The call has failed.", failure)
-				: this.call.mapFailure(failure);
+		return this.call.mapFailure(failure);
 	}
 
 }

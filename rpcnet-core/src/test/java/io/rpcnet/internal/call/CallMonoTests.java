@@ -4,6 +4,7 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
@@ -291,6 +292,35 @@ class CallMonoTests {
 	void cancellingBeforeAResponseEndsTheCall() {
 		call(Mono.never(), LATER).subscribe().dispose();
 		assertThat(this.ends).containsExactly(false);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "item", "error", "completion" })
+	void sourceCannotOvertakeAnAbortOnAnotherThread(String signal) {
+		Call call = new Call(Mono.never(), null);
+		CompletableFuture<String> result = call.toFuture();
+		Runnable abort = holdScheduledTask(() -> call.abort(new StackOverflowError("overflow")));
+		switch (signal) {
+			case "item" -> call.onNext("a");
+			case "error" -> call.onError(new IllegalStateException("late"));
+			default -> call.onComplete();
+		}
+		abort.run();
+		assertThat(result).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("made of overflow");
+	}
+
+	private static Runnable holdScheduledTask(Runnable action) {
+		Thread caller = Thread.currentThread();
+		AtomicReference<Runnable> held = new AtomicReference<>(() -> {
+		});
+		Schedulers.onScheduleHook("hold", (task) -> (Thread.currentThread() == caller) ? held.getAndSet(task) : task);
+		try {
+			action.run();
+			return held.get();
+		}
+		finally {
+			Schedulers.resetOnScheduleHook("hold");
+		}
 	}
 
 	private Mono<String> call(Publisher<?> source, Duration remaining) {

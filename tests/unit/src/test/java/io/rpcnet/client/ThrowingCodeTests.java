@@ -27,6 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.util.StringUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -123,6 +124,19 @@ class ThrowingCodeTests {
 				.hasMessageNotContainingAny("of the application", "Missing");
 			assertThat(output).containsOnlyOnce("request id " + failure.requestId());
 		}
+	}
+
+	// Two threads handle a stack overflow, and meet in about one call of 40
+	@Test
+	void stackOverflowBehindAnInterceptorIsLoggedOnceInAnyOrderOfThreads(CapturedOutput output) {
+		Service.thrown = Thrown.OVERFLOW;
+		List<RpcException> failures = Stream.generate(() -> failure(intercepted.remote().operator()))
+			.limit(500)
+			.toList();
+		String log = output.getAll();
+		assertThat(failures)
+			.extracting((failure) -> StringUtils.countOccurrencesOf(log, "request id " + failure.requestId()))
+			.containsOnly(1);
 	}
 
 	private static RpcException failure(Mono<?> call) {
