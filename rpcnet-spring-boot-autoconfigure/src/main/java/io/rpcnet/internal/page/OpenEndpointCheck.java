@@ -11,7 +11,6 @@ import org.springframework.core.env.Environment;
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.BoundProperties;
-import io.rpcnet.internal.settings.DevelopmentMode;
 
 /**
  * Warns if any HTTP client of the application can drain the node. A separate management
@@ -26,9 +25,8 @@ public record OpenEndpointCheck(ConfigurableApplicationContext application) impl
 	@Override
 	public void afterSingletonsInstantiated() {
 		Environment environment = this.application.getEnvironment();
-		// Development mode and the HTTP gateway have their own warnings
-		boolean reported = DevelopmentMode.isEnabled(environment)
-				|| !BoundProperties.list("rpcnet.http.contracts", environment).isEmpty();
+		// The HTTP gateway has its own warning
+		boolean reported = !BoundProperties.list("rpcnet.http.contracts", environment).isEmpty();
 		boolean restricted = ManagementPortType.get(environment) != ManagementPortType.SAME
 				|| environment.getProperty("server.address", "").matches("localhost|127\\..*|::1")
 				|| HttpTokens.hasFilterChain(this.application.getBeanFactory());

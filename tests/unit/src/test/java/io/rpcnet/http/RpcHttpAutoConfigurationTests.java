@@ -6,6 +6,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
@@ -180,9 +182,11 @@ class RpcHttpAutoConfigurationTests {
 	@ParameterizedTest
 	@Tag("slow")
 	@CsvSource({ "server.address=0.0.0.0, true", "server.address=127.0.0.1, false", "management.server.port=0, false",
-			"management.endpoint.rpcnet.access=read-only, false" })
-	void unprotectedEndpointIsReportedWithoutTheGateway(String property, boolean open, CapturedOutput output) {
-		this.nodes.properties(WRITABLE_ENDPOINT, "server.address=0.0.0.0").start(Shop.class, "--" + property);
+			"management.endpoint.rpcnet.access=read-only, false", "rpcnet.dev.enabled=true, true" })
+	void unprotectedEndpointIsReportedWithoutTheGateway(String property, boolean open, CapturedOutput output,
+			@TempDir Path directory) {
+		this.nodes.properties(WRITABLE_ENDPOINT, "server.address=0.0.0.0", "rpcnet.dev.directory=" + directory)
+			.start(Shop.class, "--" + property);
 		assertThat(output.getAll().contains("[open-management-port]")).isEqualTo(open);
 	}
 
