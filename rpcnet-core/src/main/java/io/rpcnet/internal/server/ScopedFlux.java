@@ -115,6 +115,10 @@ final class ScopedFlux<T> extends Flux<T> {
 
 		@Override
 		public void onError(Throwable failure) {
+			// The aborted response cancels this stream, and no interceptor may retry it
+			if (this.call.hasFailedWith(failure)) {
+				return;
+			}
 			try (RpcContext.Scope scope = this.call.enterQuietly()) {
 				actual().onError(failure);
 			}

@@ -499,7 +499,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	/**
 	 * Return a failure with the status that the caller receives, as interceptors see it.
-	 * An error that has aborted the response is a cancellation to them: only the response
+	 * An error that has aborted the response becomes a cancellation: only the response
 	 * maps and logs it, possibly on another thread.
 	 */
 	RpcException mapFailure(Throwable failure) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -128,7 +129,8 @@ class ThrowingCodeTests {
 
 	// Two threads handle a stack overflow, and meet in about one call of 40
 	@Test
-	void stackOverflowBehindAnInterceptorIsLoggedOnceInAnyOrderOfThreads(CapturedOutput output) {
+	void stackOverflowInAnOperatorIsLoggedOnceAndNeverReachesInterceptors(CapturedOutput output) {
+		InterceptedServer.errors.set(0);
 		Service.thrown = Thrown.OVERFLOW;
 		List<RpcException> failures = Stream.generate(() -> failure(intercepted.remote().operator()))
 			.limit(500)
@@ -137,6 +139,7 @@ class ThrowingCodeTests {
 		assertThat(failures)
 			.extracting((failure) -> StringUtils.countOccurrencesOf(log, "request id " + failure.requestId()))
 			.containsOnly(1);
+		assertThat(InterceptedServer.errors).hasValue(0);
 	}
 
 	private static RpcException failure(Mono<?> call) {
@@ -518,9 +521,11 @@ class ThrowingCodeTests {
 	@Import(ServerApplication.class)
 	static class InterceptedServer {
 
+		static final AtomicInteger errors = new AtomicInteger();
+
 		@Bean
 		RpcServerInterceptor interceptor() {
-			return (call, chain) -> Interceptor.server(chain.proceed());
+			return (call, chain) -> Interceptor.server(chain.proceed().doOnError((ex) -> errors.incrementAndGet()));
 		}
 
 	}
