@@ -28,7 +28,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.util.StringUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -127,19 +126,31 @@ class ThrowingCodeTests {
 		}
 	}
 
-	// Two threads handle a stack overflow, and meet in about one call of 40
 	@Test
 	void stackOverflowInAnOperatorIsLoggedOnceAndNeverReachesInterceptors(CapturedOutput output) {
 		InterceptedServer.errors.set(0);
 		Service.thrown = Thrown.OVERFLOW;
-		List<RpcException> failures = Stream.generate(() -> failure(intercepted.remote().operator()))
-			.limit(500)
-			.toList();
-		String log = output.getAll();
-		assertThat(failures)
-			.extracting((failure) -> StringUtils.countOccurrencesOf(log, "request id " + failure.requestId()))
-			.containsOnly(1);
-		assertThat(InterceptedServer.errors).hasValue(0);
+		Schedulers.onScheduleHook("swap", swapAborts());
+		try {
+			assertThat(output).containsOnlyOnce("request id " + failure(intercepted.remote().operator()).requestId());
+			assertThat(InterceptedServer.errors).hasValue(0);
+		}
+		finally {
+			Schedulers.resetOnScheduleHook("swap");
+		}
+	}
+
+	// A stack overflow schedules the abort of the response, and then that of the handler
+	private static UnaryOperator<Runnable> swapAborts() {
+		CompletableFuture<Runnable> first = new CompletableFuture<>();
+		return (task) -> {
+			if (StackWalker.getInstance()
+				.walk((frames) -> frames.noneMatch((frame) -> frame.getMethodName().equals("unwind")))) {
+				return task;
+			}
+			List<Runnable> tasks = first.complete(task) ? List.of() : List.of(task, first.join());
+			return () -> tasks.forEach(Runnable::run);
+		};
 	}
 
 	private static RpcException failure(Mono<?> call) {
