@@ -130,10 +130,12 @@ class ThrowingCodeTests {
 	void stackOverflowInAnOperatorIsLoggedOnceAndNeverReachesInterceptors(CapturedOutput output) {
 		InterceptedServer.errors.set(0);
 		Service.thrown = Thrown.OVERFLOW;
-		Schedulers.onScheduleHook("swap", swapAborts());
+		AtomicInteger aborts = new AtomicInteger();
+		Schedulers.onScheduleHook("swap", swapAborts(aborts));
 		try {
 			assertThat(output).containsOnlyOnce("request id " + failure(intercepted.remote().operator()).requestId());
 			assertThat(InterceptedServer.errors).hasValue(0);
+			assertThat(aborts).as("aborts that were reordered").hasValueGreaterThanOrEqualTo(2);
 		}
 		finally {
 			Schedulers.resetOnScheduleHook("swap");
@@ -141,13 +143,14 @@ class ThrowingCodeTests {
 	}
 
 	// A stack overflow schedules the abort of the response, and then that of the handler
-	private static UnaryOperator<Runnable> swapAborts() {
+	private static UnaryOperator<Runnable> swapAborts(AtomicInteger aborts) {
 		CompletableFuture<Runnable> first = new CompletableFuture<>();
 		return (task) -> {
 			if (StackWalker.getInstance()
 				.walk((frames) -> frames.noneMatch((frame) -> frame.getMethodName().equals("unwind")))) {
 				return task;
 			}
+			aborts.incrementAndGet();
 			List<Runnable> tasks = first.complete(task) ? List.of() : List.of(task, first.join());
 			return () -> tasks.forEach(Runnable::run);
 		};
