@@ -75,6 +75,14 @@ class ControllerComparisonTests {
 			.containsOnly(expected);
 	}
 
+	@Test
+	void proxyOfAnEntityIsLoadedAndLacksItsHiddenField() throws Exception {
+		JsonNode expected = json("/loan?id=1", "");
+		assertThat(expected.toString()).contains("Assam").doesNotContain("secret");
+		assertThat(json(RPC + "loan", "{'id':1}")).isEqualTo(expected);
+		assertThat(library.loan(1).book().getTitle()).isEqualTo("Assam");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "0, 1", "1, 2", "7, 2", "0, 5000" })
 	void pagesAreEqual(int number, int size) throws Exception {

@@ -25,6 +25,8 @@ interface Library {
 
 	Optional<Book> maybe(long id);
 
+	Loan loan(long id);
+
 	Page<Book> page(Pageable request);
 
 	@JsonView(Summary.class)
@@ -54,6 +56,9 @@ interface Library {
 
 		String getTitle();
 
+	}
+
+	record Loan(Book book) {
 	}
 
 	record Refund(@Positive int cents) {

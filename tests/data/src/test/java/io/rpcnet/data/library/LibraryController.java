@@ -51,6 +51,13 @@ class LibraryController implements Library {
 	}
 
 	@Override
+	@PostMapping("/loan")
+	public Loan loan(@RequestParam long id) {
+		// An uninitialized proxy, as in a lazy to-one association
+		return new Loan(this.books.getReferenceById(id));
+	}
+
+	@Override
 	@PostMapping("/page")
 	public Page<Book> page(Pageable request) {
 		return this.books.findAll(request);
