@@ -58,7 +58,7 @@ class ArchitectureTests {
 			Set.of("balancer.discovery", "security.review"), Set.of("readiness", "schema"),
 			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
 			Set.of("codec", "net", "security", "diagnosis"), Set.of("codec.jackson", "call", "tls", "jwt"),
-			Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"), Set.of("log"));
+			Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"), Set.of("log", "lifecycle"));
 
 	/**
 	 * The packages of the CLI below {@code io.rpcnet}, in the same order. They are below

@@ -28,8 +28,8 @@ import io.rpcnet.internal.balancer.strategy.NodeShares;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.net.EventLoops;
-import io.rpcnet.internal.net.Suspendable;
 import io.rpcnet.internal.wire.NodeReadiness;
 
 /**

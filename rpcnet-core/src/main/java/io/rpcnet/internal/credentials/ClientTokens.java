@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.net.Suspendable;
+import io.rpcnet.internal.lifecycle.Suspendable;
 
 /**
  * The tokens that identify this application, or the original caller, in outgoing calls.

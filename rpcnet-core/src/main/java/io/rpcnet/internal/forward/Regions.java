@@ -19,7 +19,7 @@ import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.WaitingCalls;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.cluster.OtherRegions;
-import io.rpcnet.internal.net.Suspendable;
+import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.WireErrors;

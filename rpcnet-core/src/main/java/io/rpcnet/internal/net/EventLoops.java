@@ -44,6 +44,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.NonBlocking;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**

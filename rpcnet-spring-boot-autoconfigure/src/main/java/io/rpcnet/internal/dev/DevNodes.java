@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.net.HostAndPort;
-import io.rpcnet.internal.net.Suspendable;
 
 /**
  * The nodes of this user that run in development mode on this machine, so that they find

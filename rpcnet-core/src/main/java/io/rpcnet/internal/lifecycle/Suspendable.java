@@ -1,4 +1,4 @@
-package io.rpcnet.internal.net;
+package io.rpcnet.internal.lifecycle;
 
 /**
  * A bean that works from its creation until its destruction, except while the application

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.net;
+package io.rpcnet.internal.lifecycle;
 
 import java.util.ArrayList;
 import java.util.Arrays;
