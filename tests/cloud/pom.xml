@@ -124,6 +124,17 @@
 			<type>pom</type>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-test-fixtures</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.rpcnet</groupId>
+			<artifactId>rpcnet-core</artifactId>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 	<build>
 		<plugins>

@@ -21,15 +21,24 @@ public interface RpcBroadcast {
 
 	/**
 	 * Call all nodes that export a contract at the time of the subscription, in parallel.
-	 * If no node is available, wait for one for up to
-	 * {@code rpcnet.client.wait-for-worker}, but not beyond the deadline of the
-	 * subscriber's context. The method's timeout starts after this wait.
+	 * <p>
+	 * If no node is available, a broadcast waits for one as a normal call does. If this
+	 * node is still discovering the others, for example while it joins the cluster, the
+	 * broadcast waits for up to {@code rpcnet.client.wait-for-worker}. It then calls the
+	 * known nodes, and logs a warning if some may be missing. No wait exceeds the
+	 * deadline of the subscriber's context, and the method's timeout starts afterwards.
 	 * <p>
 	 * The calls take their token, trace and other context from the subscription, as a
-	 * normal call does. After a wait, the function and the client interceptors run on
-	 * another thread, with the thread-locals that Micrometer's context propagation
-	 * supports. The function may block only if the subscribing thread may, and then calls
-	 * one node after the other.
+	 * normal call does. To keep all thread-locals, the subscribing thread itself waits
+	 * for service discovery if it subscribes with one of Reactor's {@code block} methods,
+	 * or if the application has client interceptors. If both apply, it also waits for a
+	 * node that has yet to start. A timeout that is passed to {@code block} starts after
+	 * this wait. Event loops and other non-blocking threads never wait.
+	 * <p>
+	 * After any other wait, the function and the client interceptors run on another
+	 * thread, with the thread-locals that Micrometer's context propagation supports. The
+	 * function may block only if the subscribing thread may, and then calls one node
+	 * after the other.
 	 * <p>
 	 * A draining node is not called. Its {@link NodeAnswer} reports this as a failure,
 	 * because the node may resume later with its current state.

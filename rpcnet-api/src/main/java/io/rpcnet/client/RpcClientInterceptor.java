@@ -15,7 +15,7 @@ import io.rpcnet.cluster.Node;
  * interceptor is the outermost. There is no overhead if no interceptors are declared.
  * <p>
  * Interceptors run on the calling or subscribing thread, unless an {@link RpcBroadcast}
- * has waited for a node. They must not block.
+ * has waited for a node without blocking that thread. They must not block.
  *
  * <pre class="code">
  * Flux&lt;Object&gt; intercept(Call call, Chain chain) {

@@ -53,8 +53,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 					() -> this.beans.getBean(EventLoops.class), this.runtime.open(), (label) -> NodeMonitor.NONE,
 					SelectionRules.unrestricted(this.runtime.balancing()));
 		}
-		// Spring destroys beans in reverse order, and the event loops must outlive the
-		// connections
+		// Created first, so that the event loops are closed after the connections
 		EventLoops shared = this.beans.getBean(EventLoops.class);
 		RpcConnectionFactory sockets = this.runtime.sockets().get();
 		AttachedWorkers workers = this.beans.getBeanProvider(AttachedWorkers.class).getIfAvailable();

@@ -1,6 +1,8 @@
 package io.rpcnet.client;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -15,11 +17,14 @@ import io.rpcnet.internal.balancer.discovery.NodeDiscovery;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.connection.AbstractRpcServer;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.injection.HttpClientFeatures;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.transport.RpcServer;
 
 /**
  * The configured source of the nodes that typed clients call: directors, gossip, Spring
@@ -41,6 +46,22 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 
 	/** Start service discovery. */
 	NodeDirectory open() {
+		return discover().withUnstarted(unstartedContracts());
+	}
+
+	// The routes cannot be used, because the services may be waiting for these clients
+	private Predicate<String> unstartedContracts() {
+		String[] servers = this.beans.getBeanNamesForType(RpcServer.class, true, false);
+		Set<String> own = (servers.length > 0) ? ServiceBeans.contractNames(this.beans) : Set.of();
+		return (contract) -> own.contains(contract) && !hasStarted(servers[0]);
+	}
+
+	private boolean hasStarted(String server) {
+		return this.beans.containsSingleton(server)
+				&& (!(this.beans.getSingleton(server) instanceof AbstractRpcServer<?> ours) || ours.hasStarted());
+	}
+
+	private NodeDirectory discover() {
 		if (!this.directors.isEmpty()) {
 			return new NodeDirectory(new DirectorNodes(this.directors), null);
 		}

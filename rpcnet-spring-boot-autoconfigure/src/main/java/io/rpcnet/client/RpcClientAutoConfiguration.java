@@ -44,7 +44,6 @@ import io.rpcnet.internal.forward.ForwardingRuntimeHints;
 import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.injection.InjectedClient;
 import io.rpcnet.internal.injection.InjectionPointScanner;
-import io.rpcnet.internal.injection.RpcClientFactoryBean;
 import io.rpcnet.internal.injection.TaggedClients;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.observability.CallObservers;
@@ -83,7 +82,7 @@ public final class RpcClientAutoConfiguration {
 		return new ClientRuntimeFactory(properties, application).create(node, locals);
 	}
 
-	@Bean(name = RpcClientFactoryBean.CONNECTIONS, destroyMethod = "close")
+	@Bean
 	@Lazy
 	NodeConnections rpcNodeConnections(RpcClientProperties properties, NodeProperties node, ClientRuntime runtime,
 			Environment environment, ConfigurableListableBeanFactory beans) {

@@ -3,7 +3,6 @@ package io.rpcnet.cloud;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -20,6 +19,7 @@ import io.rpcnet.internal.balancer.discovery.NodeDiscovery;
 import io.rpcnet.internal.balancer.discovery.NodeDiscovery.ServedContract;
 import io.rpcnet.internal.cloud.DiscoveredNodes;
 import io.rpcnet.internal.cloud.MemberDiscoveryClient;
+import io.rpcnet.internal.lifecycle.ClientResource;
 
 /**
  * Auto-configuration that lets typed clients discover nodes through a Spring Cloud
@@ -40,7 +40,7 @@ public final class NodeDiscoveryAutoConfiguration {
 	/**
 	 * Asks each registry in turn, except this cluster.
 	 */
-	static final class RegistryNodes implements NodeDiscovery, ApplicationListener<HeartbeatEvent>, DisposableBean {
+	static final class RegistryNodes implements NodeDiscovery, ApplicationListener<HeartbeatEvent>, ClientResource {
 
 		private final ObjectProvider<DiscoveryClient> clients;
 
@@ -72,7 +72,7 @@ public final class NodeDiscoveryAutoConfiguration {
 		}
 
 		@Override
-		public void destroy() {
+		public void close() {
 			this.followed.forEach(DiscoveredNodes::close);
 		}
 

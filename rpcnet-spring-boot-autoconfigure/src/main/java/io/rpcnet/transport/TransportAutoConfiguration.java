@@ -129,7 +129,7 @@ public final class TransportAutoConfiguration {
 	}
 
 	@Bean
-	SuspendingLifecycle rpcSuspendingLifecycle(ConfigurableApplicationContext context) {
+	static SuspendingLifecycle rpcSuspendingLifecycle(ConfigurableApplicationContext context) {
 		return new SuspendingLifecycle(context);
 	}
 

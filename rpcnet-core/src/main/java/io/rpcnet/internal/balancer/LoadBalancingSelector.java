@@ -264,14 +264,9 @@ public final class LoadBalancingSelector implements NodeSelector {
 			.toList();
 	}
 
-	/**
-	 * Wait for the first connections, if their certificates decide which nodes
-	 * {@link #nodes()} returns. Waits no longer than a call waits for a node.
-	 */
-	public Mono<Void> awaitCertificates() {
-		return (this.rule == null) ? Mono.empty()
-				: Mono.defer(() -> Mono.when(this.candidates.firstResponses(Map.of(), Set.of())))
-					.take(waitTime(), RpcScheduler.TIMERS.get());
+	/** Return whether only a connection shows if {@link #nodes()} includes its node. */
+	boolean identifiesNodesByConnection() {
+		return this.rule != null || this.addresses.stream().anyMatch(FixedAddress::needsLookup);
 	}
 
 	private List<Node> drainingNodes() {
@@ -307,6 +302,16 @@ public final class LoadBalancingSelector implements NodeSelector {
 	/** Give nodes to waiting calls. */
 	void wake() {
 		this.waiting.wake();
+	}
+
+	/** Fail the waiting calls, because the application has closed. */
+	void failWaiting() {
+		this.waiting.fail(this::closed);
+	}
+
+	/** Return whether a call waits for a member of the cluster. */
+	boolean needsMember() {
+		return !isFixed() && !this.waiting.isEmpty();
 	}
 
 	/** Return the connection to the node with the given id, or null if there is none. */
@@ -414,14 +419,24 @@ public final class LoadBalancingSelector implements NodeSelector {
 					.notConnected(id));
 	}
 
+	/** Begin a wait, or fail if the application is stopped or closed. */
+	public Mono<NodeConnection> unlessClosed(Supplier<Mono<NodeConnection>> wait) {
+		return this.connections.isClosed() ? this.connections.closedCalls().fail(closed()) : wait.get();
+	}
+
 	private Mono<NodeConnection> await(Map<String, String> tags, Supplier<@Nullable NodeConnection> selector,
 			Supplier<List<Mono<Void>>> coming) {
-		if (this.connections.isClosed() || neverComes() != null) {
+		return unlessClosed(() -> awaitOrExplain(tags, selector, coming));
+	}
+
+	private Mono<NodeConnection> awaitOrExplain(Map<String, String> tags, Supplier<@Nullable NodeConnection> selector,
+			Supplier<List<Mono<Void>>> coming) {
+		if (neverComes() != null) {
 			return Mono.error(() -> none(tags, Duration.ZERO));
 		}
 		// No event signals that membership has started
 		this.connections.refresh();
-		Mono<NodeConnection> picked = this.waiting.add(selector);
+		Mono<NodeConnection> picked = this.waiting.add(selector).doOnSubscribe((waits) -> searchMembers());
 		long began = System.nanoTime();
 		Mono<NodeConnection> failure = Mono.error(() -> none(tags,
 				(this.waitForWorker != null) ? this.waitForWorker : Duration.ofNanos(System.nanoTime() - began)));
@@ -433,12 +448,18 @@ public final class LoadBalancingSelector implements NodeSelector {
 				available.switchIfEmpty(failure)));
 	}
 
+	private void searchMembers() {
+		if (!isFixed()) {
+			this.connections.memberSearch().request();
+		}
+	}
+
 	private @Nullable String neverComes() {
 		boolean mayCome = isFixed() || this.directory.nodes().stream().anyMatch(this::wants);
 		return mayCome ? null : this.directory.missing(this.contract);
 	}
 
-	private Duration waitTime() {
+	Duration waitTime() {
 		return waitTime(this.waitForWorker);
 	}
 
@@ -479,11 +500,20 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return String.valueOf(none(tags, waitTime()).getMessage());
 	}
 
+	private RpcException closed() {
+		return new RpcException(RpcStatus.UNAVAILABLE, "No node for '%s': this application is %s."
+			.formatted(this.contract.name(), this.connections.isSuspended() ? "stopped" : "shutting down"));
+	}
+
 	private RpcException none(Map<String, String> tags, Duration waited) {
 		if (this.connections.isClosed()) {
-			return new RpcException(RpcStatus.UNAVAILABLE, "No node for '%s': this application is %s."
-				.formatted(this.contract.name(), this.connections.isSuspended() ? "stopped" : "shutting down"));
+			return closed();
 		}
+		RpcException failure = diagnose(tags, waited);
+		return this.directory.isYetToExport(contract()) ? NoNodeDiagnosis.beforeOwnListener(failure) : failure;
+	}
+
+	private RpcException diagnose(Map<String, String> tags, Duration waited) {
 		String never = neverComes();
 		if (never != null) {
 			return new RpcException(RpcStatus.UNIMPLEMENTED, never);

@@ -57,6 +57,10 @@ final class MemberConnections {
 		return this.connections.values();
 	}
 
+	boolean contains(NodeConnection connection) {
+		return this.connections.get(connection.node().id()) == connection;
+	}
+
 	private Stream<LoadBalancingSelector> following() {
 		return this.selectors.stream().filter((selector) -> !selector.isFixed());
 	}
@@ -185,7 +189,7 @@ final class MemberConnections {
 
 	/** Replace a connection. Return false if it is not one of these connections. */
 	boolean replace(NodeConnection ending, Supplier<NodeConnection> successor) {
-		if (this.connections.get(ending.node().id()) != ending) {
+		if (!contains(ending)) {
 			return false;
 		}
 		NodeConnection next = successor.get();

@@ -35,6 +35,15 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 
 	private static final int MAX_SHOWN = 3;
 
+	/** Add to an explanation that this application will export the contract itself. */
+	static RpcException beforeOwnListener(RpcException failure) {
+		return new RpcException(failure.status(),
+				failure.getMessage()
+						+ " This application has the service itself, but its RPC listener has not started yet. "
+						+ "Make the call later, for example from an ApplicationRunner instead of @PostConstruct, "
+						+ "or call the service bean directly.");
+	}
+
 	/** Explain why none of the fixed addresses can be called. */
 	RpcException among(List<FixedAddress> addresses, Stream<DnsServers> names) {
 		List<String> tried = addresses.stream().map(FixedAddress::address).toList();
@@ -105,8 +114,8 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 			return new RpcException(RpcStatus.UNIMPLEMENTED, "No member of the cluster exports the called contract.");
 		}
 		return new RpcException(RpcStatus.UNIMPLEMENTED,
-				"No member of the cluster exports '%s'%s.%s%s".formatted(name, version(), advice(nodes),
-						(joining == null || nodes.size() > 1) ? ""
+				"No member of the cluster exports '%s'%s.%s%s".formatted(name, version(),
+						directory.isYetToExport(name) ? "" : advice(nodes), (joining == null || nodes.size() > 1) ? ""
 								: " This node is the only member: 'rpcnet.cluster.seeds' lists no other node."));
 	}
 

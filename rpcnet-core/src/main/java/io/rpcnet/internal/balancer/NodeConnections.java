@@ -28,6 +28,7 @@ import io.rpcnet.internal.balancer.strategy.NodeShares;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.wire.NodeReadiness;
@@ -38,7 +39,7 @@ import io.rpcnet.internal.wire.NodeReadiness;
  * class opens and closes their sockets, and passes their events to the selectors.
  * Thread-safe.
  */
-public final class NodeConnections implements ClientConnections, Suspendable, AutoCloseable {
+public final class NodeConnections implements ClientConnections, Suspendable, ClientResource {
 
 	private final NodeDirectory directory;
 
@@ -64,6 +65,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 	private final NodeConnection.Listener listener;
 
 	private final AtomicInteger changes = new AtomicInteger();
+
+	private final ClosedCalls closedCalls = new ClosedCalls();
+
+	private final MemberSearch memberSearch = new MemberSearch(this::lookUpMembers,
+			() -> this.selectors.stream().anyMatch(LoadBalancingSelector::needsMember));
 
 	private volatile Runnable onChange = () -> {
 	};
@@ -103,6 +109,19 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 	SelectionRules rules() {
 		return this.rules;
+	}
+
+	ClosedCalls closedCalls() {
+		return this.closedCalls;
+	}
+
+	MemberSearch memberSearch() {
+		return this.memberSearch;
+	}
+
+	/** Connect to the current members, if this node has left their cluster. */
+	Mono<Void> lookUpMembers() {
+		return isClosed() ? Mono.empty() : this.directory.lookUpAfterLeaving().doOnNext((event) -> refresh()).then();
 	}
 
 	/** Return the servers of each {@code dns:} address of a contract. */
@@ -281,6 +300,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 			suspend();
 		}
 		this.suspended = false;
+		this.closedCalls.reset();
 		if (!this.closed) {
 			this.selectors.stream().filter(LoadBalancingSelector::isFixed).forEach(this.fixed::connect);
 			refresh();
@@ -298,6 +318,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 			directors.close();
 		}
 		disconnect();
+		this.selectors.forEach(LoadBalancingSelector::failWaiting);
 	}
 
 	private void disconnect() {
@@ -350,7 +371,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 		@Override
 		public void lost(NodeConnection connection) {
-			NodeConnections.this.fixed.ended(connection);
+			findSuccessor(connection);
 			// One-way calls may have avoided the other directors
 			countChange();
 			reportWorkers();
@@ -367,9 +388,16 @@ public final class NodeConnections implements ClientConnections, Suspendable, Au
 
 		@Override
 		public void drains(NodeConnection connection) {
-			NodeConnections.this.fixed.ended(connection);
+			findSuccessor(connection);
 			replace(connection, connection::afterDrain);
 			reportWorkers();
+		}
+
+		private void findSuccessor(NodeConnection ended) {
+			NodeConnections.this.fixed.ended(ended);
+			if (NodeConnections.this.members.contains(ended)) {
+				memberSearch().request();
+			}
 		}
 
 		@Override

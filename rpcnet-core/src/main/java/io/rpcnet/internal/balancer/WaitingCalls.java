@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
+import io.rpcnet.RpcException;
 import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The calls of one contract that wait for a node, in order of arrival. Thread-safe.
@@ -48,6 +50,21 @@ public final class WaitingCalls {
 				picked.execute(() -> call.sink.success(picked));
 			}
 		}
+	}
+
+	/**
+	 * Fail all calls. The current thread may hold a lock, so it runs no caller's code.
+	 */
+	void fail(Supplier<RpcException> failure) {
+		for (Waiting call : this.waiting.toArray(new Waiting[0])) {
+			if (this.waiting.remove(call)) {
+				RpcScheduler.CALLS.get().schedule(() -> call.sink.error(failure.get()));
+			}
+		}
+	}
+
+	boolean isEmpty() {
+		return this.waiting.isEmpty();
 	}
 
 	private @Nullable NodeConnection pick(Waiting call) {

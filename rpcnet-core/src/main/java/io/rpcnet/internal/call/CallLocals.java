@@ -15,12 +15,13 @@ import reactor.util.context.Context;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.lifecycle.ClientResource;
 
 /**
  * The {@link RpcCallLocal} beans of an application. They are looked up late, because they
  * may depend on typed clients. Thread-safe.
  */
-public final class CallLocals implements SmartInitializingSingleton, AutoCloseable {
+public final class CallLocals implements SmartInitializingSingleton, ClientResource {
 
 	private final Supplier<List<RpcCallLocal<?>>> finder;
 

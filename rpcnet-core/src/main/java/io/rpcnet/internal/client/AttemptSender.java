@@ -88,8 +88,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 			sendTo(picked, now).subscribe(this);
 			return;
 		}
-		Mono<NodeConnection> node = (picked != null) ? Mono.just(picked)
-				: AttemptTokens.authenticate(this.call, this.attempt, this::awaitNode);
+		Mono<NodeConnection> node = (picked != null) ? Mono.just(picked) : awaitTokenAndNode();
 		AttemptTokens.adapt(this.call, this.attempt, node).flatMapMany(this::sendAfterWaiting).subscribe(this);
 	}
 
@@ -99,6 +98,14 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		return (coordinator != null)
 				? selector.pick(this.call.tags(), coordinator.rejecting(), coordinator.failing(), this.call.affinity())
 				: selector.pick(this.call.tags(), Set.of(), this.call.affinity());
+	}
+
+	// The token provider of a closed application has been destroyed
+	private Mono<NodeConnection> awaitTokenAndNode() {
+		return this.call.clientMethod()
+			.selector()
+			.workers()
+			.unlessClosed(() -> AttemptTokens.authenticate(this.call, this.attempt, this::awaitNode));
 	}
 
 	private Mono<NodeConnection> awaitNode() {

@@ -4,13 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
+import io.netty.util.concurrent.FastThreadLocalThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
@@ -25,51 +29,109 @@ import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.balancer.BroadcastNodes;
 import io.rpcnet.internal.call.CallLocalAccessor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
- * Waits for the nodes of a broadcast. The calls after a wait have the context of the
- * subscription, and may block if the subscribing thread may. Thread-safe.
+ * Waits for the nodes of a broadcast. Thread-safe.
+ * <p>
+ * Plain thread-locals cannot be copied, so only a wait on the subscribing thread keeps
+ * them. {@link RpcBroadcast} states when that thread waits. Otherwise, the calls are made
+ * on another thread with the propagated context of the subscription, and may block if the
+ * subscribing thread may.
  */
 public final class BroadcastWait {
 
 	private static final Logger logger = LoggerFactory.getLogger(BroadcastWait.class);
 
+	private static final Set<String> PUBLISHERS = Set.of(Mono.class.getName(), Flux.class.getName());
+
 	private final @Nullable CallTracer tracer;
+
+	private final boolean hasInterceptors;
 
 	/** Whether to warn that interceptors do not run on the subscribing thread. */
 	private final AtomicBoolean warns;
 
 	public BroadcastWait(@Nullable CallTracer tracer, boolean hasInterceptors) {
 		this.tracer = tracer;
+		this.hasInterceptors = hasInterceptors;
 		this.warns = new AtomicBoolean(hasInterceptors);
 	}
 
 	/**
 	 * Make calls as soon as their nodes are known.
-	 * @param contract the name of the contract
-	 * @param nodes emits the nodes, or fails
-	 * @param calls makes the calls, on the subscribing thread if there was no wait
+	 * @param calls makes the calls
 	 */
-	public <R> Flux<R> call(String contract, Mono<List<Node>> nodes, Function<List<Node>, Flux<R>> calls) {
+	public <R> Flux<R> call(BroadcastNodes nodes, Function<List<Node>, Flux<R>> calls) {
 		return Flux.deferContextual((reactor) -> {
-			CompletableFuture<@Nullable Signal<List<Node>>> pending = nodes.materialize().toFuture();
-			if (pending.isDone()) {
-				return Mono.justOrEmpty(pending.join()).<List<Node>>dematerialize().flatMapMany(calls);
-			}
-			StageContext context = StageContext.ofCall(this.tracer, reactor);
-			Scheduler scheduler = Schedulers.isInNonBlockingThread() ? RpcScheduler.CALLS.get()
-					: FutureThreads.scheduler();
-			Flux<R> results = withDeadline(contract, Mono.fromFuture(pending).dematerialize(), reactor)
-				.publishOn(scheduler)
-				.doOnNext((found) -> warnOfInterceptors(contract))
-				.flatMapMany((found) -> context.defer(() -> calls.apply(found), scheduler));
-			RpcContext handled = context.handled();
-			return (handled != null) ? withMdc(results.contextWrite(changedValues(handled)), handled) : results;
+			BroadcastNodes.Search search = nodes.search();
+			CompletableFuture<@Nullable Signal<List<Node>>> pending = withDeadline(nodes.contract(), search.nodes(),
+					reactor)
+				.materialize()
+				.toFuture();
+			// The subscriber can cancel while its thread waits, as timeout() does
+			return Mono.fromSupplier(() -> pending.isDone() || waitOnThisThread(pending, search.outage()))
+				.doOnCancel(() -> pending.cancel(false))
+				.filter((done) -> !pending.isCancelled())
+				.flatMapMany((done) -> done
+						? Mono.justOrEmpty(pending.join()).<List<Node>>dematerialize().flatMapMany(calls)
+						: callLater(nodes.contract(), Mono.fromFuture(pending).dematerialize(), calls, reactor));
 		});
+	}
+
+	/** Wait for as long as this thread may, and return whether the search has ended. */
+	private boolean waitOnThisThread(CompletableFuture<?> pending, Mono<Void> outage) {
+		// Reactor does not recognize the event loops of other libraries
+		if (Schedulers.isInNonBlockingThread() || Thread.currentThread() instanceof FastThreadLocalThread) {
+			return false;
+		}
+		boolean blocks = subscriberBlocks();
+		if (blocks && this.hasInterceptors) {
+			await(pending, Mono.never());
+		}
+		else if (blocks || this.hasInterceptors) {
+			// This thread may be the one that goes on to start the missing node
+			await(pending, outage);
+		}
+		return pending.isDone();
+	}
+
+	private static boolean subscriberBlocks() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.anyMatch(
+					(frame) -> PUBLISHERS.contains(frame.getClassName()) && frame.getMethodName().startsWith("block")));
+	}
+
+	private static void await(CompletableFuture<?> pending, Mono<Void> limit) {
+		CountDownLatch over = new CountDownLatch(1);
+		pending.whenComplete((result, cancellation) -> over.countDown());
+		Disposable limiting = limit.doOnTerminate(over::countDown).subscribe();
+		try {
+			over.await();
+		}
+		catch (InterruptedException ex) {
+			// The subscriber decides what an interrupt means
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			limiting.dispose();
+		}
+	}
+
+	private <R> Flux<R> callLater(String contract, Mono<List<Node>> nodes, Function<List<Node>, Flux<R>> calls,
+			ContextView reactor) {
+		StageContext context = StageContext.ofCall(this.tracer, reactor);
+		Scheduler scheduler = Schedulers.isInNonBlockingThread() ? RpcScheduler.CALLS.get() : FutureThreads.scheduler();
+		Flux<R> results = nodes.publishOn(scheduler)
+			.doOnNext((found) -> warnOfInterceptors(contract))
+			.flatMapMany((found) -> context.defer(() -> calls.apply(found), scheduler));
+		RpcContext handled = context.handled();
+		return (handled != null) ? withMdc(results.contextWrite(changedValues(handled)), handled) : results;
 	}
 
 	// The method and its timeout are unknown until the function of the broadcast has run
@@ -85,7 +147,7 @@ public final class BroadcastWait {
 		Mono<List<Node>> expired = Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 				"No node for '%s' within %s, the deadline of the broadcast.".formatted(contract,
 						CallDeadline.text(limit))));
-		return nodes.timeout(limit, expired, RpcScheduler.TIMERS.get());
+		return nodes.or(Mono.delay(limit, RpcScheduler.TIMERS.get()).then(expired));
 	}
 
 	private void warnOfInterceptors(String contract) {

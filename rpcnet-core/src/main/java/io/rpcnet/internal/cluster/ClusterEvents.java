@@ -41,6 +41,8 @@ final class ClusterEvents {
 
 	private final ExecutorService executor = Executors.newSingleThreadExecutor(DaemonThreads.named("rpcnet-cluster"));
 
+	private volatile @Nullable Thread thread;
+
 	/**
 	 * Create the queue. Its thread starts with the first event.
 	 * @param publisher receives each event after all listeners, but only after
@@ -66,6 +68,7 @@ final class ClusterEvents {
 	void publish(Supplier<List<ClusterEvent>> change) {
 		try {
 			this.executor.execute(() -> {
+				this.thread = Thread.currentThread();
 				try {
 					change.get().forEach(this::deliver);
 				}
@@ -77,6 +80,19 @@ final class ClusterEvents {
 		catch (RejectedExecutionException ex) {
 			// Membership has ended, so no listener needs the event
 		}
+	}
+
+	/** Run a task after the events of all earlier changes were delivered. */
+	void afterDelivery(Runnable task) {
+		publish(() -> {
+			task.run();
+			return List.of();
+		});
+	}
+
+	/** Return whether the current thread is the one that applies changes. */
+	boolean isDelivering() {
+		return Thread.currentThread() == this.thread;
 	}
 
 	private void deliver(ClusterEvent event) {

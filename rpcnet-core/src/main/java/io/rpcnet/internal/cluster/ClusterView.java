@@ -176,6 +176,11 @@ public final class ClusterView implements NodeRegistry {
 		return List.of(left ? new NodeLeft(worker) : new NodeFailed(worker));
 	}
 
+	/** Return the other members, by the engine's ids. */
+	synchronized Map<String, Node> others() {
+		return Map.copyOf(this.others);
+	}
+
 	/** Return this node and the other members, without attached workers. */
 	List<Node> members() {
 		return this.snapshot.nodes();

@@ -29,7 +29,7 @@ record GossipListener(GossipNetwork transport, KnownMembers knownMembers, InetSo
 		KnownMembers knownMembers = new KnownMembers();
 		GossipNetwork transport = network.apply(knownMembers);
 		try {
-			InetSocketAddress bound = bindWantedOrAny(transport, settings);
+			InetSocketAddress bound = bindWantedOrAny(transport, settings.address(), settings.anyPortInstead());
 			transport.advertise(AdvertisedAddress.of(bound, settings.advertisedAddress(), settings.advertisedPort()));
 			AdvertisedAddress.warnIfUnreachable(bound.getAddress(), transport.address(), "rpcnet.cluster");
 			return new GossipListener(transport, knownMembers, bound);
@@ -45,14 +45,13 @@ record GossipListener(GossipNetwork transport, KnownMembers knownMembers, InetSo
 		}
 	}
 
-	private static InetSocketAddress bindWantedOrAny(GossipNetwork transport, MembershipSettings settings)
+	static InetSocketAddress bindWantedOrAny(GossipNetwork transport, InetSocketAddress wanted, boolean anyPortInstead)
 			throws IOException {
-		InetSocketAddress wanted = settings.address();
 		try {
 			return transport.bind(wanted);
 		}
 		catch (IOException ex) {
-			if (settings.anyPortInstead()) {
+			if (anyPortInstead) {
 				return transport.bind(new InetSocketAddress(wanted.getAddress(), 0));
 			}
 			throw ex;

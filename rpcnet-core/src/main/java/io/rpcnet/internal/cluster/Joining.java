@@ -3,10 +3,14 @@ package io.rpcnet.internal.cluster;
 import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.cluster.ClusterEvent;
 
 /**
- * The progress of joining the cluster, for calls that need another member. Thread-safe;
- * no method blocks.
+ * The progress of joining and leaving the cluster, for calls that need another member.
+ * Thread-safe; no method blocks.
  */
 public interface Joining {
 
@@ -29,6 +33,22 @@ public interface Joining {
 	 * {@link #decided()} waits for
 	 */
 	CompletionStage<Void> settled();
+
+	/**
+	 * Wait until this node has the complete member list. Unlike {@link #settled()}, this
+	 * keeps waiting if the seeds do not respond, and applies to each restart.
+	 * @return completes at once if the list is complete or there are no seeds; fails if
+	 * the list cannot grow while the current thread waits
+	 */
+	Mono<Void> allKnown();
+
+	/**
+	 * Ask other members for the current nodes, if this node has left the cluster. It does
+	 * not join again, and its listeners are not notified.
+	 * @return each change, after it was applied; completes at once while this node is a
+	 * member, and fails if no member responds
+	 */
+	Flux<ClusterEvent> lookUpAfterLeaving();
 
 	/**
 	 * Return why this node is alone.

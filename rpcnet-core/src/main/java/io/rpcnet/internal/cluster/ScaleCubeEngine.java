@@ -2,6 +2,7 @@ package io.rpcnet.internal.cluster;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -25,8 +26,11 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * @param listener the bound listener
  * @param protocol the running protocol
  * @param joiner sends SYNC to the seeds
+ * @param joined completes when another member has sent its member list, and the events of
+ * the listed members were emitted
  */
-record ScaleCubeEngine(GossipListener listener, ScaleCubeProtocol protocol, SeedJoiner joiner) {
+record ScaleCubeEngine(GossipListener listener, ScaleCubeProtocol protocol, SeedJoiner joiner,
+		CompletionStage<Void> joined) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
@@ -53,12 +57,17 @@ record ScaleCubeEngine(GossipListener listener, ScaleCubeProtocol protocol, Seed
 			ScaleCubeProtocol protocol = new ScaleCubeProtocol(transport, listener.knownMembers(), config, events);
 			protocol.start();
 			SeedJoiner joiner = new SeedJoiner(settings, lost, listener, view, protocol::syncMessage);
+			CompletableFuture<Void> listed = new CompletableFuture<>();
 			transport.listen()
 				.filter((message) -> MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier()))
+				.doOnNext((message) -> listed.complete(null))
 				.subscribe((message) -> reused.responded(message.sender(), joiner::isSeed,
 						() -> MembershipRecords.of(message).members().stream().map(Member::address).toList()));
 			protocol.inEachRound(joiner::sendSync);
-			return new ScaleCubeEngine(listener, protocol, joiner);
+			// The first member may be known from its SYNC, which lists no others
+			CompletionStage<Void> joined = listed.thenCompose((received) -> view.firstOther())
+				.thenCompose((found) -> protocol.listedMembersKnown().toFuture());
+			return new ScaleCubeEngine(listener, protocol, joiner, joined);
 		}
 		catch (IOException | RuntimeException ex) {
 			// Also ends the thread of the protocol

@@ -23,6 +23,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
@@ -37,6 +38,7 @@ import io.rpcnet.internal.gossip.GossipTransport;
 import io.rpcnet.internal.gossip.KnownMembers;
 import io.rpcnet.internal.gossip.ReportExchange;
 import io.rpcnet.internal.gossip.Suspicions;
+import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.thread.DaemonThreads;
 
@@ -51,7 +53,7 @@ import io.rpcnet.internal.thread.DaemonThreads;
  * Process Group Membership Protocol, 2002"
  */
 public final class ScaleCubeMembership implements ClusterMembership, OwnNode, ChangeableDescription, Joining,
-		AttachedMembers, CensusExchange, SmartLifecycle, AutoCloseable {
+		AttachedMembers, CensusExchange, SmartLifecycle, ClientResource {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
@@ -80,6 +82,12 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	private final AtomicBoolean hurried = new AtomicBoolean();
 
 	private volatile @Nullable ScaleCubeEngine engine;
+
+	/** Completes when the view has the members of the current engine's first list. */
+	private volatile Mono<Void> allKnown = Mono.fromFuture(this.decided, true).then(Mono.defer(() -> this.allKnown));
+
+	/** Null unless this node has left the cluster. */
+	private volatile @Nullable FormerMembership former;
 
 	private volatile Suspicions suspicions = new Suspicions();
 
@@ -117,10 +125,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		this.reused = new ReusedAddresses(this.view, this.lost, settings.earlier());
 		this.events.addListener(this.lost::changed);
 		this.events.addListener(this.reused::changed);
-		this.decided.thenRun(() -> this.events.publish(() -> {
-			this.settled.complete(null);
-			return List.of();
-		}));
+		this.decided.thenRun(() -> this.events.afterDelivery(() -> this.settled.complete(null)));
 	}
 
 	@Override
@@ -182,6 +187,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 			return early;
 		}
 		byte[] metadata = this.description.encode(self);
+		closeFormer();
 		GossipListener listener = GossipListener.bind(this.settings, this.network);
 		this.portListener.accept(listener.bound().getPort());
 		this.view.clear(at(listener, self));
@@ -191,9 +197,20 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		this.suspicions = listener.knownMembers().suspicions();
 		engine.protocol().reports().serve((peer, query) -> this.responder.respond(peer, query));
 		this.engine = engine;
+		Sinks.Empty<Void> joined = Sinks.empty();
+		engine.joined().thenRun(() -> this.events.afterDelivery(joined::tryEmitEmpty));
+		this.allKnown = joined.asMono().or(engine.joiner().nothingToJoin());
 		engine.decided().thenRun(() -> this.decided.complete(null));
 		logger.info("Gossip listener started on {}", listener.transport().address());
 		return engine;
+	}
+
+	private void closeFormer() {
+		FormerMembership ended = this.former;
+		this.former = null;
+		if (ended != null) {
+			ended.close();
+		}
 	}
 
 	private static Node at(GossipListener listener, Node node) {
@@ -232,6 +249,22 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	@Override
 	public CompletionStage<Void> settled() {
 		return this.settled;
+	}
+
+	@Override
+	public Mono<Void> allKnown() {
+		if (this.former != null) {
+			return Mono.empty();
+		}
+		return !this.events.isDelivering() ? this.allKnown : this.allKnown
+			.or(Mono.error(() -> new IllegalStateException(
+					"This node is still joining the cluster, and cannot continue until a listener for cluster events returns.")));
+	}
+
+	@Override
+	public Flux<ClusterEvent> lookUpAfterLeaving() {
+		FormerMembership left = this.former;
+		return (left != null) ? left.lookUp() : Flux.empty();
 	}
 
 	@Override
@@ -295,13 +328,18 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 			callback.run();
 			return;
 		}
+		CompletableFuture<Void> left = new CompletableFuture<>();
 		synchronized (this) {
 			this.running = false;
+			this.former = new FormerMembership(this.settings, engine.listener().bound(), this.view, left);
 			this.engine = null;
 			this.view.self(self().toBuilder().state(NodeState.DRAINING).build());
 		}
 		// The others stay in the view, because the calls that are left may need them
-		engine.leave(callback);
+		engine.leave(() -> {
+			left.complete(null);
+			callback.run();
+		});
 	}
 
 	@Override
@@ -391,6 +429,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		if (engine != null) {
 			engine.close();
 		}
+		closeFormer();
 		this.events.close();
 	}
 

@@ -6,6 +6,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,7 @@ import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
@@ -143,6 +145,15 @@ final class SeedJoiner {
 		return this.states.decided();
 	}
 
+	/**
+	 * Return a signal for when this node turns out to have no cluster to join, because no
+	 * seed is another node. It never completes otherwise.
+	 */
+	Mono<Void> nothingToJoin() {
+		return !isLooking() ? Mono.empty() : Mono.fromFuture(decided().toCompletableFuture(), true)
+			.then(Mono.defer(() -> (this.view.isAlone() && this.states.isEmpty()) ? Mono.empty() : Mono.never()));
+	}
+
 	boolean isSeed(String address) {
 		return this.states.contains(address);
 	}
@@ -196,7 +207,7 @@ final class SeedJoiner {
 		}
 	}
 
-	private static <T> List<T> shuffled(List<T> elements) {
+	static <T> List<T> shuffled(Collection<T> elements) {
 		List<T> shuffled = new ArrayList<>(elements);
 		Collections.shuffle(shuffled);
 		return shuffled;

@@ -93,6 +93,13 @@ final class SeedStates {
 		return !at(address).isEmpty();
 	}
 
+	/**
+	 * Return whether the seeds resolve to no address besides those of members.
+	 */
+	synchronized boolean isEmpty() {
+		return addresses().findAny().isEmpty();
+	}
+
 	private List<AddressState> at(String address) {
 		return this.states.values().stream().map((known) -> known.get(address)).filter(Objects::nonNull).toList();
 	}

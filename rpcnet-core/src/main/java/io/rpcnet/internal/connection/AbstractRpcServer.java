@@ -24,6 +24,8 @@ public abstract class AbstractRpcServer<E extends AbstractRpcServer.Endpoint> im
 
 	private @Nullable JvmKeeper keeper;
 
+	private volatile boolean started;
+
 	/** Open the endpoint. Blocks. */
 	abstract E open();
 
@@ -43,6 +45,7 @@ public abstract class AbstractRpcServer<E extends AbstractRpcServer.Endpoint> im
 		if (this.endpoint == null) {
 			E opened = open();
 			this.endpoint = opened;
+			this.started = true;
 			this.keeper = new JvmKeeper();
 			opened(opened);
 		}
@@ -72,6 +75,11 @@ public abstract class AbstractRpcServer<E extends AbstractRpcServer.Endpoint> im
 	@Override
 	public synchronized boolean isRunning() {
 		return this.endpoint != null;
+	}
+
+	/** Return whether the server has started, even if it has stopped since. */
+	public boolean hasStarted() {
+		return this.started;
 	}
 
 	@Override

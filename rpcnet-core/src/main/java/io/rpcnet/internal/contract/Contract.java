@@ -52,6 +52,11 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 	 * @throws FailureAnalyzedException if one of them cannot be exported
 	 */
 	public static List<Contract> exportedBy(Class<?> serviceType) {
+		return typesExportedBy(serviceType).stream().map((type) -> of(type, serviceType)).toList();
+	}
+
+	/** Return the types of the contracts that a service exports, without reading them. */
+	public static List<Class<?>> typesExportedBy(Class<?> serviceType) {
 		List<Class<?>> interfaces = List.of(ClassUtils.getAllInterfacesForClass(serviceType));
 		List<Class<?>> types = interfaces.stream()
 			.filter((type) -> type.isAnnotationPresent(RpcContract.class))
@@ -59,8 +64,7 @@ public record Contract(String name, int version, Class<?> type, List<ContractMet
 		if (types.isEmpty()) {
 			types = interfaces.stream().filter((type) -> !isOfFramework(type) && !candidates(type).isEmpty()).toList();
 		}
-		return types.isEmpty() ? List.of(of(serviceType))
-				: types.stream().map((type) -> of(type, serviceType)).toList();
+		return types.isEmpty() ? List.of(serviceType) : types;
 	}
 
 	/**

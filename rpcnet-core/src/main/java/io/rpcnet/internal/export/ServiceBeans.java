@@ -5,13 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcService;
+import io.rpcnet.internal.contract.Contract;
 
 /**
  * Finds the service beans. {@link RpcService} stands on their class, on their
@@ -37,6 +42,20 @@ public final class ServiceBeans {
 			}
 		}
 		return List.copyOf(services.values());
+	}
+
+	/**
+	 * Return the names under which the services may be exported, without creating a bean.
+	 */
+	public static Set<String> contractNames(ConfigurableListableBeanFactory beans) {
+		return Stream.of(beans.getBeanDefinitionNames())
+			.filter((name) -> ServiceSearch.isService(name, beans, false)
+					|| FactoryMethodServices.isCreatedAsService(beans, name))
+			.flatMap((name) -> Stream.ofNullable(beans.getType(name, false)))
+			.map(ClassUtils::getUserClass)
+			.flatMap((type) -> Contract.typesExportedBy(type).stream())
+			.map(Contract::nameOf)
+			.collect(Collectors.toSet());
 	}
 
 	private static void add(String found, ConfigurableListableBeanFactory beans, Map<String, ServiceBean> services) {

@@ -19,6 +19,7 @@ import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.WaitingCalls;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.cluster.OtherRegions;
+import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.InternalRequest;
@@ -28,7 +29,7 @@ import io.rpcnet.internal.wire.WireErrors;
  * The connections to other regions. They are kept open, so that an unreachable region
  * costs no call any time. Thread-safe.
  */
-public final class Regions implements OtherRegions, Suspendable, AutoCloseable {
+public final class Regions implements OtherRegions, Suspendable, ClientResource {
 
 	private final List<Connected> regions;
 

@@ -100,7 +100,7 @@ public final class GossipCodec {
 	 */
 	public static Message sync(Member self, int incarnation) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
-		ValueWriter writer = writeHeaders(buffer, MembershipProtocolImpl.SYNC, self, WireKind.SYNC);
+		ValueWriter writer = writeHeaders(buffer, MembershipProtocolImpl.SYNC, self.address(), WireKind.SYNC);
 		writer.writeInt(1);
 		writer.writeByte(WireKind.RECORD.ordinal());
 		writer.writeObject(self);
@@ -112,11 +112,23 @@ public final class GossipCodec {
 	}
 
 	/**
-	 * Create the message that asks another member for its metadata.
+	 * Create a SYNC without records, so that its sender does not become a member.
+	 * @param sender the address that gets the response
 	 */
-	static Message metadataRequest(Member self, Member other) throws IOException {
+	static Message emptySync(String sender) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
-		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_REQ, self, WireKind.METADATA_REQUEST);
+		writeHeaders(buffer, MembershipProtocolImpl.SYNC, sender, WireKind.SYNC).writeInt(0);
+		return decode(buffer);
+	}
+
+	/**
+	 * Create the message that asks another member for its metadata.
+	 * @param sender the address that gets the response
+	 */
+	static Message metadataRequest(String sender, Member other) throws IOException {
+		ByteBuf buffer = Unpooled.buffer();
+		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_REQ, sender,
+				WireKind.METADATA_REQUEST);
 		writer.writeObject(other);
 		return decode(buffer);
 	}
@@ -126,7 +138,7 @@ public final class GossipCodec {
 	 */
 	static Message metadataResponse(Member self, byte[] content) throws IOException {
 		ByteBuf buffer = Unpooled.buffer();
-		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_RESP, self,
+		ValueWriter writer = writeHeaders(buffer, MetadataStoreImpl.GET_METADATA_RESP, self.address(),
 				WireKind.METADATA_RESPONSE);
 		writer.writeObject(self);
 		writer.writeInt(content.length);
@@ -150,7 +162,7 @@ public final class GossipCodec {
 	}
 
 	/** Write a message up to the content of its data. */
-	private static ValueWriter writeHeaders(ByteBuf buffer, String qualifier, Member sender, WireKind data)
+	private static ValueWriter writeHeaders(ByteBuf buffer, String qualifier, String sender, WireKind data)
 			throws IOException {
 		ValueWriter writer = new ValueWriter(new ByteBufOutputStream(buffer));
 		writer.writeByte(FORMAT);
@@ -159,7 +171,7 @@ public final class GossipCodec {
 		writer.writeUTF(Message.HEADER_QUALIFIER);
 		writer.writeObject(qualifier);
 		writer.writeUTF(Message.HEADER_SENDER);
-		writer.writeObject(sender.address());
+		writer.writeObject(sender);
 		writer.writeByte(data.ordinal());
 		return writer;
 	}

@@ -36,7 +36,7 @@ public final class KnownMembers {
 	/** The reason for a rejection that is not worth a log line. */
 	static final String UNREPORTED = "";
 
-	private static final int MAX_NODES = 4096;
+	static final int MAX_NODES = 4096;
 
 	private static final int MAX_STRANGERS = 1024;
 
@@ -224,9 +224,7 @@ public final class KnownMembers {
 	synchronized @Nullable String admit(Member member, MemberStatus status, int incarnation) {
 		if (this.self != null && !member.namespace().equals(this.self.namespace())) {
 			this.foreignNamespace = member.namespace();
-			// The engine accepts members of parent and child namespaces
-			if (!member.namespace().startsWith(this.self.namespace() + "/")
-					&& !this.self.namespace().startsWith(member.namespace() + "/")) {
+			if (!areRelated(member.namespace(), this.self.namespace())) {
 				recordJoinFailure(member.address(), "its 'rpcnet.cluster.namespace' is '" + member.namespace()
 						+ "', not '" + this.self.namespace() + "'");
 			}
@@ -253,6 +251,11 @@ public final class KnownMembers {
 			return objection;
 		}
 		return known.refresh(now) ? null : UNREPORTED;
+	}
+
+	/** Return whether two namespaces form one cluster, as a parent and its child do. */
+	static boolean areRelated(String one, String other) {
+		return one.equals(other) || one.startsWith(other + "/") || other.startsWith(one + "/");
 	}
 
 	private void judge(Member member, MemberStatus status) {

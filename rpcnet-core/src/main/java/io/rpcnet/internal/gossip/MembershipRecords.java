@@ -4,9 +4,12 @@ import java.io.Externalizable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 import io.scalecube.cluster.Member;
+import io.scalecube.cluster.membership.MemberStatus;
 import io.scalecube.cluster.transport.api.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param records the engine's records, which are equal if member, state and incarnation
  * are
  * @param members the members that they name
+ * @param leaving those of the members that are leaving
  */
-public record MembershipRecords(List<Object> records, List<Member> members) {
+public record MembershipRecords(List<Object> records, List<Member> members, Set<Member> leaving) {
 
 	public static MembershipRecords of(Message message) {
 		List<Object> records = new ArrayList<>();
 		List<Member> members = new ArrayList<>();
+		Set<Member> leaving = new HashSet<>();
 		// Reads the records by serializing them, because their class is not public
 		ValueWriter collector = new ValueWriter(OutputStream.nullOutputStream()) {
 
@@ -30,6 +35,9 @@ public record MembershipRecords(List<Object> records, List<Member> members) {
 			public void writeObject(@Nullable Object value) throws IOException {
 				if (value instanceof Member member) {
 					members.add(member);
+				}
+				else if (value == MemberStatus.LEAVING) {
+					leaving.add(members.get(members.size() - 1));
 				}
 				else if (value instanceof Externalizable object) {
 					if (WireKind.ofValue(object) == WireKind.RECORD) {
@@ -46,7 +54,7 @@ public record MembershipRecords(List<Object> records, List<Member> members) {
 		catch (IOException ex) {
 			// The transport reports why the message cannot be sent
 		}
-		return new MembershipRecords(records, members);
+		return new MembershipRecords(records, members, leaving);
 	}
 
 }

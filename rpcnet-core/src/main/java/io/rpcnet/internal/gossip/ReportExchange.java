@@ -98,7 +98,7 @@ public record ReportExchange(GossipNetwork transport, Member self, Function<Stri
 		String header = (encoded.length() <= ValueReader.MAX_TEXT) ? encoded
 				: encoded.substring(0, Math.max(0, encoded.lastIndexOf("%0A", ValueReader.MAX_TEXT)));
 		return Mono
-			.fromCallable(() -> GossipCodec.metadataRequest(this.self,
+			.fromCallable(() -> GossipCodec.metadataRequest(this.self.address(),
 					this.members.apply(address).orElseThrow(() -> new IOException("it has left the cluster"))))
 			.subscribeOn(this.transport.scheduler())
 			.map((request) -> Message.with(request)

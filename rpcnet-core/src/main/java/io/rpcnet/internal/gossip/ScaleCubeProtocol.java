@@ -179,7 +179,7 @@ public final class ScaleCubeProtocol {
 	// address. Nothing waits for the response, because a partition causes thousands
 	// of probes
 	private void probe(Member member) {
-		Mono.fromCallable(() -> GossipCodec.metadataRequest(this.self, member))
+		Mono.fromCallable(() -> GossipCodec.metadataRequest(this.self.address(), member))
 			.flatMap((request) -> this.transport.send(member.address(), request))
 			.onErrorComplete()
 			.subscribe();

@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ApplicationListener;
@@ -19,9 +21,11 @@ import org.springframework.core.Ordered;
  * create the lazy ones, and stop them before other beans have made their last calls.
  * <p>
  * Beans may make calls while they are destroyed. So nothing is suspended in a context
- * that closes, and a stopped context resumes before it destroys its beans.
+ * that closes, and a stopped context resumes before it destroys its beans. Each
+ * {@link ClientResource} closes after that.
  */
-public final class SuspendingLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
+public final class SuspendingLifecycle
+		implements BeanFactoryPostProcessor, SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
 
 	private final ConfigurableApplicationContext context;
 
@@ -29,6 +33,11 @@ public final class SuspendingLifecycle implements SmartLifecycle, ApplicationLis
 
 	public SuspendingLifecycle(ConfigurableApplicationContext context) {
 		this.context = context;
+	}
+
+	@Override
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+		ClientResourcePostProcessor.register(beans);
 	}
 
 	@Override

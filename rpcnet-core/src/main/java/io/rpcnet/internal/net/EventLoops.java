@@ -44,6 +44,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.NonBlocking;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.thread.RpcScheduler;
 
@@ -52,7 +53,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * loads, NIO elsewhere. Reactor treats the threads as non-blocking, so {@code block()} on
  * one of them fails instead of stalling all its connections. They are daemon threads.
  */
-public class EventLoops implements Suspendable, AutoCloseable {
+public class EventLoops implements Suspendable, ClientResource {
 
 	private static final int BACKLOG = 1024;
 

@@ -13,6 +13,7 @@ import io.rpcnet.client.NodeAnswer;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.call.WrappedFailures;
 
 /**
  * Broadcasts with one client for each node.
@@ -46,7 +47,7 @@ public record NodeBroadcast(ProxyRpcClientFactory clients) implements RpcBroadca
 	}
 
 	private static <R> NodeAnswer<R> failed(Node node, Throwable failure) {
-		return new NodeAnswer<>(node, null, (failure instanceof RpcException known) ? known
+		return new NodeAnswer<>(node, null, (WrappedFailures.unwrap(failure) instanceof RpcException known) ? known
 				: new RpcException(RpcStatus.INTERNAL, "The call failed in this application: see the cause.", failure));
 	}
 

@@ -21,16 +21,13 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.Assert;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
-import io.rpcnet.RpcException;
-import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
-import io.rpcnet.cluster.NodeState;
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.balancer.BroadcastNodes;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.MethodAwareSelector;
 import io.rpcnet.internal.balancer.NodeConnections;
@@ -156,31 +153,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	/** Make calls as soon as the nodes that export a contract are known. */
 	<R> Flux<R> broadcast(Class<?> contract, Function<List<Node>, Flux<R>> calls) {
-		return this.broadcasts.call(client(contract).name(), nodes(contract), calls);
-	}
-
-	/**
-	 * Find the nodes that export a contract, including those that drain.
-	 * @return the nodes, as soon as one is connected; fails as a call does if there is
-	 * none, unless all of them drain
-	 */
-	private Mono<List<Node>> nodes(Class<?> contract) {
-		LoadBalancingSelector balancer = client(contract).balancer();
-		if (balancer.isOfDirectors()) {
-			return Mono.error(new RpcException(RpcStatus.UNIMPLEMENTED,
-					"An application that calls directors ('rpcnet.client.directors') has no "
-							+ "list of nodes to send a broadcast to. Make it a member of the cluster, "
-							+ "or send the broadcast from a director."));
-		}
-		return Mono.defer(balancer::awaitConnection)
-			.then(balancer.awaitCertificates())
-			.then(Mono.fromSupplier(balancer::nodes))
-			.onErrorResume((failure) -> {
-				List<Node> known = balancer.nodes();
-				boolean allDrain = !known.isEmpty()
-						&& known.stream().allMatch((node) -> node.state() == NodeState.DRAINING);
-				return allDrain ? Mono.just(known) : Mono.error(failure);
-			});
+		return this.broadcasts.call(client(contract).all(), calls);
 	}
 
 	private Client client(Class<?> contract) {
@@ -246,7 +219,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		if (this.ready) {
 			PayloadCodecs.prepareAside(this.formats);
 		}
-		return new Client(type, contract.name(), balancer, methods, ClientFallback.find(type, this.beans));
+		return new Client(type, contract.name(), balancer, new BroadcastNodes(balancer, this.connections), methods,
+				ClientFallback.find(type, this.beans));
 	}
 
 	private ClientMethod method(ContractMethod method, int version, NodeSelector selector, ContractSettings own,
@@ -310,11 +284,12 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 * @param type the contract's interface
 	 * @param name the contract's name
 	 * @param balancer chooses its nodes
+	 * @param all finds the nodes of its broadcasts
 	 * @param methods the methods by name, without those that cannot be called
 	 * @param fallback responds to failed calls, or null
 	 */
-	private record Client(Class<?> type, String name, LoadBalancingSelector balancer, Map<String, ClientMethod> methods,
-			@Nullable ClientFallback fallback) implements InvocationHandler {
+	private record Client(Class<?> type, String name, LoadBalancingSelector balancer, BroadcastNodes all,
+			Map<String, ClientMethod> methods, @Nullable ClientFallback fallback) implements InvocationHandler {
 
 		private static final Object[] NO_ARGUMENTS = {};
 
@@ -325,7 +300,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		private Client with(UnaryOperator<ClientMethod> change) {
 			Map<String, ClientMethod> changed = new HashMap<>(this.methods);
 			changed.replaceAll((name, method) -> change.apply(method));
-			return new Client(this.type, this.name, this.balancer, changed, this.fallback);
+			return new Client(this.type, this.name, this.balancer, this.all, changed, this.fallback);
 		}
 
 		@Override

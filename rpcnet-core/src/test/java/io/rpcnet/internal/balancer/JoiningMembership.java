@@ -3,7 +3,11 @@ package io.rpcnet.internal.balancer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 import io.rpcnet.client.FixedMembership;
+import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.internal.cluster.Joining;
 
 /**
@@ -29,6 +33,16 @@ public final class JoiningMembership extends FixedMembership implements Joining 
 	@Override
 	public CompletionStage<Void> settled() {
 		return this.decided;
+	}
+
+	@Override
+	public Mono<Void> allKnown() {
+		return Mono.fromFuture(this.decided, true);
+	}
+
+	@Override
+	public Flux<ClusterEvent> lookUpAfterLeaving() {
+		return Flux.empty();
 	}
 
 	@Override

@@ -74,7 +74,6 @@ final class ProtocolSwitch implements BeanPostProcessor {
 			LoggerFactory.getLogger(ProtocolSwitch.class)
 				.info("The HTTP client '{}' calls '{}' over RPC", name, Contract.nameOf(contract));
 		}
-		this.beans.registerDependentBean(RpcClientFactoryBean.CONNECTIONS, name);
 		this.switched.add(name);
 		return Proxy.newProxyInstance(bean.getClass().getClassLoader(), interfaces, new Router(bean, targets));
 	}

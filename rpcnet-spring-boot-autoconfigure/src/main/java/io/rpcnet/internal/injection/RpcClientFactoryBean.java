@@ -2,7 +2,6 @@ package io.rpcnet.internal.injection;
 
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.client.RpcClientFactory;
@@ -15,28 +14,18 @@ import io.rpcnet.client.RpcClientFactory;
  */
 public final class RpcClientFactoryBean<T> implements FactoryBean<T> {
 
-	/** The name of the bean with the connections of all clients. */
-	public static final String CONNECTIONS = "rpcNodeConnections";
-
 	private final Class<T> contract;
 
 	private final ObjectProvider<RpcClientFactory> factory;
 
-	private final ConfigurableBeanFactory beans;
-
-	RpcClientFactoryBean(Class<T> contract, ObjectProvider<RpcClientFactory> factory, ConfigurableBeanFactory beans) {
+	RpcClientFactoryBean(Class<T> contract, ObjectProvider<RpcClientFactory> factory) {
 		this.contract = contract;
 		this.factory = factory;
-		this.beans = beans;
 	}
 
 	@Override
 	public T getObject() {
-		T client = require(this.factory, this.contract).create(this.contract);
-		// Spring destroys dependent beans first: users of the client must be destroyed
-		// before the connections, even if they were created earlier
-		this.beans.registerDependentBean(CONNECTIONS, ImportedContract.clientBeanName(this.contract));
-		return client;
+		return require(this.factory, this.contract).create(this.contract);
 	}
 
 	static RpcClientFactory require(ObjectProvider<RpcClientFactory> factory, Class<?> contract) {

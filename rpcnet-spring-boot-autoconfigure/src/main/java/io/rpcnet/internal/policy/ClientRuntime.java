@@ -13,6 +13,7 @@ import io.rpcnet.internal.client.FutureThreads;
 import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.lifecycle.ClientResource;
 
 /**
  * The parts that all outgoing calls share. Creating it starts nothing.
@@ -29,7 +30,7 @@ import io.rpcnet.internal.credentials.ClientTokens;
  */
 public record ClientRuntime(ClientSettings settings, CallPolicies policies, PeerIdentityPolicy servers,
 		Balancing balancing, Lazy<ClientTokens> tokens, Lazy<RpcConnectionFactory> sockets, AtomicInteger open,
-		FutureThreads futures, boolean configured) implements SmartInitializingSingleton, AutoCloseable {
+		FutureThreads futures, boolean configured) implements SmartInitializingSingleton, ClientResource {
 
 	/** The name of the bean. */
 	public static final String NAME = "rpcClientRuntime";

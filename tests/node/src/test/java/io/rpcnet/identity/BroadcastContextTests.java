@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -165,6 +166,19 @@ class BroadcastContextTests {
 		assertThat(output).containsOnlyOnce("its client interceptors run on another thread");
 	}
 
+	@Test
+	void whenSubscriberBlocksThenInterceptorsRunOnItsThreadAfterAWait() {
+		start(false, "--intercepted=true");
+		Mono<String> broadcast = broadcast("mono");
+		FutureTask<String> result = new FutureTask<>(() -> as("ada", broadcast::block));
+		Thread subscriber = new Thread(result);
+		subscriber.start();
+		await().until(() -> subscriber.getState() == Thread.State.WAITING);
+		joinWorker();
+		assertThat(result).succeedsWithin(SOON).isEqualTo("token=ada value=ada");
+		assertThat(this.caller.getBean(Caller.class).intercepting).isSameAs(subscriber);
+	}
+
 	private void start(boolean auto, String... arguments) {
 		this.caller = this.callers.start(Caller.class, workers.certificate("127.0.0.1"), arguments);
 		if (auto) {
@@ -278,10 +292,15 @@ class BroadcastContextTests {
 	@Import({ FrontService.class, CurrentUser.class, Tokens.class })
 	static class Caller {
 
+		private volatile Thread intercepting;
+
 		@Bean
 		@ConditionalOnBooleanProperty("intercepted")
 		RpcClientInterceptor interceptor() {
-			return (call, chain) -> chain.proceed(call.context());
+			return (call, chain) -> {
+				this.intercepting = Thread.currentThread();
+				return chain.proceed(call.context());
+			};
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.rpcnet.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -116,6 +117,19 @@ class BroadcastTests {
 		assertThat(answers.get("a").value()).isEqualTo("a");
 		assertThat(answers.get("gone").failure()).hasMessageContaining("node '%s' is not connected", unreachable.id())
 			.satisfies((failure) -> assertThat(failure.status()).isEqualTo(RpcStatus.UNAVAILABLE));
+	}
+
+	@Test
+	void failureThatTheFunctionWrapsKeepsItsStatus() {
+		RpcBroadcast broadcast = this.callers.start(ClientApplication.class, "--rpcnet.client.wait-for-worker=1m")
+			.getBean(RpcBroadcast.class);
+		Mono<RpcStatus> status = broadcast.call(Names.class, (names) -> Mono.just(names.name().toFuture().join()))
+			.map((answer) -> answer.failure().status())
+			.single();
+		CompletableFuture<RpcStatus> waiting = status.toFuture();
+		this.callers.join("bad", byLabel.get("bad"), Map.of(), "broadcast.Names");
+		assertThat(waiting).succeedsWithin(SOON).isEqualTo(RpcStatus.NOT_FOUND);
+		assertThat(status.block(SOON)).as("without waiting").isEqualTo(RpcStatus.NOT_FOUND);
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.rpcnet.client;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -19,13 +20,18 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextRefreshedEvent;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
+import io.rpcnet.internal.net.EventLoops;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -89,6 +95,37 @@ class ClientShutdownTests {
 		assertThat(caller.get().wasOpenAtTheEnd).isTrue();
 	}
 
+	@Test
+	void streamThatRetriesForeverLetsTheEventLoopsEnd() {
+		ConfigurableApplicationContext client = nodes.start(ClientApplication.class);
+		EventLoops loops = client.getBean(EventLoops.class);
+		AtomicInteger failures = new AtomicInteger();
+		AtomicBoolean open = new AtomicBoolean();
+		Disposable subscription = client.getBean(Inbox.class)
+			.watch()
+			.doOnError((failure) -> failures.incrementAndGet())
+			.retry()
+			.subscribe(open::set);
+		try {
+			Awaitility.await().untilTrue(open);
+			client.close();
+			Awaitility.await().until(() -> loops.group().isTerminated() && failures.get() > 3);
+		}
+		finally {
+			subscription.dispose();
+		}
+	}
+
+	@Test
+	void callThatWaitsForANodeFailsWhenTheApplicationCloses() {
+		ConfigurableApplicationContext client = nodes.start(ClientApplication.class, "--rpcnet.client.timeout=1h",
+				"--rpcnet.client.wait-for-worker=1h", "--rpcnet.client.contracts.[test.Inbox].tags.zone=none");
+		StepVerifier.create(client.getBean(Inbox.class).watch().retry(3))
+			.then(client::close)
+			.expectErrorMessage("No node for 'test.Inbox': this application is shutting down.")
+			.verify(SOON);
+	}
+
 	@RpcContract(name = "test.Inbox")
 	interface Inbox {
 
@@ -96,6 +133,8 @@ class ClientShutdownTests {
 		Mono<Void> put(byte[] data);
 
 		boolean isOpen();
+
+		Flux<Boolean> watch();
 
 	}
 
@@ -107,6 +146,11 @@ class ClientShutdownTests {
 		@Override
 		public Mono<Void> put(byte[] data) {
 			return Mono.fromRunnable(() -> received.addAndGet(data.length));
+		}
+
+		@Override
+		public Flux<Boolean> watch() {
+			return Flux.just(true).concatWith(Mono.never());
 		}
 
 		@Override

@@ -5,6 +5,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -16,6 +18,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Tests for calls that beans make while they are created. */
 class EarlyCallsTests {
@@ -34,6 +37,26 @@ class EarlyCallsTests {
 	@Test
 	void duringStartupThisApplicationServesItsOwnCalls() {
 		assertThat(application.getBean(Caller.class).answer.block(Duration.ofMinutes(1))).isEqualTo("later");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "--rpcnet.client.wait-for-worker=10ms", "--rpcnet.client.timeout=500ms" })
+	void callThatBlocksTheStartOfItsOwnServiceSaysSo(String limit) {
+		assertThatException().isThrownBy(() -> nodes.start(BlockingApplication.class, limit))
+			.havingCause()
+			.havingCause()
+			.withMessageContaining("has the service itself, but its RPC listener has not started yet")
+			.withMessageNotContaining("Start a node");
+	}
+
+	@EnableAutoConfiguration
+	@Import(GreeterService.class)
+	static class BlockingApplication {
+
+		BlockingApplication(@RpcClient Greeter greeter) {
+			greeter.greetLater().block();
+		}
+
 	}
 
 	@RpcContract(name = "early.Greeter")

@@ -2,10 +2,14 @@ package io.rpcnet.internal.balancer.discovery;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
@@ -18,8 +22,24 @@ import io.rpcnet.internal.cluster.Joining;
  *
  * @param membership the source of nodes, or null if there is none
  * @param disabledBy the property and its value that disable service discovery, or null
+ * @param unstarted tests whether a contract belongs to a service of this application,
+ * while its listener has not started
  */
-public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable String disabledBy) {
+public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable String disabledBy,
+		Predicate<String> unstarted) {
+
+	public NodeDirectory(@Nullable ClusterMembership membership, @Nullable String disabledBy) {
+		this(membership, disabledBy, (contract) -> false);
+	}
+
+	public NodeDirectory withUnstarted(Predicate<String> contracts) {
+		return new NodeDirectory(this.membership, this.disabledBy, contracts);
+	}
+
+	/** Return whether this application exports a contract once it has started. */
+	public boolean isYetToExport(String contract) {
+		return this.unstarted.test(contract);
+	}
 
 	/**
 	 * Return all members of the cluster, callable or not, including this node. Empty
@@ -64,6 +84,24 @@ public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable St
 		// All callers wait for the same future, so a cancelled caller must not cancel it
 		return (this.membership instanceof Joining joining)
 				? Mono.fromFuture(joining.decided().toCompletableFuture(), true) : Mono.empty();
+	}
+
+	/**
+	 * Return a publisher that completes when the source has listed all its nodes once.
+	 */
+	public Mono<Void> allKnown() {
+		return (this.membership instanceof Joining joining) ? joining.allKnown() : firstLookup();
+	}
+
+	/** Return why this node has not found the cluster of its seeds, or null. */
+	public @Nullable String obstacle() {
+		String obstacle = (this.membership instanceof Joining joining) ? joining.obstacle() : null;
+		return StringUtils.hasText(obstacle) ? obstacle : null;
+	}
+
+	/** Update the nodes, as {@link Joining#lookUpAfterLeaving()} does. */
+	public Flux<ClusterEvent> lookUpAfterLeaving() {
+		return (this.membership instanceof Joining joining) ? joining.lookUpAfterLeaving() : Flux.empty();
 	}
 
 	/** Return a publisher that completes when the nodes have been looked up once. */

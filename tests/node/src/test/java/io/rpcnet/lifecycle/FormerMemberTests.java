@@ -1,0 +1,128 @@
+package io.rpcnet.lifecycle;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.util.StringUtils;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.cluster.ClusterEvent;
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeLeft;
+import io.rpcnet.cluster.NodeRegistry;
+import io.rpcnet.cluster.NodeUpdated;
+
+import static io.rpcnet.Timeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests that a node that has left the cluster still finds its members, without joining
+ * again.
+ */
+class FormerMemberTests {
+
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.withTls()
+		.properties("rpcnet.client.wait-for-worker=50s", "rpcnet.client.timeout=50s");
+
+	private final List<ClusterEvent> eventsAboutCaller = new CopyOnWriteArrayList<>();
+
+	private ConfigurableApplicationContext seed;
+
+	private ConfigurableApplicationContext old;
+
+	private ConfigurableApplicationContext caller;
+
+	@BeforeEach
+	void joinAndLeave() {
+		this.seed = this.nodes.start(Caches.Caller.class, this.nodes.certificate("seed"),
+				"--rpcnet.cluster.enabled=true");
+		this.old = start(Caches.Peer.class, "old");
+		this.caller = start(Caches.Caller.class, "caller");
+		assertThat(call()).succeedsWithin(SOON).isEqualTo("old");
+		this.seed.getBean(ClusterMembership.class)
+			.events()
+			.filter((event) -> event.node().label().equals("caller") && !(event instanceof NodeUpdated))
+			.subscribe(this.eventsAboutCaller::add);
+		membership().stop();
+		await().until(() -> !this.eventsAboutCaller.isEmpty());
+	}
+
+	@Test
+	void waitingCallFindsANodeThatStartsLater() {
+		this.old.close();
+		CompletableFuture<String> waiting = call();
+		start(Caches.Peer.class, "new");
+		assertThat(waiting).succeedsWithin(SOON).isEqualTo("new");
+		assertThat(this.eventsAboutCaller).singleElement().isInstanceOf(NodeLeft.class);
+	}
+
+	@Test
+	@Tag("slow")
+	void whenCalledNodeDrainsThenItsSuccessorIsFoundBeforeTheNextCall() {
+		start(Caches.Peer.class, "new");
+		await().until(() -> labels(this.old).contains("new"));
+		this.old.close();
+		await().until(() -> labels(this.caller).contains("new"));
+	}
+
+	@Test
+	@Tag("slow")
+	void broadcastReachesTheCurrentNodes() {
+		start(Caches.Peer.class, "new");
+		await().until(() -> labels(this.old).contains("new"));
+		assertThat(Caches.clearAll(this.caller).block(SOON)).containsExactly("new", "old");
+		this.old.close();
+		await().untilAsserted(() -> assertThat(Caches.clearAll(this.caller).block(SOON)).containsExactly("new"));
+	}
+
+	@Test
+	@Tag("slow")
+	void successorCanTakeTheGossipPortAndIsFound() {
+		assertThat(Caches.clearAll(this.caller).block(SOON)).containsExactly("old");
+		start(Caches.Peer.class, "new",
+				this.caller.getEnvironment().resolvePlaceholders("--rpcnet.cluster.port=${local.rpcnet.cluster.port}"));
+		this.old.close();
+		assertThat(call()).succeedsWithin(SOON).isEqualTo("new");
+	}
+
+	@Test
+	@Tag("slow")
+	void nodeCanJoinAgainWhileACallWaits() {
+		this.old.close();
+		CompletableFuture<String> waiting = call();
+		membership().start();
+		start(Caches.Peer.class, "new");
+		assertThat(waiting).succeedsWithin(SOON).isEqualTo("new");
+	}
+
+	private Lifecycle membership() {
+		return (Lifecycle) this.caller.getBean(ClusterMembership.class);
+	}
+
+	private CompletableFuture<String> call() {
+		return this.caller.getBean(Caches.Cache.class).clear().toFuture();
+	}
+
+	private ConfigurableApplicationContext start(Class<?> application, String label, String... arguments) {
+		ConfigurableApplicationContext node = this.nodes.start(application, this.nodes.certificate(label),
+				StringUtils.concatenateStringArrays(arguments,
+						new String[] { NodesExtension.seed(this.seed), "--rpcnet.node.label=" + label }));
+		await().until(() -> labels(this.seed).contains(label));
+		return node;
+	}
+
+	private static List<String> labels(ConfigurableApplicationContext node) {
+		return node.getBean(NodeRegistry.class).all().stream().map(Node::label).toList();
+	}
+
+}
