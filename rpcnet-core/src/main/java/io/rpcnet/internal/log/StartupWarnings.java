@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.PatternMatchUtils;
 
@@ -38,10 +39,16 @@ public final class StartupWarnings {
 
 	private final Set<String> reported = new ConcurrentSkipListSet<>();
 
+	private final Set<String> fatal = new ConcurrentSkipListSet<>();
+
 	private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
 
 	public StartupWarnings(WarningProperties properties) {
 		this.properties = properties;
+		if (properties.failLevel() < 1) {
+			throw new InvalidConfigurationPropertyValueException("rpcnet.warnings.fail-level", properties.failLevel(),
+					"It must be at least 1. To only log all warnings, set 'rpcnet.warnings.fail' to false.");
+		}
 		for (String ignored : properties.ignore()) {
 			List<String> ids = Stream.of(StartupWarning.values()).map(StartupWarning::id).toList();
 			if (!ids.contains(ignored.split(":", 2)[0])) {
@@ -101,13 +108,18 @@ public final class StartupWarnings {
 		}
 	}
 
-	void report(StartupWarning warning, String subject, Logger logger, String message) {
+	void report(StartupWarning warning, int level, String subject, Logger logger, String message) {
 		String name = subject.isEmpty() ? warning.id() : warning.id() + ":" + subject;
 		String line = "%s [%s]".formatted(message, Printable.text(name));
 		if (this.properties.ignore()
 			.stream()
-			.noneMatch((ignored) -> ignored.equals(warning.id()) || PatternMatchUtils.simpleMatch(ignored, name))
-				&& this.reported.add(line)) {
+			.anyMatch((ignored) -> ignored.equals(warning.id()) || PatternMatchUtils.simpleMatch(ignored, name))) {
+			return;
+		}
+		if (this.properties.fail() && level <= this.properties.failLevel()) {
+			this.fatal.add(line);
+		}
+		if (this.reported.add(line)) {
 			logger.warn("{}", line);
 		}
 	}
@@ -117,11 +129,11 @@ public final class StartupWarnings {
 		for (Runnable check = this.deferred.poll(); check != null; check = this.deferred.poll()) {
 			check.run();
 		}
-		if (this.properties.fail() && !this.reported.isEmpty()) {
+		if (!this.fatal.isEmpty()) {
 			String item = System.lineSeparator() + " - ";
 			throw new FailureAnalyzedException(
 					"'rpcnet.warnings.fail' is true, and the application has startup warnings:" + item
-							+ String.join(item, this.reported),
+							+ String.join(item, this.fatal),
 					"Fix each cause, or add the text between the brackets to '%s'.".formatted(IGNORE));
 		}
 	}
