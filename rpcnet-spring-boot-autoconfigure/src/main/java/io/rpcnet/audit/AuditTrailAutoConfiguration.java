@@ -10,6 +10,7 @@ import org.springframework.util.ClassUtils;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.observability.AuditTrail;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
@@ -25,14 +26,15 @@ public final class AuditTrailAutoConfiguration {
 	@Bean
 	@Lazy
 	AuditTrail rpcAuditTrail(ApplicationContext application) {
+		RpcThreads threads = RpcThreads.of(application.getClassLoader());
 		if (!ClassUtils.isPresent("org.springframework.boot.actuate.audit.listener.AuditApplicationEvent",
 				application.getClassLoader())) {
-			return new AuditTrail(null);
+			return new AuditTrail(null, threads);
 		}
 		// Actuator stores the events in the application's repository. The cast keeps the
 		// verifier from loading its class
 		return new AuditTrail((time, principal, type, data) -> application
-			.publishEvent((Object) new AuditApplicationEvent(time, principal, type, data)));
+			.publishEvent((Object) new AuditApplicationEvent(time, principal, type, data)), threads);
 	}
 
 }

@@ -16,7 +16,6 @@ import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.web.context.WebApplicationContext;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
@@ -36,6 +35,7 @@ import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.TokenReader;
 import io.rpcnet.internal.security.review.AccessReport;
 import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Auto-configuration of the gate that authenticates callers by their tokens and
@@ -72,7 +72,8 @@ public final class CallGateAutoConfiguration {
 		return (accepted != null) ? new TokenCallers(accepted.decoder().apply(validators.orderedStream().toList()),
 				new TokenReader(settings, decoders.http(), decoders.beans().rolePrefix(),
 						TokenConverters.find(decoders.beans(), decoders.http())),
-				() -> Schedulers.newBoundedElastic(THREADS, MOST_WAITING, "rpcnet-tokens", 60, true),
+				() -> RpcThreads.of(application.getClassLoader())
+					.boundedElastic("rpcnet-tokens", THREADS, MOST_WAITING),
 				EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP) : null;
 	}
 

@@ -8,11 +8,11 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.thread.Threading;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
-import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.cluster.ClusterMembership;
@@ -44,6 +44,7 @@ import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.server.route.RoutedServices;
 import io.rpcnet.internal.settings.PropertyChecks;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -63,13 +64,14 @@ public final class RpcServiceAutoConfiguration {
 
 	@Bean(destroyMethod = "dispose", defaultCandidate = false)
 	@ConditionalOnMissingBean(name = "rpcHandlerScheduler")
-	Scheduler rpcHandlerScheduler(Environment environment, HandlerProperties properties) {
+	Scheduler rpcHandlerScheduler(ApplicationContext application, HandlerProperties properties) {
 		if (properties.maxThreads() != null) {
 			PropertyChecks.positive(properties.maxThreads(), "rpcnet.server.handlers.max-threads");
 		}
 		PropertyChecks.positive(properties.queueCapacity(), "rpcnet.server.handlers.queue-capacity");
-		return Threading.VIRTUAL.isActive(environment) ? HandlerSchedulers.virtual()
-				: HandlerSchedulers.bounded(properties.maxThreads(), properties.queueCapacity());
+		RpcThreads threads = RpcThreads.of(application.getClassLoader());
+		return Threading.VIRTUAL.isActive(application.getEnvironment()) ? HandlerSchedulers.virtual(threads)
+				: HandlerSchedulers.bounded(properties.maxThreads(), properties.queueCapacity(), threads);
 	}
 
 	@Bean

@@ -42,6 +42,7 @@ import io.rpcnet.internal.lifecycle.SuspendingLifecycle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.RequiredNetty;
 import io.rpcnet.internal.operations.ServerNotices;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.tls.CertificateFollower;
 import io.rpcnet.internal.tls.ExpiryWatch;
 import io.rpcnet.internal.tls.RejectedPeerListener;
@@ -123,9 +124,10 @@ public final class TransportAutoConfiguration {
 	@Bean
 	@Lazy
 	@ConditionalOnMissingBean(name = "rpcEventLoops")
-	EventLoops rpcEventLoops() {
-		RequiredNetty.check(null);
-		return new EventLoops("rpcnet-io", NettyRuntime.availableProcessors());
+	EventLoops rpcEventLoops(ConfigurableApplicationContext application) {
+		RequiredNetty.check(application.getClassLoader());
+		return new EventLoops("rpcnet-io", NettyRuntime.availableProcessors(),
+				RpcThreads.of(application.getClassLoader()));
 	}
 
 	@Bean

@@ -16,6 +16,7 @@ import io.netty.channel.local.LocalServerChannel;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Event loops whose channels stay within the JVM. Every address leads to the one listener
@@ -29,7 +30,7 @@ final class InMemoryLoops extends EventLoops {
 	private final LocalAddress listener = new LocalAddress(InMemoryLoops.class);
 
 	InMemoryLoops() {
-		super("rpcnet-test", 2, LocalIoHandler.newFactory());
+		super("rpcnet-test", 2, RpcThreads.ofStartingApplication(), LocalIoHandler.newFactory());
 	}
 
 	@Override

@@ -8,6 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.Timer;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,9 +18,11 @@ import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaConstructorReference;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
@@ -36,8 +41,10 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.thread.RpcThreads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -288,6 +295,44 @@ class ArchitectureTests {
 				name.matches(".*Async|.*Timeout|delayedExecutor") && !parameters.contains("Executor");
 			default -> name.equals("parallelStream");
 		};
+	}
+
+	@Test
+	void onlyRpcThreadsCreatesThreads() {
+		ArchRuleDefinition.noClasses()
+			.that(DescribedPredicate.not(areIn(CLI)))
+			.and()
+			.doNotBelongToAnyOf(RpcThreads.class)
+			.should()
+			.accessTargetWhere(DescribedPredicate.describe("a thread is created",
+					(access) -> access.getTarget() instanceof AccessTarget.CodeUnitAccessTarget method
+							&& createsThreads(method) && !isEventLoopConstructor(access)))
+			.because("a thread inherits from the one that happens to start it: use RpcThreads")
+			.check(classes);
+	}
+
+	// Each executor of a library counts, unless it is given its threads
+	private static boolean createsThreads(AccessTarget.CodeUnitAccessTarget method) {
+		boolean constructor = method.getName().equals("<init>");
+		JavaClass created = constructor ? method.getOwner() : method.getRawReturnType();
+		if (constructor && created.isAssignableTo(Thread.class)) {
+			return true;
+		}
+		boolean factory = method.getName().matches("(new|create|default|privileged).*");
+		return (constructor || factory) && !method.getOwner().getName().startsWith("io.rpcnet.")
+				&& Stream.of(Executor.class, Scheduler.class, ThreadFactory.class, Timer.class)
+					.anyMatch(created::isAssignableTo)
+				&& method.getRawParameterTypes()
+					.stream()
+					.noneMatch(
+							(type) -> type.isAssignableTo(ThreadFactory.class) || type.isAssignableTo(Executor.class));
+	}
+
+	// EventLoops passes a reference to this constructor to RpcThreads
+	private static boolean isEventLoopConstructor(JavaAccess<?> access) {
+		JavaClass owner = (access instanceof JavaConstructorReference) ? access.getTargetOwner()
+				: access.getOriginOwner();
+		return owner.getSimpleName().equals("EventLoopThread");
 	}
 
 	@Test

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * The threads that complete the futures of callers. The steps after a future run there,
@@ -26,10 +26,10 @@ public final class FutureThreads implements AutoCloseable {
 
 	private static final long IDLE_SECONDS = 10;
 
-	private static final ThreadFactory threads = DaemonThreads.numbered("rpcnet-future-");
+	private static final ThreadFactory threads = RpcThreads.SHARED.numbered("rpcnet-future-");
 
 	private static final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS,
-			TimeUnit.SECONDS, new SynchronousQueue<>(), FutureThreads::thread);
+			TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
 
 	private static final Scheduler scheduler = Schedulers.fromExecutorService(executor);
 
@@ -53,13 +53,6 @@ public final class FutureThreads implements AutoCloseable {
 
 	static Scheduler scheduler() {
 		return scheduler;
-	}
-
-	private static Thread thread(Runnable task) {
-		Thread thread = threads.newThread(task);
-		// Threads outlive the application that has needed them first
-		thread.setContextClassLoader(FutureThreads.class.getClassLoader());
-		return thread;
 	}
 
 }

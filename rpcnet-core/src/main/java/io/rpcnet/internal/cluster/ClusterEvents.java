@@ -20,7 +20,7 @@ import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeUpdated;
 import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Delivers events to listeners on its own thread. On the thread of the engine, a slow
@@ -39,7 +39,8 @@ final class ClusterEvents {
 	// Events before the start of the application has ended, null afterwards
 	private @Nullable List<ClusterEvent> held = new ArrayList<>();
 
-	private final ExecutorService executor = Executors.newSingleThreadExecutor(DaemonThreads.named("rpcnet-cluster"));
+	private final ExecutorService executor = Executors
+		.newSingleThreadExecutor(RpcThreads.ofStartingApplication().named("rpcnet-cluster"));
 
 	private volatile @Nullable Thread thread;
 

@@ -40,7 +40,7 @@ import io.rpcnet.internal.gossip.ReportExchange;
 import io.rpcnet.internal.gossip.Suspicions;
 import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Cluster membership with the SWIM protocol, as implemented by ScaleCube.
@@ -68,6 +68,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	private final ClusterView view;
 
 	private final ClusterEvents events;
+
+	private final RpcThreads threads = RpcThreads.ofStartingApplication();
 
 	private final LostMembers lost = new LostMembers(System::nanoTime);
 
@@ -220,7 +222,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	@Override
 	public void joinEarly() {
 		if (isToBegin() && this.hurried.compareAndSet(false, true)) {
-			DaemonThreads.named("rpcnet-join").newThread(this::beginEarly).start();
+			this.threads.named("rpcnet-join").newThread(this::beginEarly).start();
 		}
 	}
 

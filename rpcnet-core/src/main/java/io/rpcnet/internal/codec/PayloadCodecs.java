@@ -28,7 +28,7 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.StrictValues;
 import io.rpcnet.internal.log.StartupWarnings;
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**
@@ -154,7 +154,7 @@ public final class PayloadCodecs {
 	 * @param codecs the formats
 	 */
 	public static void prepareAside(List<PayloadCodec> codecs) {
-		DaemonThreads.named("rpcnet-formats").newThread(() -> codecs.forEach((codec) -> {
+		RpcThreads.ofStartingApplication().named("rpcnet-formats").newThread(() -> codecs.forEach((codec) -> {
 			if (codec instanceof DefaultFormat format) {
 				format.prepare();
 			}

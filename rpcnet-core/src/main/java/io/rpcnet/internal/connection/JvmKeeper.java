@@ -2,6 +2,8 @@ package io.rpcnet.internal.connection;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.rpcnet.internal.thread.RpcThreads;
+
 /**
  * Keeps the JVM alive, as a web server does, although event loops are daemon threads.
  */
@@ -10,9 +12,7 @@ public final class JvmKeeper {
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
 	public JvmKeeper() {
-		Thread thread = new Thread(this.released::join, "rpcnet-keep-alive");
-		thread.setDaemon(false);
-		thread.start();
+		RpcThreads.SHARED.keepJvmAlive("rpcnet-keep-alive", this.released::join);
 	}
 
 	public void release() {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.netty.util.NetUtil;
 
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Resolves host names on its own threads, because the JDK's lookup would block the event
@@ -38,7 +38,7 @@ public final class AddressResolver implements AutoCloseable {
 	public AddressResolver(UncachedNameResolver uncached) {
 		this.uncached = uncached;
 		this.executor = new ThreadPoolExecutor(THREADS, THREADS, IDLE.toSeconds(), TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(QUEUE), DaemonThreads.numbered("rpcnet-gossip-dns-"));
+				new LinkedBlockingQueue<>(QUEUE), RpcThreads.SHARED.numbered("rpcnet-gossip-dns-"));
 		this.executor.allowCoreThreadTimeOut(true);
 	}
 

@@ -12,9 +12,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -47,6 +45,7 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * A group of event loops and the channel types for it: epoll where its native library
@@ -78,12 +77,18 @@ public class EventLoops implements Suspendable, ClientResource {
 	private volatile boolean suspended;
 
 	/**
-	 * Create a group. Each thread starts with its first channel.
+	 * Create a group that runs no code of the application. Each thread starts with its
+	 * first channel.
 	 * @param name the prefix of the threads' names
 	 * @param size the number of loops, at least one
 	 */
 	public EventLoops(String name, int size) {
-		this(name, size, Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+		this(name, size, RpcThreads.SHARED);
+	}
+
+	/** Create a group with the threads of an application. */
+	public EventLoops(String name, int size, RpcThreads threads) {
+		this(name, size, threads, Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
 	}
 
 	/**
@@ -92,14 +97,12 @@ public class EventLoops implements Suspendable, ClientResource {
 	 * @param size the number of loops, at least one
 	 * @param factory drives the channels
 	 */
-	protected EventLoops(String name, int size, IoHandlerFactory factory) {
-		this.groups = () -> newGroup(name, size, factory);
+	protected EventLoops(String name, int size, RpcThreads threads, IoHandlerFactory factory) {
+		this.groups = () -> newGroup(size, threads.eventLoops(name + "-", EventLoopThread::new), factory);
 		this.group = this.groups.get();
 	}
 
-	private static EventLoopGroup newGroup(String name, int size, IoHandlerFactory factory) {
-		AtomicInteger number = new AtomicInteger();
-		ThreadFactory threads = (task) -> new EventLoopThread(task, name + "-" + number.incrementAndGet());
+	private static EventLoopGroup newGroup(int size, Executor threads, IoHandlerFactory factory) {
 		return new MultiThreadIoEventLoopGroup(size, threads, factory) {
 
 			@Override
@@ -367,9 +370,8 @@ public class EventLoops implements Suspendable, ClientResource {
 
 		private @Nullable Runnable deferred;
 
-		private EventLoopThread(Runnable task, String name) {
-			super(task, name);
-			setDaemon(true);
+		private EventLoopThread(Runnable task) {
+			super(task);
 		}
 
 		private void runDeferred() {

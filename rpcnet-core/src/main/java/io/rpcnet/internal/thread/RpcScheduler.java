@@ -44,8 +44,6 @@ public enum RpcScheduler {
 
 	private static final int MAX_QUEUED = 100_000;
 
-	private static final int IDLE_SECONDS = 60;
-
 	private final Supplier<Scheduler> factory;
 
 	/**
@@ -60,11 +58,11 @@ public enum RpcScheduler {
 	}
 
 	private static Scheduler nonBlocking(String name) {
-		return Schedulers.newParallel(name, Schedulers.DEFAULT_POOL_SIZE, true);
+		return RpcThreads.SHARED.parallel(name);
 	}
 
 	private static Scheduler blocking(String name, int threads) {
-		return Schedulers.newBoundedElastic(threads, MAX_QUEUED, name, IDLE_SECONDS, true);
+		return RpcThreads.SHARED.boundedElastic(name, threads, MAX_QUEUED);
 	}
 
 	/** Return the scheduler, which the caller must not dispose. */

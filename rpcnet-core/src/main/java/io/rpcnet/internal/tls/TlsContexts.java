@@ -25,7 +25,7 @@ import reactor.core.Disposables;
 
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.DevelopmentMode;
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 import io.rpcnet.tls.RpcCertificates;
 
@@ -233,7 +233,7 @@ public final class TlsContexts implements AutoCloseable {
 	public void openAhead() {
 		String bundle = (this.serverBundle == null && this.development) ? DEVELOPMENT_BUNDLE : this.serverBundle;
 		if (bundle != null) {
-			DaemonThreads.named("rpcnet-tls").newThread(() -> tryOpen(bundle)).start();
+			RpcThreads.ofStartingApplication().named("rpcnet-tls").newThread(() -> tryOpen(bundle)).start();
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.net;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -10,6 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the end of {@link EventLoops}.
  */
 class EventLoopsTests {
+
+	// Reactor reads files when it is first used, which must not happen on an event loop
+	@BeforeAll
+	static void initializeReactor() {
+		Mono.fromDirect(Mono.empty()).block();
+	}
 
 	@Test
 	void whenOneOfThemClosesThemThenTheyLiveUntilConnectionsAreClosed() throws Exception {

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Stores audit events on its own thread, because the application may write them to a
@@ -40,10 +40,10 @@ final class AuditQueue {
 	 * Create a queue.
 	 * @param patience how long to wait at most for queued events
 	 */
-	AuditQueue(Duration patience) {
+	AuditQueue(Duration patience, RpcThreads threads) {
 		this.patience = patience;
 		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				DaemonThreads.named("rpcnet-audit"), new ThreadPoolExecutor.DiscardPolicy());
+				threads.named("rpcnet-audit"), new ThreadPoolExecutor.DiscardPolicy());
 		this.thread.allowCoreThreadTimeOut(true);
 	}
 

@@ -24,6 +24,7 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.ForwardedOperator;
 import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.security.RejectedCallListener;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.tls.RejectedPeerListener;
 
@@ -57,7 +58,7 @@ public final class AuditTrail extends AbstractLifecycle
 
 	private final @Nullable AuditEvents events;
 
-	private final AuditQueue queue = new AuditQueue(PATIENCE);
+	private final AuditQueue queue;
 
 	private final RejectionRateLimiter calls = new RejectionRateLimiter();
 
@@ -73,7 +74,8 @@ public final class AuditTrail extends AbstractLifecycle
 	 * Create an audit trail.
 	 * @param events stores the events, or null to only log them
 	 */
-	public AuditTrail(@Nullable AuditEvents events) {
+	public AuditTrail(@Nullable AuditEvents events, RpcThreads threads) {
+		this.queue = new AuditQueue(PATIENCE, threads);
 		this.events = events;
 		// The bean is lazy, so Spring does not start it
 		start();

@@ -19,7 +19,7 @@ import org.springframework.context.SmartLifecycle;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.observability.AbstractLifecycle;
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
@@ -68,7 +68,7 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 		this.node = node;
 		this.times = times;
 		this.phaseTimeout = phaseTimeout;
-		this.executor = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("rpcnet-drain"));
+		this.executor = new ScheduledThreadPoolExecutor(1, RpcThreads.ofStartingApplication().named("rpcnet-drain"));
 		this.executor.setKeepAliveTime(1, TimeUnit.SECONDS);
 		this.executor.allowCoreThreadTimeOut(true);
 	}

@@ -27,7 +27,7 @@ import io.rpcnet.internal.cluster.EarlierMembers;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.PropertyChecks;
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.snapshot.SnapshotProperties;
 
 /**
@@ -161,7 +161,7 @@ public final class SnapshotKeeper implements EarlierMembers, SmartLifecycle {
 			return;
 		}
 		ScheduledExecutorService started = Executors
-			.newSingleThreadScheduledExecutor(DaemonThreads.named("rpcnet-snapshot"));
+			.newSingleThreadScheduledExecutor(RpcThreads.ofStartingApplication().named("rpcnet-snapshot"));
 		long period = this.interval.toMillis();
 		started.scheduleWithFixedDelay(this::writeRegularly, Math.min(period, 1000), period, TimeUnit.MILLISECONDS);
 		this.thread = started;

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.task.TaskExecutor;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.core.task.support.ExecutorServiceAdapter;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Creates the schedulers of handlers that may block. Cancelling a task interrupts its
@@ -30,8 +30,8 @@ public final class HandlerSchedulers {
 	private HandlerSchedulers() {
 	}
 
-	public static Scheduler virtual() {
-		TaskExecutor threads = new VirtualThreadTaskExecutor(NAME + "-");
+	public static Scheduler virtual(RpcThreads source) {
+		TaskExecutor threads = source.virtual(NAME + "-")::execute;
 		int carriers = Integer.getInteger("jdk.virtualThreadScheduler.parallelism",
 				Runtime.getRuntime().availableProcessors());
 		return new VirtualHandlers(threads, new CarrierQueue(carriers),
@@ -54,28 +54,15 @@ public final class HandlerSchedulers {
 	 * demand
 	 * @param queueCapacity how many calls may wait for each thread
 	 */
-	public static Scheduler bounded(@Nullable Integer maxThreads, int queueCapacity) {
+	public static Scheduler bounded(@Nullable Integer maxThreads, int queueCapacity, RpcThreads source) {
 		int threads = (maxThreads != null) ? maxThreads : Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE;
-		ThreadFactory factory = threadFactory();
+		ThreadFactory factory = source.numbered(NAME + "-");
 		return new HandlerPool(
 				new HandlerQueue(threads, (maxThreads != null) ? 0 : RESERVE_THREADS,
 						(maxThreads != null) ? 0 : COMPENSATING_THREADS, (long) threads * queueCapacity,
 						Runtime.getRuntime().availableProcessors()),
 				factory, Duration.ofSeconds(IDLE_SECONDS),
 				Schedulers.newBoundedElastic(threads, queueCapacity, factory, IDLE_SECONDS));
-	}
-
-	// Handler threads start each other, and must inherit nothing from a handler
-	private static ThreadFactory threadFactory() {
-		AtomicInteger number = new AtomicInteger();
-		ClassLoader loader = Thread.currentThread().getContextClassLoader();
-		return (task) -> {
-			Thread thread = new Thread(null, task, NAME + "-" + number.incrementAndGet(), 0, false);
-			thread.setDaemon(true);
-			thread.setPriority(Thread.NORM_PRIORITY);
-			thread.setContextClassLoader(loader);
-			return thread;
-		};
 	}
 
 	private static ExecutorService executor(TaskExecutor threads) {

@@ -29,7 +29,7 @@ import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.RequestHead;
 import io.rpcnet.internal.http.RequestHeadReader;
 import io.rpcnet.internal.jwt.HttpTokens;
-import io.rpcnet.internal.thread.DaemonThreads;
+import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Runs the requests that {@link ServletGatewayMapping} has mapped, each as a
@@ -60,7 +60,7 @@ public final class ServletGatewayAdapter implements HandlerAdapter, Ordered, Dis
 		this.heads = heads;
 		this.security = ClassUtils.isPresent(HttpTokens.CHAIN, getClass().getClassLoader()) ? new ServletSecurity(beans)
 				: null;
-		this.writers = Executors.newCachedThreadPool(DaemonThreads.numbered("rpcnet-http-"));
+		this.writers = Executors.newCachedThreadPool(RpcThreads.ofStartingApplication().numbered("rpcnet-http-"));
 	}
 
 	@Override

@@ -29,6 +29,7 @@ import io.rpcnet.TestCertificates;
 import io.rpcnet.audit.AuditTrailAutoConfiguration;
 import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.security.RejectedCallListener;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.tls.RejectedPeerListener;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -108,7 +109,7 @@ class AuditTrailTests {
 	@Test
 	void whenTheRepositoryHangsThenNobodyWaitsForIt(CapturedOutput output) {
 		CountDownLatch never = new CountDownLatch(1);
-		AuditQueue queue = new AuditQueue(Duration.ofMillis(10));
+		AuditQueue queue = new AuditQueue(Duration.ofMillis(10), RpcThreads.SHARED);
 		IntStream.rangeClosed(0, AuditQueue.MOST_WAITING).forEach((i) -> queue.add(() -> {
 			try {
 				never.await();
