@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
@@ -26,6 +26,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.operations.ServerNotices;
 import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.CallerIntroduction;
@@ -38,7 +39,7 @@ import io.rpcnet.transport.ServerProperties;
  * @param runtime the parts that all outgoing calls share
  * @param beans provides the other parts, some of which only members or directors have
  */
-record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runtime, BeanFactory beans) {
+record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runtime, ListableBeanFactory beans) {
 
 	/**
 	 * Create the connections of typed clients.
@@ -56,7 +57,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 		// Created first, so that the event loops are closed after the connections
 		EventLoops shared = this.beans.getBean(EventLoops.class);
 		RpcConnectionFactory sockets = this.runtime.sockets().get();
-		AttachedWorkers workers = this.beans.getBeanProvider(AttachedWorkers.class).getIfAvailable();
+		AttachedWorkers workers = OwnBeans.provider(AttachedWorkers.class, this.beans).getIfAvailable();
 		NodeIdentities identities = new NodeIdentities((name) -> workers != null && workers.grants().covers(name));
 		NodeConnections connections = create(nodes, shared, sockets, workers,
 				new SelectionRules(this.runtime.balancing(), identities, this.runtime.servers()));
@@ -66,7 +67,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 		}
 		if (source.isGossip()) {
 			// Nodes from other sources do not have the ids of members
-			this.beans.getBeanProvider(Reachability.class).ifAvailable(connections::reportTo);
+			OwnBeans.provider(Reachability.class, this.beans).ifAvailable(connections::reportTo);
 		}
 		return connections;
 	}

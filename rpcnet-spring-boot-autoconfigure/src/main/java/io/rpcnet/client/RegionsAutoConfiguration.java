@@ -1,6 +1,6 @@
 package io.rpcnet.client;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -10,11 +10,14 @@ import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
+import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
 
 /**
@@ -24,14 +27,15 @@ import io.rpcnet.transport.ServerProperties;
  */
 @AutoConfiguration(after = RpcClientAutoConfiguration.class)
 @ConditionalOnForwarding
+@OncePer(RpcServer.class)
 public final class RegionsAutoConfiguration {
 
 	@Bean(destroyMethod = "close")
 	@Lazy
 	Regions rpcRegions(OverflowSettings overflow, RpcClientProperties properties, ServerProperties server,
-			TlsContexts tlsContexts, NodeConnections connections, ClientRuntime runtime, BeanFactory beans) {
+			TlsContexts tlsContexts, NodeConnections connections, ClientRuntime runtime, ListableBeanFactory beans) {
 		NodeConnectionsFactory factory = new NodeConnectionsFactory(properties, runtime, beans);
-		Reachability tracker = beans.getBeanProvider(Reachability.class).getIfAvailable(Reachability::new);
+		Reachability tracker = OwnBeans.provider(Reachability.class, beans).getIfAvailable(Reachability::new);
 		Mono<?> found = connections.directory()
 			.joined()
 			.then(Mono.delay(LoadBalancingSelector.waitTime(runtime.settings().waitForWorker()),

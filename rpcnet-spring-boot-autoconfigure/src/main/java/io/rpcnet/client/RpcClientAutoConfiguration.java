@@ -39,6 +39,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.condition.OnSettingsCondition;
+import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.ForwardingRuntimeHints;
 import io.rpcnet.internal.forward.Regions;
@@ -51,6 +52,7 @@ import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.proxy.NodeBroadcast;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
@@ -115,6 +117,7 @@ public final class RpcClientAutoConfiguration {
 	@Bean
 	@Lazy
 	@ConditionalOnForwarding
+	@OncePer(RpcServer.class)
 	@ImportRuntimeHints(ForwardingRuntimeHints.class)
 	ForwardingClient rpcForwardingClient(NodeConnections connections, ClientRuntime runtime, BeanFactory beans,
 			ObjectProvider<Regions> regions) {

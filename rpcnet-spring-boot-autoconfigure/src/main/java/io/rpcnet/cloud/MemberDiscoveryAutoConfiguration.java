@@ -18,7 +18,7 @@ import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -30,6 +30,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.cloud.MemberDiscoveryClient;
 import io.rpcnet.internal.cloud.MemberReactiveDiscoveryClient;
 import io.rpcnet.internal.cloud.OwnRegistration;
+import io.rpcnet.internal.condition.OncePer;
 
 /**
  * Auto-configuration that makes cluster members available as Spring Cloud service
@@ -42,6 +43,7 @@ import io.rpcnet.internal.cloud.OwnRegistration;
 @ConditionalOnDiscoveryEnabled
 @ConditionalOnBooleanProperty(name = "rpcnet.cluster.discovery-client.enabled", matchIfMissing = true)
 @ConditionalOnBean(ClusterMembership.class)
+@OncePer(ClusterMembership.class)
 public final class MemberDiscoveryAutoConfiguration {
 
 	@Bean
@@ -63,14 +65,18 @@ public final class MemberDiscoveryAutoConfiguration {
 
 	// Spring Cloud's health indicator for discovery reports nothing before this event
 	@Bean
-	ApplicationListener<ApplicationStartedEvent> rpcRegistered(ClusterMembership membership,
-			ApplicationEventPublisher publisher, ObjectProvider<InstanceCaches> caches) {
+	ApplicationListener<ApplicationStartedEvent> rpcRegistered(ClusterMembership membership, ApplicationContext context,
+			ObjectProvider<InstanceCaches> caches) {
 		AtomicLong changes = new AtomicLong();
 		membership.addListener((event) -> {
 			caches.ifAvailable(InstanceCaches::clear);
-			publisher.publishEvent(new HeartbeatEvent(membership, changes.incrementAndGet()));
+			context.publishEvent(new HeartbeatEvent(membership, changes.incrementAndGet()));
 		});
-		return (started) -> publisher.publishEvent(new InstanceRegisteredEvent<>(membership, membership.self()));
+		return (started) -> {
+			if (started.getApplicationContext() == context) {
+				context.publishEvent(new InstanceRegisteredEvent<>(membership, membership.self()));
+			}
+		};
 	}
 
 	/**

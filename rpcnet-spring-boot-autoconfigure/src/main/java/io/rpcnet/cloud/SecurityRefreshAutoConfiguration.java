@@ -20,6 +20,7 @@ import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.review.AccessReport;
 import io.rpcnet.internal.security.review.SecurityRefresh;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.security.CallGateAutoConfiguration;
 import io.rpcnet.security.SecurityProperties;
@@ -39,12 +40,11 @@ public final class SecurityRefreshAutoConfiguration {
 	@Lazy
 	@ConditionalOnBean(AccessReport.class)
 	SecurityRefresh rpcSecurityRefresh(SecurityProperties properties, Environment environment,
-			ConfigurableListableBeanFactory beans, AccessRules rules, ObjectProvider<TokenGate> gate,
-			ObjectProvider<LocalIssuer> localIssuer) {
+			ConfigurableListableBeanFactory beans, AccessRules rules, ObjectProvider<LocalIssuer> localIssuer) {
 		return new SecurityRefresh(properties, () -> {
 			SecurityProperties now = WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, environment);
 			return RuleSettings.read(now, environment, beans);
-		}, rules, gate, localIssuer);
+		}, rules, OwnBeans.provider(TokenGate.class, beans), localIssuer);
 	}
 
 	@Bean

@@ -14,6 +14,7 @@ import org.springframework.core.env.Environment;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.condition.OnClusterCondition;
+import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.gossip.GossipRuntimeHints;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.readiness.Majority;
@@ -27,6 +28,7 @@ import io.rpcnet.internal.readiness.Majority;
 @Conditional(OnClusterCondition.class)
 @ImportRuntimeHints(GossipRuntimeHints.class)
 @EnableConfigurationProperties({ NodeProperties.class, ClusterProperties.class })
+@OncePer(ClusterMembership.class)
 public final class ClusterAutoConfiguration {
 
 	@Bean

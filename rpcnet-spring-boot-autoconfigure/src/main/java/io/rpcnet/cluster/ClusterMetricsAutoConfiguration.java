@@ -11,6 +11,7 @@ import org.springframework.context.annotation.Bean;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
+import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.observability.ClusterMetrics;
 import io.rpcnet.internal.observability.ContractMetrics;
 import io.rpcnet.internal.readiness.ClusterReadiness;
@@ -23,6 +24,7 @@ import io.rpcnet.internal.readiness.ClusterReadiness;
 @AutoConfiguration(after = ClusterAutoConfiguration.class)
 @ConditionalOnClass(MeterBinder.class)
 @ConditionalOnBean({ NodeRegistry.class, WorkerRegistry.class })
+@OncePer(ClusterMembership.class)
 public final class ClusterMetricsAutoConfiguration {
 
 	@Bean

@@ -15,6 +15,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
+import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.connection.DirectorNotices;
 import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.forward.AttachGrants;
@@ -24,6 +25,7 @@ import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.server.ServerRuntime;
+import io.rpcnet.transport.RpcServer;
 
 /**
  * Auto-configuration of a director.
@@ -33,6 +35,7 @@ import io.rpcnet.internal.server.ServerRuntime;
 @AutoConfiguration(after = RpcClientAutoConfiguration.class)
 @ConditionalOnForwarding
 @EnableConfigurationProperties({ DirectorProperties.class, NodeProperties.class })
+@OncePer(RpcServer.class)
 public final class DirectorAutoConfiguration {
 
 	@Bean

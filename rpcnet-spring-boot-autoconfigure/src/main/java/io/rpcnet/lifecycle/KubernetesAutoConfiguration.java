@@ -6,18 +6,21 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
 import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.SpringProperties;
-import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.cluster.ClusterAutoConfiguration;
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.settings.OwnBeans;
+import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
@@ -35,9 +38,11 @@ public final class KubernetesAutoConfiguration {
 	private static final Logger logger = LoggerFactory.getLogger(KubernetesAutoConfiguration.class);
 
 	@Bean
-	SmartInitializingSingleton rpcMissingWebServerWarning(Environment environment) {
+	SmartInitializingSingleton rpcMissingWebServerWarning(ApplicationContext context) {
 		return () -> {
-			if (CloudPlatform.KUBERNETES.isActive(environment)) {
+			boolean node = OwnBeans.contain(RpcServer.class, context)
+					|| OwnBeans.contain(ClusterMembership.class, context);
+			if (node && CloudPlatform.KUBERNETES.isActive(context.getEnvironment())) {
 				StartupWarning.MISSING_WEB_SERVER.report(logger,
 						"This node runs on Kubernetes without a web server, so HTTP probes fail and Prometheus "
 								+ "cannot scrape it. Add org.springframework.boot:spring-boot-starter-webflux or "

@@ -23,8 +23,10 @@ import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
+import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.connection.DrainNotices;
 import io.rpcnet.internal.operations.ApplicationReadiness;
 import io.rpcnet.internal.operations.CoordinatedDrain;
@@ -32,6 +34,7 @@ import io.rpcnet.internal.operations.DrainedNode;
 import io.rpcnet.internal.operations.ServerNotices;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
@@ -48,6 +51,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 		ClusterAutoConfiguration.class, RpcClientAutoConfiguration.class })
 @ConditionalOnRpcNode
 @EnableConfigurationProperties(LifecycleProperties.class)
+@OncePer({ RpcServer.class, ClusterMembership.class })
 public final class LifecycleAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcDrain.class);
@@ -57,11 +61,10 @@ public final class LifecycleAutoConfiguration {
 	private static final Duration USUAL_PHASE_TIMEOUT = Duration.ofSeconds(30);
 
 	@Bean
-	ApplicationReadiness rpcApplicationReadiness(LifecycleProperties properties,
-			ObjectProvider<ServerNotices> notices) {
-		ServerNotices server = notices.getIfAvailable();
+	ApplicationReadiness rpcApplicationReadiness(LifecycleProperties properties, ApplicationContext context) {
+		ServerNotices server = OwnBeans.provider(ServerNotices.class, context).getIfAvailable();
 		return new ApplicationReadiness(properties.readinessMode(), (server != null) ? server.readiness() : null,
-				RpcScheduler.TIMERS::get);
+				RpcScheduler.TIMERS::get, context);
 	}
 
 	@Bean

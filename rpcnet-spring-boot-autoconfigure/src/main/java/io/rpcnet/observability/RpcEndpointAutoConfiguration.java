@@ -26,6 +26,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
+import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.diagnosis.RecentCalls;
 import io.rpcnet.internal.operations.CrossOriginGuard;
 import io.rpcnet.internal.operations.CurrentRequest;
@@ -43,6 +44,7 @@ import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.page.WebUiResponses;
 import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.settings.DevelopmentMode;
+import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
@@ -60,12 +62,14 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 public final class RpcEndpointAutoConfiguration {
 
 	@Bean
+	@OncePer({ RpcServer.class, ClusterMembership.class })
 	RecentCalls rpcRecentCalls() {
 		return new RecentCalls(System::nanoTime);
 	}
 
 	// Not lazy: it must receive all membership events
 	@Bean
+	@OncePer({ RpcServer.class, ClusterMembership.class })
 	NodeManagement rpcNodeManagement(ConfigurableApplicationContext application,
 			ObjectProvider<ClusterMembership> membership) {
 		return new NodeManagement(application, membership.getIfAvailable());

@@ -9,8 +9,11 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.internal.condition.OnRpcServerCondition;
@@ -25,7 +28,8 @@ import io.rpcnet.internal.server.route.RouteTable;
  */
 @AutoConfiguration
 @Conditional(HiddenServicesAutoConfiguration.OnPossibleServer.class)
-public final class HiddenServicesAutoConfiguration implements SmartInitializingSingleton {
+public final class HiddenServicesAutoConfiguration
+		implements SmartInitializingSingleton, ApplicationListener<ContextRefreshedEvent> {
 
 	/** Injected with a setter, because the constructor is public API. */
 	private @Nullable ConfigurableListableBeanFactory beans;
@@ -40,6 +44,21 @@ public final class HiddenServicesAutoConfiguration implements SmartInitializingS
 		ConfigurableListableBeanFactory factory = Objects.requireNonNull(this.beans);
 		RouteTable routes = factory.getBeanProvider(RouteTable.class).getIfAvailable();
 		new HiddenServices(factory, routes != null, (bean) -> routes != null && routes.leadsTo(bean)).check();
+	}
+
+	// Also receives the events of child contexts, which may have no auto-configuration
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		if (event.getApplicationContext() instanceof ConfigurableApplicationContext context
+				&& context.getParent() != null) {
+			new ChildContextServices(context).check();
+		}
+	}
+
+	// A warning may have to fail the startup
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
 	}
 
 	static final class OnPossibleServer extends SpringBootCondition {

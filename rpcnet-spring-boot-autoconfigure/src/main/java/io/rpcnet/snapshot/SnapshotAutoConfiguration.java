@@ -9,6 +9,7 @@ import org.springframework.context.annotation.Bean;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
+import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.operations.SnapshotKeeper;
 
 /**
@@ -19,6 +20,7 @@ import io.rpcnet.internal.operations.SnapshotKeeper;
 @AutoConfiguration(after = ClusterAutoConfiguration.class)
 @ConditionalOnBean(ClusterMembership.class)
 @EnableConfigurationProperties({ SnapshotProperties.class, ClusterProperties.class })
+@OncePer(ClusterMembership.class)
 public final class SnapshotAutoConfiguration {
 
 	@Bean

@@ -2,6 +2,7 @@ package io.rpcnet.internal.export;
 
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,15 +34,21 @@ public final class ServiceBeans {
 	 */
 	public static List<ServiceBean> in(ConfigurableListableBeanFactory beans) {
 		Map<String, ServiceBean> services = new LinkedHashMap<>();
-		for (String name : ServiceSearch.annotated(beans)) {
+		for (String name : names(beans)) {
 			add(name, beans, services);
 		}
+		return List.copyOf(services.values());
+	}
+
+	/** Return the names of the service beans, without creating them. */
+	public static Set<String> names(ConfigurableListableBeanFactory beans) {
+		Set<String> names = new LinkedHashSet<>(ServiceSearch.annotated(beans));
 		for (String name : beans.getBeanDefinitionNames()) {
 			if (FactoryMethodServices.isCreatedAsService(beans, name)) {
-				add(name, beans, services);
+				names.add(name);
 			}
 		}
-		return List.copyOf(services.values());
+		return names;
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.settings;
 
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.HashMap;
+import java.util.Map;
 
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
@@ -23,14 +24,21 @@ public final class LocalPorts {
 	 * @param name the name of the property, such as {@code local.rpcnet.server.port}
 	 * @param port the bound port
 	 */
-	public static void publish(ConfigurableEnvironment environment, String name, int port) {
+	public static synchronized void publish(ConfigurableEnvironment environment, String name, int port) {
 		MutablePropertySources sources = environment.getPropertySources();
-		MapPropertySource ports = (MapPropertySource) sources.get(SOURCE);
-		if (ports == null) {
-			ports = new MapPropertySource(SOURCE, new ConcurrentHashMap<>());
-			sources.addFirst(ports);
+		// A copy, because a child context shares the property sources of its parent
+		Map<String, Object> ports = new HashMap<>();
+		if (sources.get(SOURCE) instanceof MapPropertySource published) {
+			ports.putAll(published.getSource());
 		}
-		ports.getSource().put(name, port);
+		ports.put(name, port);
+		MapPropertySource source = new MapPropertySource(SOURCE, ports);
+		if (sources.contains(SOURCE)) {
+			sources.replace(SOURCE, source);
+		}
+		else {
+			sources.addFirst(source);
+		}
 	}
 
 }

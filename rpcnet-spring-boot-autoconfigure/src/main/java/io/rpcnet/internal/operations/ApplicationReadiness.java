@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.Disposable;
@@ -23,8 +24,8 @@ import io.rpcnet.lifecycle.RpcDrain;
 
 /**
  * Follows Spring Boot's readiness state, and passes it on to the callers of this node. It
- * ignores the states that a drain publishes, which are not the application's.
- * Thread-safe.
+ * ignores the states that a drain or a child context publishes, which are not the
+ * application's. Thread-safe.
  */
 public final class ApplicationReadiness extends AbstractLifecycle
 		implements ApplicationListener<AvailabilityChangeEvent<?>>, SmartLifecycle {
@@ -40,6 +41,8 @@ public final class ApplicationReadiness extends AbstractLifecycle
 
 	private final Supplier<Scheduler> timer;
 
+	private final ApplicationContext context;
+
 	private volatile boolean ready;
 
 	private Disposable warning = Disposables.disposed();
@@ -48,10 +51,12 @@ public final class ApplicationReadiness extends AbstractLifecycle
 	 * Create the state of an application that is starting.
 	 * @param notices informs the callers, or null if this node serves no calls
 	 */
-	public ApplicationReadiness(ReadinessMode mode, @Nullable ReadinessNotices notices, Supplier<Scheduler> timer) {
+	public ApplicationReadiness(ReadinessMode mode, @Nullable ReadinessNotices notices, Supplier<Scheduler> timer,
+			ApplicationContext context) {
 		this.mode = mode;
 		this.notices = notices;
 		this.timer = timer;
+		this.context = context;
 		this.ready = mode == ReadinessMode.OFF;
 		announce();
 	}
@@ -68,13 +73,20 @@ public final class ApplicationReadiness extends AbstractLifecycle
 
 	@Override
 	public synchronized void onApplicationEvent(AvailabilityChangeEvent<?> event) {
-		if (event.getState() instanceof ReadinessState state && event.getSource() != RpcDrain.class) {
+		if (event.getState() instanceof ReadinessState state && event.getSource() != RpcDrain.class
+				&& !isDescendant(event.getSource())) {
 			boolean accepting = state == ReadinessState.ACCEPTING_TRAFFIC || this.mode == ReadinessMode.OFF;
 			if (accepting != this.ready) {
 				this.ready = accepting;
 				announce();
 			}
 		}
+	}
+
+	// Spring also publishes the events of a context in all its ancestors
+	private boolean isDescendant(@Nullable Object source) {
+		return source instanceof ApplicationContext other
+				&& (other.getParent() == this.context || isDescendant(other.getParent()));
 	}
 
 	// An executor could reorder the events

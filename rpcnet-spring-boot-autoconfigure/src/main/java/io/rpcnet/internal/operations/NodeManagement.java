@@ -27,6 +27,7 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.service.RpcServices;
 import io.rpcnet.tls.RpcCertificates;
@@ -63,7 +64,8 @@ public final class NodeManagement implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		if (this.membership instanceof ScaleCubeMembership gossip) {
+		if (this.membership instanceof ScaleCubeMembership gossip
+				&& OwnBeans.contain(ScaleCubeMembership.class, this.application)) {
 			gossip.reportWith(new GossipReports(this.report, JSON));
 		}
 	}

@@ -30,6 +30,7 @@ import io.rpcnet.internal.security.review.SecurityRefresh;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.HandlerSettings;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.PropertySnapshot;
 import io.rpcnet.internal.settings.Refreshable;
@@ -150,7 +151,7 @@ public final class CallPolicies {
 			.map(ContractMethod::route)
 			.distinct()
 			.toList();
-		this.application.getBeanProvider(RouteTable.class).ifAvailable((routes) -> {
+		OwnBeans.provider(RouteTable.class, this.application).ifAvailable((routes) -> {
 			Integer limit = Binder.get(environment)
 				.bind(SERVER_LIMIT, Integer.class)
 				.map((size) -> PropertyChecks.positive(size, SERVER_LIMIT))
