@@ -3,13 +3,18 @@ package io.rpcnet.cloud;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
+import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.server.route.RouteTable;
 
 /**
  * Auto-configuration that applies changed timeouts, retries and concurrency limits when
@@ -17,16 +22,42 @@ import io.rpcnet.internal.policy.ClientRuntime;
  *
  * @since 0.1.0
  */
-@AutoConfiguration(afterName = "io.rpcnet.client.RpcClientAutoConfiguration")
+@AutoConfiguration(
+		afterName = { "io.rpcnet.client.RpcClientAutoConfiguration", "io.rpcnet.service.RpcServiceAutoConfiguration" })
 @ConditionalOnClass(EnvironmentChangeEvent.class)
-@ConditionalOnBean(value = ClientRuntime.class, search = SearchStrategy.CURRENT)
 public final class PolicyRefreshAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
+	@ConditionalOnBean(value = ClientRuntime.class, search = SearchStrategy.CURRENT)
 	ApplicationListener<EnvironmentChangeEvent> rpcPolicyRefresh(ClientRuntime runtime) {
-		runtime.policies().expectRefresh();
-		return (changed) -> runtime.policies().refresh();
+		return refreshing(runtime.policies());
+	}
+
+	private static ApplicationListener<EnvironmentChangeEvent> refreshing(CallPolicies policies) {
+		policies.expectRefresh();
+		return (changed) -> policies.refresh();
+	}
+
+	/**
+	 * For a server that excludes the auto-configuration of clients.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBean(value = RouteTable.class, search = SearchStrategy.CURRENT)
+	@ConditionalOnMissingBean(value = ClientRuntime.class, search = SearchStrategy.CURRENT)
+	static class WithoutClients {
+
+		@Bean
+		CallPolicies rpcServerPolicies(ApplicationContext application) {
+			return new CallPolicies(application);
+		}
+
+		@Bean
+		@Lazy(false)
+		ApplicationListener<EnvironmentChangeEvent> rpcServerPolicyRefresh(CallPolicies policies) {
+			return refreshing(policies);
+		}
+
 	}
 
 }

@@ -139,7 +139,8 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 
 	Optional<CallPolicies> policies() {
 		return Optional.ofNullable(this.application.getBeanProvider(ClientRuntime.class).getIfAvailable())
-			.map(ClientRuntime::policies);
+			.map(ClientRuntime::policies)
+			.or(() -> this.application.getBeanProvider(CallPolicies.class).stream().findFirst());
 	}
 
 	Overview overview() {

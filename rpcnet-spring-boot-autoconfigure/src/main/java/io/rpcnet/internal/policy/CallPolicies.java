@@ -18,6 +18,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.util.Assert;
 
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.internal.client.ClientSettings;
@@ -50,11 +51,7 @@ public final class CallPolicies {
 
 	private final ApplicationContext application;
 
-	private final Refreshable<ClientSettings> client;
-
-	private final Function<RpcClientProperties, ClientSettings> reader;
-
-	private final Supplier<Stream<ContractMethod>> called;
+	private final @Nullable Clients clients;
 
 	private final StaleFiles files = new StaleFiles();
 
@@ -71,13 +68,18 @@ public final class CallPolicies {
 	public CallPolicies(ApplicationContext application, ClientSettings client,
 			Function<RpcClientProperties, ClientSettings> reader, Supplier<Stream<ContractMethod>> called) {
 		this.application = application;
-		this.client = new Refreshable<>(client);
-		this.reader = reader;
-		this.called = called;
+		this.clients = new Clients(new Refreshable<>(client), reader, called);
+	}
+
+	/** Create the policies of an application that has excluded typed clients. */
+	public CallPolicies(ApplicationContext application) {
+		this.application = application;
+		this.clients = null;
 	}
 
 	public Refreshable<ClientSettings> client() {
-		return this.client;
+		Assert.state(this.clients != null, "The application has no typed clients");
+		return this.clients.settings();
 	}
 
 	/** Return why the current properties are not applied, or null if they are. */
@@ -144,13 +146,27 @@ public final class CallPolicies {
 
 	private void apply() {
 		Environment environment = this.application.getEnvironment();
-		ClientSettings settings = this.reader
+		if (this.clients == null) {
+			applyToServer(environment);
+			return;
+		}
+		ClientSettings settings = this.clients.reader()
 			.apply(WrittenProperties.bind(ContractSettingsReader.CLIENT, RpcClientProperties.class, environment));
-		List<String> stopped = this.called.get()
-			.filter((method) -> finishesOneWay(this.client.current(), method) && !finishesOneWay(settings, method))
+		List<String> stopped = called()
+			.filter((method) -> finishesOneWay(client().current(), method) && !finishesOneWay(settings, method))
 			.map(ContractMethod::route)
 			.distinct()
 			.toList();
+		applyToServer(environment);
+		client().replace(settings);
+		if (!stopped.isEmpty()) {
+			logger.warn(
+					"The one-way methods {} now have a timeout, which cancels their running handlers. The default timeout lets them finish",
+					stopped);
+		}
+	}
+
+	private void applyToServer(Environment environment) {
 		OwnBeans.provider(RouteTable.class, this.application).ifAvailable((routes) -> {
 			Integer limit = Binder.get(environment)
 				.bind(SERVER_LIMIT, Integer.class)
@@ -161,12 +177,10 @@ public final class CallPolicies {
 			routes.limit(handlers);
 			this.application.getBean(RequestLimits.class).setMaxConcurrent(limit);
 		});
-		this.client.replace(settings);
-		if (!stopped.isEmpty()) {
-			logger.warn(
-					"The one-way methods {} now have a timeout, which cancels their running handlers. The default timeout lets them finish",
-					stopped);
-		}
+	}
+
+	private Stream<ContractMethod> called() {
+		return (this.clients != null) ? this.clients.called().get() : Stream.empty();
 	}
 
 	private static boolean finishesOneWay(ClientSettings settings, ContractMethod method) {
@@ -221,9 +235,13 @@ public final class CallPolicies {
 		State now = state();
 		List<String> needRestart = new ArrayList<>(now.seen().changed(now.startup()));
 		needRestart.removeIf((key) -> PropertySnapshot.isRefreshable(key) || PropertySnapshot.correction(key) != null);
+		ClientSettings settings = (this.clients != null) ? client().current() : null;
 		return new PoliciesView(now.appliedAt(), rejection(), needRestart,
-				new EffectiveValues(this.client.current(), now.applied()).of(this.called.get(), this.application),
-				attached);
+				new EffectiveValues(settings, now.applied()).of(called(), this.application), attached);
+	}
+
+	private record Clients(Refreshable<ClientSettings> settings, Function<RpcClientProperties, ClientSettings> reader,
+			Supplier<Stream<ContractMethod>> called) {
 	}
 
 	private record State(PropertySnapshot startup, PropertySnapshot seen, PropertySnapshot applied, Instant appliedAt) {

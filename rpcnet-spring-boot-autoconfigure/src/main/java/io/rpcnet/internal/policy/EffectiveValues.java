@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
 
@@ -32,10 +33,10 @@ import io.rpcnet.internal.settings.PropertySnapshot;
 /**
  * Lists the policies of each method with their sources.
  *
- * @param settings the current settings of clients
+ * @param settings the current settings of clients, or null without typed clients
  * @param properties the properties that they were read from
  */
-record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
+record EffectiveValues(@Nullable ClientSettings settings, PropertySnapshot properties) {
 
 	private static final String DEFAULT = "default";
 
@@ -46,11 +47,18 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 	private static final Comparator<Value> BY_METHOD = Comparator.comparing(Value::method);
 
 	List<Value> of(Stream<ContractMethod> called, ApplicationContext beans) {
-		List<Stream<Value>> values = new ArrayList<>(List.of(called.flatMap(this::called)));
-		values.add(BoundProperties.list("rpcnet.http.contracts", beans.getEnvironment()).stream().map(this::overHttp));
+		List<Stream<Value>> values = new ArrayList<>();
 		ObjectProvider<RequestLimits> limits = beans.getBeanProvider(RequestLimits.class);
-		for (RouteForwarder forwarder : beans.getBeanProvider(RouteForwarder.class)) {
-			forwarder.contracts().forEach((contract) -> values.add(forwarded(contract, limits.getObject())));
+		ClientSettings client = this.settings;
+		if (client != null) {
+			values.add(called.flatMap((method) -> called(method, client)));
+			values.add(BoundProperties.list("rpcnet.http.contracts", beans.getEnvironment())
+				.stream()
+				.map((contracts) -> overHttp(contracts, client)));
+			for (RouteForwarder forwarder : beans.getBeanProvider(RouteForwarder.class)) {
+				forwarder.contracts()
+					.forEach((contract) -> values.add(forwarded(contract, client, limits.getObject())));
+			}
 		}
 		for (RouteTable routes : beans.getBeanProvider(RouteTable.class)) {
 			routes.applicationMethods().forEach((method) -> values.add(served(method, limits.getObject())));
@@ -58,8 +66,8 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 		return values.stream().flatMap(Function.identity()).distinct().sorted(BY_METHOD).toList();
 	}
 
-	private Stream<Value> called(ContractMethod method) {
-		CallSettings call = this.settings.contract(method.service()).of(method, Map.of());
+	private Stream<Value> called(ContractMethod method, ClientSettings client) {
+		CallSettings call = client.contract(method.service()).of(method, Map.of());
 		boolean annotated = call.timeoutKey().startsWith("@");
 		String source = (annotated || this.properties.get(call.timeoutKey()) != null) ? call.timeoutKey() : DEFAULT;
 		Duration declared = method.timeout();
@@ -75,9 +83,9 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 								oneWay ? "one-way method" : "not idempotent")));
 	}
 
-	private Value overHttp(String contracts) {
-		return new Value("http", contracts.replaceFirst("(?<!\\*)$", ".*"), "timeout over HTTP",
-				text(this.settings.timeout()), source("", "", "timeout"));
+	private Value overHttp(String contracts, ClientSettings client) {
+		return new Value("http", contracts.replaceFirst("(?<!\\*)$", ".*"), "timeout over HTTP", text(client.timeout()),
+				source("", "", "timeout"));
 	}
 
 	private static Stream<Value> limit(String side, String route, RequestLimits node) {
@@ -85,8 +93,8 @@ record EffectiveValues(ClientSettings settings, PropertySnapshot properties) {
 			.map((limit) -> new Value(side, route, LIMIT, String.valueOf(limit), CallPolicies.SERVER_LIMIT));
 	}
 
-	private Stream<Value> forwarded(String contract, RequestLimits node) {
-		RetryPolicy retry = this.settings.contract(contract).retry();
+	private Stream<Value> forwarded(String contract, ClientSettings client, RequestLimits node) {
+		RetryPolicy retry = client.contract(contract).retry();
 		return Stream.concat(limit("forward", contract + ".*", node),
 				retries("forward", contract + ".*", retry.forwarded(),
 						(policy) -> (policy.equals(ATTEMPTS) && retry.maxAttempts() > retry.forwarded().maxAttempts())
