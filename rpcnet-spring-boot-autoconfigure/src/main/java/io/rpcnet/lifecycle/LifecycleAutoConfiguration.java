@@ -9,23 +9,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.cluster.OwnNode;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
+import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.connection.DrainNotices;
 import io.rpcnet.internal.operations.ApplicationReadiness;
@@ -104,6 +109,15 @@ public final class LifecycleAutoConfiguration {
 		catch (RuntimeException ex) {
 			logger.warn("A readiness listener failed. Draining continues", ex);
 		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ HealthEndpointGroups.class, Endpoint.class })
+	@ConditionalOnProperty(name = ReadinessGroupCheck.MODE, havingValue = "strict")
+	@ConditionalOnRpcServer
+	@Import(ReadinessGroupCheck.class)
+	static class StrictReadiness {
+
 	}
 
 	@Configuration(value = "rpcReadinessMetrics", proxyBeanMethods = false)
