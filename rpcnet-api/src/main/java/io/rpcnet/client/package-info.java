@@ -50,6 +50,10 @@
  * a second after such a node was connected, calls wait for nodes whose first connection
  * is still being opened.
  * <p>
+ * If an unexecuted call would fail after all of its retries, it goes on to at most three
+ * nodes of the same region that have not been ready yet. A one-way call does not, because
+ * its caller receives no rejection.
+ * <p>
  * The {@code p2c} strategy draws two nodes at random, which keeps callers from all
  * choosing the same node. The probability of a node depends on its weight and its recent
  * responses:

@@ -9,7 +9,11 @@ package io.rpcnet.lifecycle;
  */
 public enum ReadinessMode {
 
-	/** The node gets only the calls that no ready node can serve. */
+	/**
+	 * The node gets only the calls that no ready node can serve. Until the application
+	 * first publishes a readiness state, these include calls that would fail because
+	 * ready nodes are at capacity.
+	 */
 	LAST_RESORT,
 
 	/** The node gets no calls, not even from its own runners. */

@@ -158,9 +158,10 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 		}
 	}
 
-	// Usually the first of thousands is ready
+	// Usually the first of thousands is ready. STARTING is last, because it attracts
+	// rejected calls, which must not reach a worker that has withdrawn its readiness
 	private NodeReadiness bestWorker() {
-		return Stream.of(NodeReadiness.READY, NodeReadiness.NOT_READY)
+		return Stream.of(NodeReadiness.READY, NodeReadiness.NOT_READY, NodeReadiness.STARTING)
 			.filter((state) -> allConnections().anyMatch((worker) -> worker.readiness() == state && worker.isUsable()
 					&& worker.node().role() != NodeRole.DIRECTOR))
 			.findFirst()

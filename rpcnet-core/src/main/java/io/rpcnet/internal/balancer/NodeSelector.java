@@ -1,5 +1,7 @@
 package io.rpcnet.internal.balancer;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -54,6 +56,26 @@ public interface NodeSelector {
 	 * @return its connection, or null when no such node is connected
 	 */
 	@Nullable NodeConnection pickResponsive(Map<String, String> tags, Set<String> avoided);
+
+	/**
+	 * Choose a responsive node of this region that has not been ready yet.
+	 * @param tags the tags that it must have
+	 * @param avoided the ids of the nodes that must not be chosen
+	 * @param affinity the key whose node is preferred, or null for any node
+	 * @return its connection, or null when no such node is connected
+	 */
+	default @Nullable NodeConnection pickStarting(Map<String, String> tags, Set<String> avoided,
+			@Nullable String affinity) {
+		List<NodeConnection> all = workers().candidates().all();
+		if (all.stream().noneMatch(NodeConnection::isStarting)) {
+			return null;
+		}
+		Set<String> excluded = new HashSet<>(avoided);
+		all.stream().filter((node) -> !node.isStarting()).forEach((node) -> excluded.add(node.node().id()));
+		NodeConnection chosen = pick(tags, excluded, affinity);
+		return (chosen != null && chosen.region() == null && chosen.isStarting() && chosen.isResponsive()) ? chosen
+				: null;
+	}
 
 	/**
 	 * Choose a node, and wait for one if there is none.

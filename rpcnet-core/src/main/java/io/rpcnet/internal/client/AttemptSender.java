@@ -88,7 +88,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 			sendTo(picked, now).subscribe(this);
 			return;
 		}
-		Mono<NodeConnection> node = (picked != null) ? Mono.just(picked) : awaitTokenAndNode();
+		Mono<NodeConnection> node = (picked != null) ? Mono.just(picked) : awaitTokenAndNode(given);
 		AttemptTokens.adapt(this.call, this.attempt, node).flatMapMany(this::sendAfterWaiting).subscribe(this);
 	}
 
@@ -101,11 +101,12 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	}
 
 	// The token provider of a closed application has been destroyed
-	private Mono<NodeConnection> awaitTokenAndNode() {
+	private Mono<NodeConnection> awaitTokenAndNode(@Nullable NodeConnection given) {
 		return this.call.clientMethod()
 			.selector()
 			.workers()
-			.unlessClosed(() -> AttemptTokens.authenticate(this.call, this.attempt, this::awaitNode));
+			.unlessClosed(() -> AttemptTokens.authenticate(this.call, this.attempt,
+					() -> (given != null) ? Mono.just(given) : awaitNode()));
 	}
 
 	private Mono<NodeConnection> awaitNode() {

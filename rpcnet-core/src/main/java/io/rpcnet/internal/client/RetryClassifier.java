@@ -52,6 +52,13 @@ final class RetryClassifier {
 		return (responded && ClientFailures.decode(call, failure).isRetryable()) ? RetryReason.REFUSED : null;
 	}
 
+	/**
+	 * Return whether a node has rejected a call that any other node could still execute.
+	 */
+	static boolean isRejected(ClientCall call, Throwable failure) {
+		return !call.isBroadcast() && !call.isSettled() && WireErrors.isRejectedUnexecuted(failure);
+	}
+
 	/** Return whether a failure may mean that the node does not have the method. */
 	static boolean mayLackMethod(ClientCall call, Throwable failure) {
 		return WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED) && !call.isBroadcast() && !call.isSettled();

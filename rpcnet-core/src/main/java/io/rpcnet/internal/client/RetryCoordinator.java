@@ -36,6 +36,9 @@ final class RetryCoordinator {
 	/** The number of attempts of a call that nodes reject without executing it. */
 	private static final int MAX_UNEXECUTED = 3;
 
+	/** The number of further attempts on nodes that have not been ready yet. */
+	private static final int MAX_LAST_RESORTS = 3;
+
 	/** After this many lost connections, the call itself may be crashing the nodes. */
 	private static final int MAX_LOST = 2;
 
@@ -70,6 +73,8 @@ final class RetryCoordinator {
 	private int lost;
 
 	private int memoryWaits;
+
+	private int lastResorts;
 
 	/** The attempt that decided how the call ended, or else the last one. */
 	private Attempt last;
@@ -108,10 +113,14 @@ final class RetryCoordinator {
 
 	/**
 	 * Retry the call after an attempt has failed, if that is allowed.
-	 * @param reason the reason for a retry, or null if the call must not be retried
+	 * @param classified the reason for a retry, or null if at most a node that has not
+	 * been ready yet may get the call
 	 * @return false if the call has failed
 	 */
-	boolean recover(AttemptSender failed, @Nullable RetryReason reason, Throwable failure) {
+	boolean recover(AttemptSender failed, @Nullable RetryReason classified, Throwable failure) {
+		boolean unexecuted = classified == RetryReason.UNEXECUTED || RetryClassifier.isRejected(this.call, failure);
+		RetryReason reason = classified;
+		NodeConnection lastResort;
 		AttemptSender next;
 		long delay;
 		synchronized (this) {
@@ -120,13 +129,15 @@ final class RetryCoordinator {
 				return true;
 			}
 			this.last = failed.attempt();
-			if (reason == null) {
-				this.decided = true;
-				return false;
+			boolean exhausted = unexecuted && this.lastResorts > 0;
+			delay = (reason == null || exhausted) ? -1 : delay(failed.attempt(), reason, failure);
+			lastResort = (delay < 0 && unexecuted) ? takeLastResort(failed.attempt()) : null;
+			if (lastResort != null) {
+				reason = RetryReason.UNEXECUTED;
+				delay = 0;
 			}
-			delay = delay(failed.attempt(), reason, failure);
-			if (delay < 0) {
-				this.decided = reason == RetryReason.REFUSED || this.open.isEmpty();
+			if (reason == null || delay < 0) {
+				this.decided = reason == null || reason == RetryReason.REFUSED || this.open.isEmpty();
 				return !this.decided;
 			}
 			avoid(failed.attempt(), reason, failure);
@@ -142,12 +153,31 @@ final class RetryCoordinator {
 		}
 		this.call.recordRetry(reason);
 		if (delay == 0) {
-			send(next, null);
+			send(next, lastResort);
 		}
 		else {
 			RpcScheduler.TIMERS.get().schedule(() -> send(next, null), delay, TimeUnit.NANOSECONDS);
 		}
 		return true;
+	}
+
+	/**
+	 * Choose a node that has not been ready yet, for an unexecuted call that would
+	 * otherwise fail.
+	 * @return null if there is none, or the call has tried enough of them
+	 */
+	private @Nullable NodeConnection takeLastResort(Attempt rejected) {
+		NodeConnection called = rejected.chosen();
+		if (called == null || this.lastResorts == MAX_LAST_RESORTS) {
+			return null;
+		}
+		Set<String> avoided = avoided();
+		avoided.add(called.node().id());
+		NodeConnection starting = selector().pickStarting(this.call.tags(), avoided, this.call.affinity());
+		if (starting != null) {
+			this.lastResorts++;
+		}
+		return starting;
 	}
 
 	/**
@@ -212,8 +242,8 @@ final class RetryCoordinator {
 		Set<String> avoided = avoided();
 		avoided.add(rejecting(called, failure));
 		NodeConnection other = selector().pick(this.call.tags(), avoided, Set.of(), this.call.affinity());
-		// Workers that are at capacity are no reason for failover to another region, or
-		// to a node that is not ready
+		// Workers that are at capacity are no reason for failover to another region.
+		// A node that is not ready gets the call only from takeLastResort()
 		return other != null
 				&& (lacking || (other.region() == null && !called.readiness().isBetterThan(other.readiness())));
 	}

@@ -54,7 +54,7 @@ public final class ReadinessNotices {
 	private NodeReadiness state(boolean forMember) {
 		NodeReadiness own = this.application;
 		NodeReadiness forwarding = this.workers;
-		return (forMember || forwarding.isBetterThan(own)) ? own : forwarding;
+		return (forMember || forwarding.compareTo(own) < 0) ? own : forwarding;
 	}
 
 	private final class Client {

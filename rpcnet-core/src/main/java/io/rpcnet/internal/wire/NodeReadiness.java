@@ -6,28 +6,53 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How ready a server is for calls, in the order in which callers prefer it. A server is
- * ready until it sends a notice: a METADATA_PUSH with one entry, whose byte is the
- * ordinal. A client asks for notices with an empty entry of the same type in SETUP.
+ * ready until it sends a notice: a METADATA_PUSH with one entry, whose first byte is the
+ * rank. A client asks for notices with an empty entry of the same type in SETUP.
  */
 public enum NodeReadiness {
 
 	/** The server gets its full share of calls. */
-	READY,
+	READY(0),
+
+	/**
+	 * The application has not been ready yet, or no worker of a director has. The server
+	 * also gets the calls that ready servers have rejected.
+	 * <p>
+	 * It has the rank of {@link #NOT_READY}, which earlier versions send in this state.
+	 * With a better rank, the first upgraded server would get all of their calls.
+	 */
+	STARTING(1),
 
 	/** The application is not ready, or no worker of a director is ready. */
-	NOT_READY,
+	NOT_READY(1),
 
 	/** The server is a director without a worker that accepts calls. */
-	NO_WORKER,
+	NO_WORKER(2),
 
 	/** The application is not ready, and must get no calls. */
-	REFUSING;
+	REFUSING(3);
 
 	private static final String MIME_TYPE = "message/x.rpcnet.readiness.v0";
 
+	/**
+	 * The second byte of a notice of {@link #STARTING}, which earlier versions ignore.
+	 */
+	private static final int STARTING_MARK = 1;
+
+	private final int rank;
+
+	NodeReadiness(int rank) {
+		this.rank = rank;
+	}
+
+	/** Return the rank. Servers of the lowest rank share the calls. */
+	public int rank() {
+		return this.rank;
+	}
+
 	/** Return whether callers prefer this state to another. */
 	public boolean isBetterThan(NodeReadiness other) {
-		return compareTo(other) < 0;
+		return this.rank < other.rank;
 	}
 
 	/** Add the entry by which a client asks for notices to the metadata of SETUP. */
@@ -40,7 +65,9 @@ public enum NodeReadiness {
 	}
 
 	public ByteBuf encode() {
-		return MetadataEntry.writeHeader(Unpooled.buffer(), MIME_TYPE, 1).writeByte(ordinal());
+		boolean starting = this == STARTING;
+		ByteBuf notice = MetadataEntry.writeHeader(Unpooled.buffer(), MIME_TYPE, starting ? 2 : 1).writeByte(this.rank);
+		return starting ? notice.writeByte(STARTING_MARK) : notice;
 	}
 
 	/**
@@ -52,8 +79,13 @@ public enum NodeReadiness {
 		if (content == null || !content.isReadable()) {
 			return null;
 		}
-		int state = content.readUnsignedByte();
-		return (state <= REFUSING.ordinal()) ? values()[state] : NOT_READY;
+		return switch (content.readUnsignedByte()) {
+			case 0 -> READY;
+			case 1 -> (content.isReadable() && content.readByte() == STARTING_MARK) ? STARTING : NOT_READY;
+			case 2 -> NO_WORKER;
+			case 3 -> REFUSING;
+			default -> NOT_READY;
+		};
 	}
 
 }

@@ -3,6 +3,7 @@ package io.rpcnet.internal.wire;
 import java.util.Random;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,14 @@ class NodeReadinessTests {
 	void stateIsTheFirstByte(int code, NodeReadiness state) {
 		ByteBuf notice = MetadataEntry.writeHeader(Unpooled.buffer(), "message/x.rpcnet.readiness.v0", 2);
 		assertThat(NodeReadiness.decode(notice.writeByte(code).writeByte(7))).isEqualTo(state);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "READY, 00", "STARTING, 0101", "NOT_READY, 01", "NO_WORKER, 02", "REFUSING, 03" })
+	void noticeBeginsWithTheByteThatEarlierVersionsRead(NodeReadiness state, String content) {
+		assertThat(ByteBufUtil.hexDump(MetadataEntry.find(state.encode(), "message/x.rpcnet.readiness.v0")))
+			.isEqualTo(content);
+		assertThat(NodeReadiness.decode(state.encode())).isEqualTo(state);
 	}
 
 	@Test

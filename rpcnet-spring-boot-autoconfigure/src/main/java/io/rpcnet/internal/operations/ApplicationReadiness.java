@@ -45,6 +45,9 @@ public final class ApplicationReadiness extends AbstractLifecycle
 
 	private volatile boolean ready;
 
+	/** Whether the application has not published any readiness state yet. */
+	private boolean starting = true;
+
 	private Disposable warning = Disposables.disposed();
 
 	/**
@@ -76,7 +79,8 @@ public final class ApplicationReadiness extends AbstractLifecycle
 		if (event.getState() instanceof ReadinessState state && event.getSource() != RpcDrain.class
 				&& !isDescendant(event.getSource())) {
 			boolean accepting = state == ReadinessState.ACCEPTING_TRAFFIC || this.mode == ReadinessMode.OFF;
-			if (accepting != this.ready) {
+			if (accepting != this.ready || this.starting) {
+				this.starting = false;
 				this.ready = accepting;
 				announce();
 			}
@@ -99,7 +103,8 @@ public final class ApplicationReadiness extends AbstractLifecycle
 		if (this.notices == null) {
 			return;
 		}
-		NodeReadiness notReady = isRefusing() ? NodeReadiness.REFUSING : NodeReadiness.NOT_READY;
+		NodeReadiness lastResort = this.starting ? NodeReadiness.STARTING : NodeReadiness.NOT_READY;
+		NodeReadiness notReady = isRefusing() ? NodeReadiness.REFUSING : lastResort;
 		this.notices.setApplication(this.ready ? NodeReadiness.READY : notReady);
 		this.warning.dispose();
 		if (isRunning() && !this.ready) {

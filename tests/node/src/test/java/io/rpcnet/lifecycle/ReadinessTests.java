@@ -23,6 +23,7 @@ import org.springframework.context.support.GenericApplicationContext;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.cluster.Node;
@@ -43,6 +44,8 @@ class ReadinessTests {
 
 	private static final String STRICT = "--rpcnet.lifecycle.readiness-mode=strict";
 
+	private static final String ONE_CALL = "--rpcnet.server.handlers.contracts.test-names.max-concurrent-requests=1";
+
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withGossip()
 		.properties("rpcnet.client.timeout=1m", "rpcnet.client.wait-for-worker=1m");
@@ -60,6 +63,46 @@ class ReadinessTests {
 		}, NodesExtension.seed(warm));
 		await().until(() -> called(caller).contains("cold"));
 		assertThat(gauge(cold)).isOne();
+	}
+
+	@Test
+	void callThatWouldFailGoesToAStartingNodeButNotToOneThatHasWithdrawn() {
+		ConfigurableApplicationContext warm = server("warm", ONE_CALL);
+		ConfigurableApplicationContext withdrawn = refusing(server("withdrawn"));
+		startWithRunner((starting) -> {
+			ConfigurableApplicationContext caller = external("contracts.test-names.addresses", warm, withdrawn,
+					starting);
+			awaitConnections(caller, 3);
+			assertThat(occupy(caller, 2)).containsExactly("warm", "cold");
+			assertAtCapacity(caller);
+		}, ONE_CALL);
+	}
+
+	@Test
+	@Tag("slow")
+	void callGoesToAStartingNodeAfterItsLastAttemptOnReadyNodes() {
+		List<ConfigurableApplicationContext> warm = Stream.generate(() -> server("warm", ONE_CALL)).limit(4).toList();
+		warm.forEach((node) -> occupy(external("contracts.test-names.addresses", node), 1));
+		startWithRunner((starting) -> {
+			ConfigurableApplicationContext caller = external("contracts.test-names.addresses",
+					Stream.concat(warm.stream(), Stream.of(starting)).toArray(ConfigurableApplicationContext[]::new));
+			awaitConnections(caller, 5);
+			assertThat(called(caller)).containsOnly("cold");
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void directorPassesRejectedCallsToAStartingWorkerUntilItRefusesTraffic() {
+		ConfigurableApplicationContext director = director();
+		server("warm", NodesExtension.seed(director), ONE_CALL);
+		startWithRunner((starting) -> {
+			awaitConnections(director, 2);
+			ConfigurableApplicationContext caller = external("directors", director);
+			assertThat(occupy(caller, 2)).containsExactly("warm", "cold");
+			refusing(starting);
+			await().untilAsserted(() -> assertAtCapacity(caller));
+		}, NodesExtension.seed(director));
 	}
 
 	@Test
@@ -169,6 +212,19 @@ class ReadinessTests {
 
 	private static List<String> called(ConfigurableApplicationContext caller) {
 		return Stream.generate(caller.getBean(Names.class)::name).limit(100).toList();
+	}
+
+	/** Open streams that never end, one after the other, and return their nodes. */
+	private static List<String> occupy(ConfigurableApplicationContext caller, int streams) {
+		return Stream.generate(() -> caller.getBean(Names.class).endless().cache().blockFirst(SOON))
+			.limit(streams)
+			.toList();
+	}
+
+	private static void assertAtCapacity(ConfigurableApplicationContext caller) {
+		assertThatExceptionOfType(RpcException.class).isThrownBy(caller.getBean(Names.class)::name)
+			.extracting(RpcException::status)
+			.isEqualTo(RpcStatus.RESOURCE_EXHAUSTED);
 	}
 
 	private static double gauge(ConfigurableApplicationContext node) {

@@ -175,6 +175,11 @@ public final class NodeConnection {
 		return this.readiness;
 	}
 
+	/** Return whether the node accepts calls, but has not been ready yet. */
+	public boolean isStarting() {
+		return this.readiness == NodeReadiness.STARTING;
+	}
+
 	/** Return whether the node is not ready, and has only just been connected. */
 	public boolean isYielding() {
 		return this.readiness != NodeReadiness.READY && System.nanoTime() - this.openedAt < YIELDING.toNanos();

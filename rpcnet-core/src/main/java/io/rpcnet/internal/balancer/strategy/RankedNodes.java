@@ -27,7 +27,7 @@ final class RankedNodes {
 		this.nodes = nodes;
 		this.zones = zones;
 		this.ranks = nodes.stream()
-			.collect(Collectors.groupingBy(NodeConnection::readiness, TreeMap::new, Collectors.toList()))
+			.collect(Collectors.groupingBy((node) -> node.readiness().rank(), TreeMap::new, Collectors.toList()))
 			.entrySet()
 			.stream()
 			.map((group) -> new Rank(group.getKey(), zones.apply(group.getValue())))
@@ -46,11 +46,11 @@ final class RankedNodes {
 			if (chosen == null) {
 				continue;
 			}
-			if (chosen.readiness() != rank.readiness()) {
+			if (chosen.readiness().rank() != rank.value()) {
 				// These groups are about to be replaced
 				return new RankedNodes(this.nodes, this.zones).pick(affinity);
 			}
-			if (!chosen.isUnresponsive() && rank.readiness() != NodeReadiness.REFUSING) {
+			if (!chosen.isUnresponsive() && rank.value() != NodeReadiness.REFUSING.rank()) {
 				return chosen;
 			}
 			fallback = (fallback != null) ? fallback : chosen;
@@ -58,7 +58,7 @@ final class RankedNodes {
 		return fallback;
 	}
 
-	private record Rank(NodeReadiness readiness, ZonedNodes nodes) {
+	private record Rank(int value, ZonedNodes nodes) {
 	}
 
 }

@@ -131,6 +131,14 @@ class RankedNodesTests {
 	}
 
 	@Test
+	void startingNodeSharesCallsWithOneThatReportsOnlyThatItIsNotReady() {
+		this.ready.readiness().setApplication(NodeReadiness.STARTING);
+		connectToTheReadyNode();
+		assertThat(IntStream.range(0, 50).mapToObj((key) -> this.selector.pick(Map.of(), Set.of(), "key-" + key)))
+			.containsOnly(node("ready"), node("cold"));
+	}
+
+	@Test
 	void oneWayCallWaitsUntilTheReadyNodeHasListedItsMethods() {
 		connectToTheReadyNode();
 		node("cold").methods().ask().block(SOON);
