@@ -78,6 +78,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	private final AtomicBoolean affinityReported = new AtomicBoolean();
 
+	private final DualStackNodes dualStack = new DualStackNodes();
+
 	private volatile Candidates candidates;
 
 	/** The nodes that export the contract, but may not serve it, with the reason. */
@@ -186,22 +188,50 @@ public final class LoadBalancingSelector implements NodeSelector {
 		}
 	}
 
+	/**
+	 * Return whether two addresses may turn out to be one node. A member has one address,
+	 * and a client has several connections to a director on purpose.
+	 */
+	boolean mergesAddresses() {
+		return isFixed() || this.directory.isRegistry();
+	}
+
+	/**
+	 * Choose the connection of each dual-stack node, after an event of any connection.
+	 */
+	void mergeAddresses() {
+		if (mergesAddresses() && hasDualStackNodes()) {
+			change(UnaryOperator.identity());
+		}
+	}
+
+	private synchronized boolean hasDualStackNodes() {
+		return this.dualStack.mayChange(this.candidates.all());
+	}
+
+	/** Find out whether the other address of a doubtful node responds. */
+	synchronized void probeStandby() {
+		this.dualStack.probe();
+	}
+
 	/** Group the candidates again, because the readiness of a node has changed. */
 	synchronized void regroup() {
 		this.candidates = this.candidates.replaceBy(this.candidates.all());
 	}
 
-	/** Return whether a connection is a candidate, or was rejected as one. */
+	/** Return whether a connection is a candidate, is on standby, or was rejected. */
 	synchronized boolean has(NodeConnection connection) {
-		return this.candidates.all().contains(connection) || this.rejected.containsKey(connection);
+		return this.candidates.all().contains(connection) || this.dualStack.standby().contains(connection)
+				|| this.rejected.containsKey(connection);
 	}
 
 	private void change(UnaryOperator<List<NodeConnection>> change) {
 		synchronized (this) {
 			List<NodeConnection> before = new ArrayList<>(this.candidates.all());
+			before.addAll(this.dualStack.standby());
 			before.addAll(this.rejected.keySet());
 			List<NodeConnection> allowed = allowed(change.apply(before));
-			this.candidates = this.candidates.replaceBy(allowed);
+			this.candidates = this.candidates.replaceBy(mergesAddresses() ? this.dualStack.merge(allowed) : allowed);
 			this.served = this.served || !allowed.isEmpty();
 		}
 		this.connections.countChange();

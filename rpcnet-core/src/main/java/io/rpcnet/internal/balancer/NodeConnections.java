@@ -343,6 +343,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 
 		@Override
 		public void opened() {
+			NodeConnections.this.selectors.forEach(LoadBalancingSelector::mergeAddresses);
 			changed();
 			reportWorkers();
 			NodeConnections.this.onChange.run();
@@ -375,13 +376,20 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 			findSuccessor(connection);
 			// One-way calls may have avoided the other directors
 			countChange();
+			NodeConnections.this.selectors.forEach(LoadBalancingSelector::mergeAddresses);
 			reportWorkers();
 			NodeConnections.this.onChange.run();
 		}
 
-		// The other connections to these directors may use the same network path
+		@Override
+		public void responsivenessChanged() {
+			NodeConnections.this.selectors.forEach(LoadBalancingSelector::mergeAddresses);
+		}
+
 		@Override
 		public void doubted() {
+			NodeConnections.this.selectors.forEach(LoadBalancingSelector::probeStandby);
+			// The other connections to these directors may use the same network path
 			if (directory().directors() != null) {
 				NodeConnections.this.members.all().forEach(NodeConnection::probe);
 			}

@@ -3,7 +3,6 @@ package io.rpcnet.internal.connection;
 import io.rsocket.Closeable;
 import io.rsocket.ConnectionSetupPayload;
 import io.rsocket.RSocket;
-import io.rsocket.SocketAcceptor;
 import io.rsocket.core.RSocketServer;
 import io.rsocket.transport.ServerTransport;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,7 @@ import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.RequestResponseResponder;
 import io.rpcnet.internal.wire.FramePayloads;
 import io.rpcnet.internal.wire.NodeReadiness;
+import io.rpcnet.internal.wire.ServerInstance;
 
 /**
  * Prepares a connection for calls when its SETUP frame has been received and accepted.
@@ -26,10 +26,12 @@ import io.rpcnet.internal.wire.NodeReadiness;
  * @param directors announces the directors, or null if this node is not a director
  */
 record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, DrainNotices notices,
-		ReadinessNotices readiness, @Nullable DirectorNotices directors) implements SocketAcceptor {
+		ReadinessNotices readiness, @Nullable DirectorNotices directors) {
 
 	<T extends Closeable> Mono<T> bind(ServerTransport<T> transport) {
-		return RSocketServer.create(this)
+		// For each start, so that processes that are restored from one checkpoint differ
+		ServerInstance instance = ServerInstance.random();
+		return RSocketServer.create((setup, client) -> accept(setup, instance))
 			.fragment(this.limits.frames().fragmentSize())
 			.maxInboundPayloadSize(this.limits.frames().maxReassembled())
 			// Must not race with the timeout of ConnectionOpening
@@ -38,13 +40,15 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 			.bind(transport);
 	}
 
-	@Override
-	public Mono<RSocket> accept(ConnectionSetupPayload setup, RSocket client) {
+	private Mono<RSocket> accept(ConnectionSetupPayload setup, ServerInstance instance) {
 		return Mono
 			.deferContextual((context) -> this.acceptor.accept(setup, context.get(RpcPeer.class)).map((handler) -> {
 				FrameConnection connection = context.get(FrameConnection.class);
 				connection.onOneWayDropped((reason) -> this.acceptor.oneWayDropped(context.get(RpcPeer.class), reason));
 				follow(setup, connection, context.getOrDefault(DirectorLink.class, null));
+				if (ServerInstance.isRequested(setup.sliceMetadata())) {
+					ControlFrames.push(connection, instance.encode());
+				}
 				return responder(handler, connection);
 			}));
 	}

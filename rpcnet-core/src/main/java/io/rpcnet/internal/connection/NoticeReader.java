@@ -11,6 +11,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.internal.wire.NodeReadiness;
+import io.rpcnet.internal.wire.ServerInstance;
 
 /**
  * Receives a server's notices. The client's responder, which handles no requests.
@@ -32,6 +33,8 @@ public final class NoticeReader implements RSocket {
 	private final AtomicReference<NodeReadiness> readiness;
 
 	private final Sinks.Many<NodeReadiness> readinessChanges;
+
+	private volatile @Nullable ServerInstance instance;
 
 	NoticeReader() {
 		this.readiness = new AtomicReference<>(NodeReadiness.READY);
@@ -77,6 +80,9 @@ public final class NoticeReader implements RSocket {
 		NodeReadiness state = NodeReadiness.decode(payload.metadata());
 		if (state != null && this.readiness.getAndSet(state) != state) {
 			this.readinessChanges.tryEmitNext(state);
+		}
+		if (this.instance == null) {
+			this.instance = ServerInstance.decode(payload.metadata());
 		}
 		payload.release();
 		return Mono.empty();
@@ -129,6 +135,11 @@ public final class NoticeReader implements RSocket {
 	 */
 	public Flux<NodeReadiness> readinessChanges() {
 		return this.readinessChanges.asFlux();
+	}
+
+	/** Return the first instance that the server has announced, or null. */
+	@Nullable ServerInstance instance() {
+		return this.instance;
 	}
 
 	/** Return the last announcement, or null if there is none so far. */

@@ -3,6 +3,8 @@ package io.rpcnet.internal.connection;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
+import javax.security.auth.x500.X500Principal;
+
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.util.RSocketProxy;
@@ -18,6 +20,8 @@ import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.PacedFlux;
 import io.rpcnet.internal.frame.RequestResponseRequester;
 import io.rpcnet.internal.tls.ChainCertificate;
+import io.rpcnet.internal.wire.ServerIdentity;
+import io.rpcnet.internal.wire.ServerInstance;
 
 /**
  * The requester of a connection. Sends the items of channels no faster than the
@@ -36,6 +40,8 @@ class RequesterRSocket extends RSocketProxy {
 
 	private final List<String> serverNames;
 
+	private final @Nullable X500Principal subject;
+
 	/** Set before the connection is published. */
 	private boolean lacksToken;
 
@@ -53,6 +59,8 @@ class RequesterRSocket extends RSocketProxy {
 		this.requester = requester;
 		this.notices = notices;
 		this.serverNames = serverNames(connection);
+		X509Certificate certificate = connection.peerCertificate();
+		this.subject = (certificate != null) ? certificate.getSubjectX500Principal() : null;
 	}
 
 	/**
@@ -73,6 +81,11 @@ class RequesterRSocket extends RSocketProxy {
 	static List<String> serverNames(FrameConnection connection) {
 		X509Certificate certificate = connection.peerCertificate();
 		return (certificate != null) ? ChainCertificate.alternativeNames(certificate) : List.of();
+	}
+
+	@Nullable ServerIdentity serverIdentity() {
+		ServerInstance instance = this.notices.instance();
+		return (instance != null) ? new ServerIdentity(instance, this.subject, this.serverNames) : null;
 	}
 
 	boolean lacksToken() {

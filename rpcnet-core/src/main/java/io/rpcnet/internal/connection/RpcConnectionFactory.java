@@ -1,5 +1,7 @@
 package io.rpcnet.internal.connection;
 
+import java.net.Inet6Address;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +32,8 @@ import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.internal.wire.FramePayloads;
 import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.internal.wire.OwnedPayload;
+import io.rpcnet.internal.wire.ServerIdentity;
+import io.rpcnet.internal.wire.ServerInstance;
 
 /**
  * Opens RSocket connections to servers.
@@ -156,6 +160,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		NodeReadiness.writeRequest(metadata);
 		if (readsNotices) {
 			DirectorNotices.writeRequest(metadata);
+			ServerInstance.writeRequest(metadata);
 		}
 		this.introduction.get().writeTo(metadata);
 		if (token != null) {
@@ -218,6 +223,25 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 */
 	public static List<String> serverNames(RSocket connection) {
 		return (connection instanceof RequesterRSocket requester) ? requester.serverNames() : List.of();
+	}
+
+	/**
+	 * Return the process that a connection has reached.
+	 * @param connection the connection, opened by any factory
+	 * @return null for a server of an earlier version or of another project
+	 */
+	public static @Nullable ServerIdentity serverIdentity(@Nullable RSocket connection) {
+		return (connection instanceof RequesterRSocket requester) ? requester.serverIdentity() : null;
+	}
+
+	/**
+	 * Return whether a connection uses IPv6.
+	 * @param connection the connection, opened by any factory
+	 */
+	public static boolean isIpv6(RSocket connection) {
+		return connection instanceof RequesterRSocket requester
+				&& requester.connection().remoteAddress() instanceof InetSocketAddress server
+				&& server.getAddress() instanceof Inet6Address;
 	}
 
 	/**

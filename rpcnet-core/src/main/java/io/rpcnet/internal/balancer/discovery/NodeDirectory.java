@@ -56,6 +56,11 @@ public record NodeDirectory(@Nullable ClusterMembership membership, @Nullable St
 		return (this.membership instanceof DirectorNodes directors) ? directors : null;
 	}
 
+	/** Return whether the nodes are the entries of a service registry. */
+	public boolean isRegistry() {
+		return this.membership instanceof PollingMembership && directors() == null;
+	}
+
 	/**
 	 * Return whether the ids of the nodes are those that the nodes have given themselves.
 	 */

@@ -2,6 +2,7 @@ package io.rpcnet.internal.balancer.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -32,6 +33,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsFailures;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.NodeReadiness;
+import io.rpcnet.internal.wire.ServerIdentity;
 
 /**
  * The connection to one node. It is opened at once, and again whenever it is lost, until
@@ -60,7 +62,15 @@ public final class NodeConnection {
 	 */
 	private static final Duration YIELDING = Duration.ofSeconds(1);
 
+	/**
+	 * How much later than this connection one that it has caused to be probed may become
+	 * doubtful.
+	 */
+	private static final Duration PROBE_LAG = Duration.ofMillis(500);
+
 	private volatile Node node;
+
+	private volatile @Nullable Node primary;
 
 	private final Function<String, Mono<RSocket>> connector;
 
@@ -92,6 +102,9 @@ public final class NodeConnection {
 
 	/** Those of the last socket, so that they are known while the node reconnects. */
 	private volatile @Nullable List<String> serverNames;
+
+	/** The address family of the last socket. */
+	private volatile boolean ipv6;
 
 	/** As the last socket has reported it. */
 	private volatile NodeReadiness readiness = NodeReadiness.READY;
@@ -130,6 +143,29 @@ public final class NodeConnection {
 
 	public Node node() {
 		return this.node;
+	}
+
+	/**
+	 * Return the node under its IPv4 address if this is the IPv6 connection of a
+	 * dual-stack node, and otherwise {@link #node()}.
+	 */
+	public Node primary() {
+		return Objects.requireNonNullElse(this.primary, this.node);
+	}
+
+	public void setPrimary(@Nullable Node primary) {
+		this.primary = primary;
+	}
+
+	public boolean isIpv6() {
+		return this.ipv6;
+	}
+
+	/**
+	 * Return the process that is connected, or null if there is none or it is unknown.
+	 */
+	public @Nullable ServerIdentity serverIdentity() {
+		return isUsable() ? RpcConnectionFactory.serverIdentity(this.socket) : null;
 	}
 
 	/**
@@ -234,7 +270,7 @@ public final class NodeConnection {
 
 	private void opened(RSocket opened) {
 		this.pending = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.patience() : null,
-				this.listener::doubted);
+				this.listener::doubted, () -> schedule(this.listener::responsivenessChanged, PROBE_LAG));
 		RpcConnectionFactory.countCalls(opened, this::inFlight);
 		if (this.socket != opened) {
 			describe(opened);
@@ -259,14 +295,14 @@ public final class NodeConnection {
 			identify(opened).subscribe((director) -> identified(opened, director));
 			followReadiness(opened);
 			if (this.directors != null) {
-				reportChangeIn(SETTLING);
+				schedule(this.listener::changed, SETTLING);
 			}
 		}
 	}
 
-	private void reportChangeIn(Duration delay) {
+	private void schedule(Runnable task, Duration delay) {
 		if (!this.timer.isShuttingDown()) {
-			this.timer.schedule(this.listener::changed, delay.toNanos(), TimeUnit.NANOSECONDS);
+			this.timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
 		}
 	}
 
@@ -279,7 +315,7 @@ public final class NodeConnection {
 					setReadiness(state);
 					this.listener.opened();
 					if (isYielding()) {
-						reportChangeIn(YIELDING);
+						schedule(this.listener::changed, YIELDING);
 					}
 				}
 			});
@@ -299,6 +335,7 @@ public final class NodeConnection {
 	private void describe(RSocket opened) {
 		this.methods = new KnownMethods(opened, this.listener::changed);
 		this.serverNames = RpcConnectionFactory.serverNames(opened);
+		this.ipv6 = RpcConnectionFactory.isIpv6(opened);
 		setReadiness(NoticeReader.of(opened).readiness());
 	}
 
@@ -599,6 +636,10 @@ public final class NodeConnection {
 
 		/** The node might be about to become unresponsive. */
 		default void doubted() {
+		}
+
+		/** The node has become unresponsive a moment ago, or responds again. */
+		default void responsivenessChanged() {
 		}
 
 		/** The node drains. The connection is already retired. */

@@ -35,6 +35,8 @@ final class PendingResponses {
 
 	private final Runnable doubted;
 
+	private final Runnable changed;
+
 	private final Set<PendingResponse> waiting = ConcurrentHashMap.newKeySet();
 
 	private final AtomicBoolean watched = new AtomicBoolean();
@@ -54,12 +56,14 @@ final class PendingResponses {
 	 * @param patience how long the node may be unresponsive before the connection is
 	 * closed, or null for as long as the connection allows
 	 * @param doubted is run when the node might be about to become unresponsive
+	 * @param changed is run when the node has become unresponsive, or responds again
 	 */
-	PendingResponses(RSocket socket, String node, @Nullable Duration patience, Runnable doubted) {
+	PendingResponses(RSocket socket, String node, @Nullable Duration patience, Runnable doubted, Runnable changed) {
 		this.socket = socket;
 		this.node = node;
 		this.patience = patience;
 		this.doubted = doubted;
+		this.changed = changed;
 	}
 
 	/** Return whether the node might be about to become unresponsive. */
@@ -94,6 +98,7 @@ final class PendingResponses {
 
 	private boolean check(boolean doubtful, boolean unresponsive) {
 		boolean doubted = doubtful && !this.doubtful;
+		boolean changed = (this.doubtful && !doubtful) || this.unresponsive != unresponsive;
 		this.doubtful = doubtful;
 		if (doubted) {
 			this.doubted.run();
@@ -103,6 +108,9 @@ final class PendingResponses {
 			this.unresponsiveSince = System.nanoTime() - RpcConnectionFactory.UNRESPONSIVE_AFTER.toNanos();
 			logger.info(unresponsive ? "Node {} is unresponsive: calls go to other nodes until it responds"
 					: "Node {} is responding again", this.node);
+		}
+		if (changed) {
+			this.changed.run();
 		}
 		this.waiting.removeIf((response) -> !response.isWaiting());
 		if (unresponsive && this.patience != null

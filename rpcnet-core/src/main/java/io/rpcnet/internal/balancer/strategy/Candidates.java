@@ -65,7 +65,7 @@ public final class Candidates {
 	}
 
 	public List<Node> nodes() {
-		return this.all.stream().map(NodeConnection::node).toList();
+		return this.all.stream().map(NodeConnection::primary).toList();
 	}
 
 	/**
@@ -143,7 +143,8 @@ public final class Candidates {
 	}
 
 	private Stream<NodeConnection> withId(String id) {
-		return this.all.stream().filter((candidate) -> candidate.node().id().equals(id));
+		return this.all.stream()
+			.filter((candidate) -> candidate.primary().id().equals(id) || candidate.node().id().equals(id));
 	}
 
 	/**

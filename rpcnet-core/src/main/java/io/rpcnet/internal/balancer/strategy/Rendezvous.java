@@ -31,10 +31,10 @@ final class Rendezvous {
 		this.nodes = nodes;
 		this.hashes = new long[nodes.length];
 		Map<String, Long> counts = Arrays.stream(nodes)
-			.collect(Collectors.groupingBy((node) -> node.node().label(), Collectors.counting()));
+			.collect(Collectors.groupingBy((node) -> node.primary().label(), Collectors.counting()));
 		for (int i = 0; i < nodes.length; i++) {
-			String label = nodes[i].node().label();
-			this.hashes[i] = hash((counts.getOrDefault(label, 0L) > 1) ? nodes[i].node().id() : label);
+			String label = nodes[i].primary().label();
+			this.hashes[i] = hash((counts.getOrDefault(label, 0L) > 1) ? nodes[i].primary().id() : label);
 		}
 		double highest = Arrays.stream(nodes).mapToInt(NodeShares::weight).max().orElse(1);
 		this.weights = Arrays.stream(nodes).mapToDouble((node) -> NodeShares.weight(node) / highest).toArray();
