@@ -42,7 +42,7 @@ final class UpdatedNode implements AutoCloseable {
 
 	private final int managementPort = FreePorts.next();
 
-	private Process process;
+	private volatile Process process;
 
 	private String version;
 
@@ -159,9 +159,18 @@ final class UpdatedNode implements AutoCloseable {
 
 	@Override
 	public void close() {
-		if (this.process != null) {
+		// Process.onExit() would wait for any process that has since got the same id
+		if (this.process != null && isAlive()) {
 			this.process.destroy();
-			assertThat(this.process.onExit().orTimeout(1, TimeUnit.MINUTES).join().isAlive()).isFalse();
+			try {
+				assertThat(this.process.waitFor(1, TimeUnit.MINUTES)).as("%s has exited", this.label).isTrue();
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+			finally {
+				this.process.destroyForcibly();
+			}
 		}
 	}
 
