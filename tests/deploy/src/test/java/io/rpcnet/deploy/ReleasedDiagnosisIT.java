@@ -19,7 +19,8 @@ class ReleasedDiagnosisIT {
 
 	@Test
 	void originOnReleasedNodeIsUnknown(@TempDir Path directory) throws Exception {
-		SampleJars.extractLibraries(ReleasedSamples.build("32807ac3"), directory.resolve("released"));
+		SampleJars.extractLibraries(ReleasedSamples.build(ReleasedSamples.WITHOUT_READINESS),
+				directory.resolve("released"));
 		try (DrillCluster cluster = new DrillCluster(directory, "orders")) {
 			cluster.add("orders", DrillProgram.OrderService.class, "--rpcnet.client.token.provider=issuerTokens");
 			cluster.add("stock", DrillProgram.StockService.class, RELEASED);

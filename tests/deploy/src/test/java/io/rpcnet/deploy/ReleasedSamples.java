@@ -15,7 +15,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class ReleasedSamples {
 
 	/** The latest released commit, or the one that {@code -Dreleased=COMMIT} selects. */
-	static final String LATEST = System.getProperty("released", "32807ac3");
+	static final String LATEST = System.getProperty("released", "7d698475");
+
+	/** The last released commit without readiness notices and without a diagnosis. */
+	static final String WITHOUT_READINESS = "32807ac3";
 
 	/**
 	 * The last released commit without business errors, baggage and method limits, and

@@ -6,6 +6,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.rpcnet.deploy.MixedCluster.Build;
 
@@ -33,10 +35,11 @@ class ReleasedVersionsIT {
 		}
 	}
 
-	@Test
-	void noCallFailsDuringRollingUpgradeFromOlderRelease(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
-			throws Exception {
-		Build older = new Build(ReleasedSamples.build(ReleasedSamples.OLDER), "older");
+	@ParameterizedTest
+	@ValueSource(strings = { ReleasedSamples.WITHOUT_READINESS, ReleasedSamples.OLDER })
+	void noCallFailsDuringRollingUpgradeFromOlderRelease(String revision,
+			@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+		Build older = new Build(ReleasedSamples.build(revision), "older");
 		try (MixedCluster cluster = new MixedCluster(directory)) {
 			cluster.start(older);
 			cluster.replaceWorkersFirst(TODAY);

@@ -38,18 +38,21 @@ final class TeamCluster implements AutoCloseable {
 
 	private List<String> membership;
 
-	void start(String revision, Path directory) throws Exception {
+	/** Start only the director with the current library. */
+	void startEmpty(String revision, Path directory) throws Exception {
 		this.directory = directory;
 		SampleJars.extractLibraries(ReleasedSamples.build(revision), this.directory.resolve(OLD));
 		SampleJars.extractLibraries(Path.of("../.."), this.directory.resolve(NEW));
 		int seed = FreePorts.next();
 		this.membership = UpdatedNode.membership("127.0.0.1:" + seed);
 		startDirector(NEW, seed);
+	}
+
+	void start(String revision, Path directory) throws Exception {
+		startEmpty(revision, directory);
 		startDirector(OLD, 0);
 		for (String version : List.of(NEW, OLD)) {
-			startWorker(version, "member", this.membership);
-			startWorker(version, "attached",
-					List.of("--rpcnet.node.attach-to=" + String.join(",", this.directors.values())));
+			startWorkers(version, "worker");
 		}
 		for (String version : List.of(NEW, OLD)) {
 			awaitLog(version + "-director", "new-attached is attached", "old-attached is attached",
@@ -57,8 +60,19 @@ final class TeamCluster implements AutoCloseable {
 		}
 	}
 
+	/** Start a member and an attached worker in a mode of {@link TeamProgram}. */
+	void startWorkers(String version, String mode) throws Exception {
+		startWorker(version, "member", mode, this.membership);
+		startWorker(version, "attached", mode,
+				List.of("--rpcnet.node.attach-to=" + String.join(",", this.directors.values())));
+	}
+
 	String callThrough(String caller, String director) throws Exception {
-		return call(caller, ALL,
+		return callThrough(caller, director, ALL);
+	}
+
+	String callThrough(String caller, String director, String workers) throws Exception {
+		return call(caller, workers,
 				List.of("--rpcnet.cluster.enabled=false", "--rpcnet.client.directors=" + this.directors.get(director)));
 	}
 
@@ -83,8 +97,8 @@ final class TeamCluster implements AutoCloseable {
 		awaitLog(version + "-director", "Started ");
 	}
 
-	private void startWorker(String version, String kind, List<String> properties) throws Exception {
-		run(version, kind, "worker", properties, "--rpcnet.node.role=worker", "--rpcnet.server.port=0",
+	private void startWorker(String version, String kind, String mode, List<String> properties) throws Exception {
+		run(version, kind, mode, properties, "--rpcnet.node.role=worker", "--rpcnet.server.port=0",
 				"--rpcnet.cluster.port=0", "--rpcnet.node.tags.name=%s-%s".formatted(version, kind),
 				"--rpcnet.server.handlers.contracts[team.Stock].methods.watch.max-concurrent-requests=1");
 		awaitLog(version + "-" + kind, "Started ");
