@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
@@ -18,6 +19,7 @@ import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.internal.connection.ReadinessNotices;
 import io.rpcnet.internal.observability.AbstractLifecycle;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.lifecycle.ReadinessMode;
 import io.rpcnet.lifecycle.RpcDrain;
@@ -77,7 +79,7 @@ public final class ApplicationReadiness extends AbstractLifecycle
 	@Override
 	public synchronized void onApplicationEvent(AvailabilityChangeEvent<?> event) {
 		if (event.getState() instanceof ReadinessState state && event.getSource() != RpcDrain.class
-				&& !isDescendant(event.getSource())) {
+				&& isAboutThisNode(event)) {
 			boolean accepting = state == ReadinessState.ACCEPTING_TRAFFIC || this.mode == ReadinessMode.OFF;
 			if (accepting != this.ready || this.starting) {
 				this.starting = false;
@@ -85,6 +87,13 @@ public final class ApplicationReadiness extends AbstractLifecycle
 				announce();
 			}
 		}
+	}
+
+	private boolean isAboutThisNode(AvailabilityChangeEvent<?> event) {
+		// A parent that SpringApplication has not started has no events of its own
+		return !isDescendant(event.getSource())
+				|| (this.starting && event.getState() == ReadinessState.ACCEPTING_TRAFFIC
+						&& !OwnBeans.contain(ApplicationArguments.class, this.context));
 	}
 
 	// Spring also publishes the events of a context in all its ancestors

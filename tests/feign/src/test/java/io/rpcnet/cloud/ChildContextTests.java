@@ -15,6 +15,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -72,6 +73,18 @@ class ChildContextTests {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class);
 		assertThatRuntimeException().isThrownBy(() -> child(node, Broken.class)).withMessage("No license");
 		assertGetsCalls(node);
+	}
+
+	@Test
+	@Tag("slow")
+	void parentWithoutSpringApplicationBecomesReadyWithItsChild() {
+		new ApplicationContextRunner().withUserConfiguration(Shop.class)
+			.withPropertyValues("rpcnet.server.address=127.0.0.1", "rpcnet.server.port=0",
+					"rpcnet.server.ssl.enabled=false", "rpcnet.cluster.enabled=false")
+			.run((node) -> {
+				child(node.getSourceApplicationContext(), Base.class);
+				assertThat(node.getBean(ApplicationReadiness.class).isReady()).isTrue();
+			});
 	}
 
 	@Test
