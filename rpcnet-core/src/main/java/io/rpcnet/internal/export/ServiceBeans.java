@@ -55,9 +55,7 @@ public final class ServiceBeans {
 	 * Return the names under which the services may be exported, without creating a bean.
 	 */
 	public static Set<String> contractNames(ConfigurableListableBeanFactory beans) {
-		return Stream.of(beans.getBeanDefinitionNames())
-			.filter((name) -> ServiceSearch.isService(name, beans, false)
-					|| FactoryMethodServices.isCreatedAsService(beans, name))
+		return names(beans).stream()
 			.flatMap((name) -> Stream.ofNullable(beans.getType(name, false)))
 			.map(ClassUtils::getUserClass)
 			.flatMap((type) -> Contract.typesExportedBy(type).stream())

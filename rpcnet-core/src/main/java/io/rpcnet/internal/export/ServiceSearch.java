@@ -65,13 +65,9 @@ public final class ServiceSearch {
 	}
 
 	private static boolean isService(String name, ConfigurableListableBeanFactory beans) {
-		return isService(name, beans, true);
-	}
-
-	static boolean isService(String name, ConfigurableListableBeanFactory beans, boolean allowFactoryBeanInit) {
 		boolean skipped = beans.containsBeanDefinition(name)
 				&& (beans.getBeanDefinition(name).isAbstract() || FactoryMethodServices.isAutoConfigured(beans, name));
-		return !skipped && beans.findAnnotationOnBean(name, RpcService.class, allowFactoryBeanInit) != null;
+		return !skipped && beans.findAnnotationOnBean(name, RpcService.class) != null;
 	}
 
 }
