@@ -296,7 +296,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Return whether only a connection shows if {@link #nodes()} includes its node. */
 	boolean identifiesNodesByConnection() {
-		return this.rule != null || this.addresses.stream().anyMatch(FixedAddress::needsLookup);
+		return this.rule != null || mergesAddresses();
 	}
 
 	private List<Node> drainingNodes() {
