@@ -30,10 +30,11 @@ public interface RpcBroadcast {
 	 * <p>
 	 * The calls take their token, trace and other context from the subscription, as a
 	 * normal call does. To keep all thread-locals, the subscribing thread itself waits
-	 * for service discovery if it subscribes with one of Reactor's {@code block} methods,
-	 * or if the application has client interceptors. If both apply, it also waits for a
-	 * node that has yet to start. A timeout that is passed to {@code block} starts after
-	 * this wait. Event loops and other non-blocking threads never wait.
+	 * for service discovery if the application has client interceptors, or if it
+	 * subscribes with one of Reactor's {@code block} methods without a timeout argument.
+	 * Only if both apply does it also wait for a node or a seed that is down. The
+	 * {@code timeout} operator ends each wait. Event loops and other non-blocking threads
+	 * never wait.
 	 * <p>
 	 * After any other wait, the function and the client interceptors run on another
 	 * thread, with the thread-locals that Micrometer's context propagation supports. The

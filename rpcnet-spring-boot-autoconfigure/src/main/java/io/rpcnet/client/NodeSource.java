@@ -17,14 +17,13 @@ import io.rpcnet.internal.balancer.discovery.NodeDiscovery;
 import io.rpcnet.internal.client.ClientSettings;
 import io.rpcnet.internal.client.ContractSettings;
 import io.rpcnet.internal.client.ContractSettingsReader;
-import io.rpcnet.internal.connection.AbstractRpcServer;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.injection.HttpClientFeatures;
 import io.rpcnet.internal.injection.ImportedContract;
+import io.rpcnet.internal.injection.OwnListener;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.ConfigurableNames;
-import io.rpcnet.transport.RpcServer;
 
 /**
  * The configured source of the nodes that typed clients call: directors, gossip, Spring
@@ -51,14 +50,9 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 
 	// The routes cannot be used, because the services may be waiting for these clients
 	private Predicate<String> unstartedContracts() {
-		String[] servers = this.beans.getBeanNamesForType(RpcServer.class, true, false);
-		Set<String> own = (servers.length > 0) ? ServiceBeans.contractNames(this.beans) : Set.of();
-		return (contract) -> own.contains(contract) && !hasStarted(servers[0]);
-	}
-
-	private boolean hasStarted(String server) {
-		return this.beans.containsSingleton(server)
-				&& (!(this.beans.getSingleton(server) instanceof AbstractRpcServer<?> ours) || ours.hasStarted());
+		OwnListener listener = new OwnListener(this.beans);
+		Set<String> own = listener.isYetToStart() ? ServiceBeans.contractNames(this.beans) : Set.of();
+		return (contract) -> own.contains(contract) && listener.isYetToStart();
 	}
 
 	private NodeDirectory discover() {

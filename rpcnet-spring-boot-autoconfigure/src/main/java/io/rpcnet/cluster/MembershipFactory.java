@@ -16,6 +16,7 @@ import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.NodeDescriber;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.dev.DevNodes;
+import io.rpcnet.internal.injection.OwnListener;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.settings.LocalPorts;
 import io.rpcnet.internal.settings.TestRun;
@@ -60,8 +61,10 @@ record MembershipFactory(ClusterProperties cluster, ConfigurableApplicationConte
 						: List.of());
 	}
 
+	// A call during startup makes this node join before its listener exists
 	private @Nullable String rpcAddress() {
-		RpcServer server = this.application.getBeanProvider(RpcServer.class).getIfAvailable();
+		RpcServer server = new OwnListener(this.application.getBeanFactory()).isYetToStart() ? null
+				: this.application.getBeanProvider(RpcServer.class).getIfAvailable();
 		return (server != null) ? server.advertisedAddress() : null;
 	}
 

@@ -342,9 +342,9 @@ class ArchitectureTests {
 			.map((type) -> type.getName().replaceAll(".*\\.|\\$.*", ""))
 			.distinct()
 			.toList();
-		assertThat(users).containsExactlyInAnyOrder("ContextWarnings", "DeadlineWatch", "EnumSetModifier",
-				"FatalErrors", "FrameSender", "GetterOnlyCollections", "JacksonInternals", "NettyWarInitializer",
-				"Projections", "SealedTypeIntrospector", "TlsProviders");
+		assertThat(users).containsExactlyInAnyOrder("BroadcastWait", "ContextWarnings", "DeadlineWatch",
+				"EnumSetModifier", "FatalErrors", "FrameSender", "GetterOnlyCollections", "JacksonInternals",
+				"NettyWarInitializer", "Projections", "SealedTypeIntrospector", "TlsProviders");
 		assertThat(Files.readString(Path.of("../../CONTRIBUTING.md")).split("## Code that relies on internals")[1]
 			.split("## ")[0]).contains(users);
 	}

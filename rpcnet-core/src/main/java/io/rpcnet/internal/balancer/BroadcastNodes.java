@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,17 @@ public final class BroadcastNodes {
 			.filter((found) -> !found.isEmpty())
 			// The connected node has left in the meantime
 			.switchIfEmpty(Mono.defer(this.selector::awaitConnection).map((next) -> List.of(next.node())));
-		return new Search(nodes, discover(listed).then(Mono.defer(() -> isConnected() ? Mono.never() : Mono.empty())));
+		Mono<Void> noNode = discover(listed).then(onlyIf(() -> !isConnected()));
+		return new Search(nodes, this.selector.isFixed() ? noNode : noSeed().or(noNode));
+	}
+
+	private Mono<Void> noSeed() {
+		NodeDirectory directory = this.connections.directory();
+		return directory.joined().then(onlyIf(() -> directory.obstacle() != null));
+	}
+
+	private static Mono<Void> onlyIf(BooleanSupplier condition) {
+		return Mono.defer(() -> condition.getAsBoolean() ? Mono.empty() : Mono.never());
 	}
 
 	private boolean isConnected() {
@@ -132,8 +143,8 @@ public final class BroadcastNodes {
 	 *
 	 * @param nodes emits the nodes, including those that drain; fails as a call does if
 	 * there is none
-	 * @param outage completes if service discovery ends without a connected node, so that
-	 * the rest of the wait is for a node that has yet to start
+	 * @param outage completes if no seed responds, or if service discovery ends without a
+	 * connected node, so that the rest of the wait is for a node that has yet to start
 	 */
 	public record Search(Mono<List<Node>> nodes, Mono<Void> outage) {
 	}

@@ -48,7 +48,7 @@ public final class BroadcastWait {
 
 	private static final Logger logger = LoggerFactory.getLogger(BroadcastWait.class);
 
-	private static final Set<String> PUBLISHERS = Set.of(Mono.class.getName(), Flux.class.getName());
+	private static final Set<Class<?>> PUBLISHERS = Set.of(Mono.class, Flux.class);
 
 	private final @Nullable CallTracer tracer;
 
@@ -90,7 +90,7 @@ public final class BroadcastWait {
 		if (Schedulers.isInNonBlockingThread() || Thread.currentThread() instanceof FastThreadLocalThread) {
 			return false;
 		}
-		boolean blocks = subscriberBlocks();
+		boolean blocks = blocksWithoutTimeout();
 		if (blocks && this.hasInterceptors) {
 			await(pending, Mono.never());
 		}
@@ -101,10 +101,15 @@ public final class BroadcastWait {
 		return pending.isDone();
 	}
 
-	private static boolean subscriberBlocks() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.anyMatch(
-					(frame) -> PUBLISHERS.contains(frame.getClassName()) && frame.getMethodName().startsWith("block")));
+	// The timeout of block(Duration) would start only after the wait
+	private static boolean blocksWithoutTimeout() {
+		return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+			.walk((frames) -> frames
+				.filter((frame) -> PUBLISHERS.contains(frame.getDeclaringClass())
+						&& frame.getMethodName().startsWith("block"))
+				.findFirst())
+			.filter((block) -> block.getMethodType().parameterCount() == 0)
+			.isPresent();
 	}
 
 	private static void await(CompletableFuture<?> pending, Mono<Void> limit) {
@@ -154,7 +159,7 @@ public final class BroadcastWait {
 		if (this.warns.getAndSet(false)) {
 			logger.warn("A broadcast to '{}' has waited for a node, so its client interceptors run on another thread. "
 					+ "If they read a thread-local of the application, declare an RpcCallLocal bean or register a "
-					+ "ThreadLocalAccessor for it", contract);
+					+ "ThreadLocalAccessor for it, or subscribe with block() without an argument", contract);
 		}
 	}
 

@@ -19,7 +19,6 @@ import io.scalecube.cluster.membership.MembershipEvent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -87,6 +86,9 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 
 	/** Completes when the view has the members of the current engine's first list. */
 	private volatile Mono<Void> allKnown = Mono.fromFuture(this.decided, true).then(Mono.defer(() -> this.allKnown));
+
+	/** Why an early join has failed, until membership starts. */
+	private volatile @Nullable String earlyFailure;
 
 	/** Null unless this node has left the cluster. */
 	private volatile @Nullable FormerMembership former;
@@ -186,6 +188,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		ScaleCubeEngine early = this.engine;
 		if (early != null) {
 			change(early, at(early.listener(), self));
+			// Announces the RPC address, which was unknown at the early join
+			this.settings.neighbours().apply(early.listener().bound());
 			return early;
 		}
 		byte[] metadata = this.description.encode(self);
@@ -199,6 +203,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		this.suspicions = listener.knownMembers().suspicions();
 		engine.protocol().reports().serve((peer, query) -> this.responder.respond(peer, query));
 		this.engine = engine;
+		this.earlyFailure = null;
 		Sinks.Empty<Void> joined = Sinks.empty();
 		engine.joined().thenRun(() -> this.events.afterDelivery(joined::tryEmitEmpty));
 		this.allKnown = joined.asMono().or(engine.joiner().nothingToJoin());
@@ -237,9 +242,12 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 				begin(this.description.template());
 			}
 		}
-		catch (FailureAnalyzedException ex) {
-			// The regular start fails for the same reason, and reports it to the user
+		catch (RuntimeException ex) {
+			// Calls report this now, and the regular start tries again
 			logger.debug("Could not join the cluster before the application has started", ex);
+			this.earlyFailure = String.valueOf(ex.getMessage());
+			this.allKnown = Mono.error(ex);
+			this.decided.complete(null);
 		}
 	}
 
@@ -272,7 +280,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	@Override
 	public @Nullable String obstacle() {
 		ScaleCubeEngine engine = this.engine;
-		return (engine != null && this.view.isAlone()) ? engine.joiner().describeSeeds() : null;
+		return (engine != null && this.view.isAlone()) ? engine.joiner().describeSeeds() : this.earlyFailure;
 	}
 
 	/** Return why other nodes could not join through this one recently. */
@@ -339,6 +347,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		}
 		// The others stay in the view, because the calls that are left may need them
 		engine.leave(() -> {
+			// Calls must not wait for a join that has been given up
+			this.decided.complete(null);
 			left.complete(null);
 			callback.run();
 		});

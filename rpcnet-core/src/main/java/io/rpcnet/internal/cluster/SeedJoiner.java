@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
@@ -82,6 +83,9 @@ final class SeedJoiner {
 
 	/** The seeds whose first lookup has ended. */
 	private final Set<HostAndPort> lookedUp = ConcurrentHashMap.newKeySet();
+
+	/** Completes when each running member has had a turn to contact its seeds. */
+	private final Sinks.Empty<Void> mergeInterval = Sinks.empty();
 
 	private int round;
 
@@ -147,10 +151,12 @@ final class SeedJoiner {
 
 	/**
 	 * Return a signal for when this node turns out to have no cluster to join, because no
-	 * seed is another node. It never completes otherwise.
+	 * seed is another node. It never completes otherwise. A node that is the only seed
+	 * first gives running members the time to send it their SYNC.
 	 */
 	Mono<Void> nothingToJoin() {
 		return !isLooking() ? Mono.empty() : Mono.fromFuture(decided().toCompletableFuture(), true)
+			.and(this.mergeInterval.asMono())
 			.then(Mono.defer(() -> (this.view.isAlone() && this.states.isEmpty()) ? Mono.empty() : Mono.never()));
 	}
 
@@ -202,6 +208,9 @@ final class SeedJoiner {
 			sendSyncToSome(this.lost, members);
 		}
 		this.roundsAlone = alone ? Math.min(MAX_DOUBLINGS, this.roundsAlone + 1) : 0;
+		if (this.round == 2 * ROUNDS_BETWEEN_MERGES) {
+			this.mergeInterval.tryEmitEmpty();
+		}
 		if (this.round++ >= ROUNDS_FOR_LOOKUP || this.lookedUp.containsAll(this.seeds)) {
 			this.roundsWaited++;
 		}

@@ -1,11 +1,14 @@
 package io.rpcnet.lifecycle;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.ApplicationRunner;
@@ -38,6 +42,8 @@ import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -103,6 +109,37 @@ class EarlyBroadcastTests {
 
 	@Test
 	@Tag("slow")
+	void workerInDevelopmentModeCallsWhileItsBeansAreCreated(@TempDir Path directory) throws IOException {
+		ConfigurableApplicationContext job = this.nodes.start(EagerJob.class, NodesExtension.seed(seed),
+				"--rpcnet.dev.enabled=true", "--rpcnet.dev.directory=" + directory);
+		assertThat(job.getBean(EagerJob.class).cleared).containsExactly("a", "b", "c");
+		try (Stream<Path> files = Files.list(directory.resolve("nodes"))) {
+			assertThat(files.filter((file) -> file.toString().endsWith(".node")).findAny().orElseThrow()).content()
+				.contains(job.getBean(RpcServer.class).advertisedAddress());
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void whenEarlyJoinFailsThenABroadcastFailsWithTheReason() {
+		assertThatException()
+			.isThrownBy(() -> this.nodes.start(EagerJob.class, NodesExtension.seed(seed),
+					"--rpcnet.cluster.port=" + this.toSeed.port(), "--rpcnet.client.wait-for-worker=10ms"))
+			.withStackTraceContaining("The gossip listener cannot listen");
+	}
+
+	@Test
+	@Tag("slow")
+	void onlySeedWaitsForMembersThatAreAlreadyRunning() throws IOException {
+		int port = this.toSeed.port();
+		startWithoutSeed(Caches.Peer.class, "--rpcnet.node.label=member");
+		this.toSeed.close();
+		assertThat(startWithoutSeed(Job.class, "--rpcnet.cluster.port=" + port).getBean(Job.class).cleared)
+			.containsExactly("member", "new");
+	}
+
+	@Test
+	@Tag("slow")
 	void restartedNodeWaitsForItsNewJoin() {
 		ConfigurableApplicationContext job = this.nodes.start(Job.class, NodesExtension.seed(seed));
 		job.restart();
@@ -142,15 +179,37 @@ class EarlyBroadcastTests {
 		assertThat(output).contains("until a listener for cluster events returns");
 	}
 
+	@Test
 	@Tag("slow")
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void interceptorsSeeThePlainThreadLocalsOfTheSubscriber(boolean blocks) {
+	void interceptorsSeeThePlainThreadLocalsOfARunnerDuringTheJoin() {
+		tenant.set("ada");
+		try {
+			ConfigurableApplicationContext job = this.nodes.start(Job.class,
+					(builder) -> builder.sources(Intercepting.class), NodesExtension.seed(seed));
+			assertThat(job.getBean(Job.class).cleared).containsExactly("a:ada", "b:ada", "c:ada", "new:ada");
+		}
+		finally {
+			tenant.remove();
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void whenSeedIsDownThenTheTimeoutOfBlockStillApplies() {
+		Mono<List<String>> broadcast = Caches.clearAll(startWithoutSeed(Intercepting.class));
+		await().untilAsserted(
+				() -> assertThatIllegalStateException().isThrownBy(() -> broadcast.block(Duration.ofMillis(50)))
+					.withMessageContaining("Timeout on blocking read"));
+	}
+
+	@Test
+	@Tag("slow")
+	void interceptorsSeeThePlainThreadLocalsOfABlockedSubscriber() {
 		ConfigurableApplicationContext peer = startWithoutSeed(Intercepting.class);
 		Mono<List<String>> broadcast = Caches.clearAll(peer);
 		FutureTask<List<String>> cleared = new FutureTask<>(() -> {
 			tenant.set("ada");
-			return blocks ? broadcast.block() : broadcast.toFuture().get();
+			return broadcast.block();
 		});
 		Thread subscriber = new Thread(cleared);
 		subscriber.start();
