@@ -12,8 +12,8 @@ import io.rpcnet.internal.thread.RpcScheduler;
 /**
  * Decides when an application that has left its cluster looks up the members, of which
  * gossip no longer notifies it: when a called node drains or is lost, and for as long as
- * calls wait for a node. While the application is a member, a lookup does nothing.
- * Thread-safe.
+ * one is unresponsive or calls wait for a node. While the application is a member, a
+ * lookup does nothing. Thread-safe.
  */
 final class MemberSearch {
 
@@ -21,17 +21,17 @@ final class MemberSearch {
 
 	private final Supplier<Mono<Void>> lookup;
 
-	private final BooleanSupplier callsWait;
+	private final BooleanSupplier needed;
 
-	/** The requests that no finished lookup has covered. */
+	/** The requests that no lookup has covered. */
 	private final AtomicInteger requests = new AtomicInteger();
 
-	MemberSearch(Supplier<Mono<Void>> lookup, BooleanSupplier callsWait) {
+	MemberSearch(Supplier<Mono<Void>> lookup, BooleanSupplier needed) {
 		this.lookup = lookup;
-		this.callsWait = callsWait;
+		this.needed = needed;
 	}
 
-	/** Start a lookup, or another one after the current one. Returns at once. */
+	/** Start a lookup, at once or after the pause that follows the last one. */
 	void request() {
 		if (this.requests.getAndIncrement() == 0) {
 			lookUp();
@@ -41,14 +41,13 @@ final class MemberSearch {
 	private void lookUp() {
 		int covered = this.requests.get();
 		// A call that finds no node reports that itself
-		Mono.defer(this.lookup)
-			.onErrorComplete()
-			.then(Mono.delay(PAUSE, RpcScheduler.TIMERS.get()))
-			.subscribe((paused) -> {
-				if (this.callsWait.getAsBoolean() || this.requests.addAndGet(-covered) > 0) {
-					lookUp();
-				}
-			});
+		Mono.defer(this.lookup).onErrorComplete().subscribe();
+		// Lookups may overlap, so that one unresponsive member delays no call
+		Mono.delay(PAUSE, RpcScheduler.TIMERS.get()).subscribe((paused) -> {
+			if (this.needed.getAsBoolean() || this.requests.addAndGet(-covered) > 0) {
+				lookUp();
+			}
+		});
 	}
 
 }

@@ -68,8 +68,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 
 	private final ClosedCalls closedCalls = new ClosedCalls();
 
-	private final MemberSearch memberSearch = new MemberSearch(this::lookUpMembers,
-			() -> this.selectors.stream().anyMatch(LoadBalancingSelector::needsMember));
+	private final MemberSearch memberSearch = new MemberSearch(this::lookUpMembers, this::needsMember);
 
 	private volatile Runnable onChange = () -> {
 	};
@@ -117,6 +116,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 
 	MemberSearch memberSearch() {
 		return this.memberSearch;
+	}
+
+	private boolean needsMember() {
+		return this.selectors.stream().anyMatch(LoadBalancingSelector::needsMember)
+				|| this.members.all().stream().anyMatch(NodeConnection::isUnresponsive);
 	}
 
 	/** Connect to the current members, if this node has left their cluster. */
@@ -383,6 +387,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 
 		@Override
 		public void responsivenessChanged() {
+			memberSearch().request();
 			NodeConnections.this.selectors.forEach(LoadBalancingSelector::mergeAddresses);
 		}
 

@@ -2,9 +2,8 @@ package io.rpcnet.internal.cluster;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Objects;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -19,14 +18,17 @@ import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
- * Finds the members for a node that has left their cluster, but still makes calls. Runs
- * one {@link MemberLookup} at a time, on demand. Thread-safe.
+ * Finds the members for a node that has left their cluster, but still makes calls. Runs a
+ * {@link MemberLookup} on demand. Thread-safe.
  * <p>
  * Members respond over a connection that they open, so a lookup needs a listener. It uses
- * the former gossip port, which firewalls allow, but only while it runs: the successor of
- * this process may need that port.
+ * the former gossip port, which firewalls allow, but only while lookups run: the
+ * successor of this process may need that port.
  */
 final class FormerMembership {
+
+	/** Lets late responses arrive, and successive lookups use the same connections. */
+	private static final Duration LINGER = Duration.ofSeconds(1);
 
 	private final MembershipSettings settings;
 
@@ -38,10 +40,10 @@ final class FormerMembership {
 
 	private final Sinks.Empty<Void> closing = Sinks.empty();
 
-	/** The current lookup, which concurrent callers share, or null. */
-	private final AtomicReference<@Nullable Flux<ClusterEvent>> current = new AtomicReference<>();
-
 	private @Nullable GossipNetwork transport;
+
+	/** The lookups that use the transport. */
+	private int users;
 
 	private boolean closed;
 
@@ -58,39 +60,57 @@ final class FormerMembership {
 		this.left = left;
 	}
 
-	/** Start a lookup, or follow the current one. */
+	/** Return a lookup, which runs to its end even if its subscriber cancels. */
 	Flux<ClusterEvent> lookUp() {
 		if (this.view.isAlone() && this.settings.seeds().isEmpty()) {
 			return Flux.empty();
 		}
-		return Objects.requireNonNull(this.current.updateAndGet((lookup) -> (lookup != null) ? lookup : newLookup()));
-	}
-
-	// Binding and closing block
-	private Flux<ClusterEvent> newLookup() {
+		// Binding and closing block
 		return Mono.fromFuture(this.left, true)
-			.then(Mono.fromCallable(this::bind).subscribeOn(RpcScheduler.BACKGROUND.get()))
+			.then(Mono.fromCallable(this::acquire).subscribeOn(RpcScheduler.BACKGROUND.get()))
 			.flatMapMany((queries) -> new MemberLookup(queries, this.settings.seeds(), this.view).run()
-				.takeUntilOther(this.closing.asMono()))
-			.publishOn(RpcScheduler.BACKGROUND.get())
-			.doOnTerminate(() -> {
-				unbind();
-				this.current.set(null);
-			})
+				.takeUntilOther(this.closing.asMono())
+				.doFinally((signal) -> releaseLater()))
 			.cache();
 	}
 
-	private synchronized MemberQueries bind() throws IOException {
+	private synchronized MemberQueries acquire() throws IOException {
 		if (this.closed) {
 			throw new IOException("This node has closed or restarted its membership.");
 		}
+		if (this.transport == null) {
+			this.transport = bind();
+		}
+		this.users++;
+		return new MemberQueries(this.transport, this.settings.namespace());
+	}
+
+	// A delayed background task would occupy a thread
+	private void releaseLater() {
+		Mono.delay(LINGER, RpcScheduler.TIMERS.get())
+			.publishOn(RpcScheduler.BACKGROUND.get())
+			.subscribe((due) -> release());
+	}
+
+	private synchronized void release() {
+		if (--this.users == 0) {
+			unbind();
+		}
+	}
+
+	private GossipNetwork bind() throws IOException {
 		GossipNetwork opened = new GossipTransport(this.settings.tls(), null);
-		this.transport = opened;
-		InetSocketAddress bound = GossipListener.bindWantedOrAny(opened, this.address,
-				this.settings.advertisedPort() == null);
-		opened
-			.advertise(AdvertisedAddress.of(bound, this.settings.advertisedAddress(), this.settings.advertisedPort()));
-		return new MemberQueries(opened, this.settings.namespace());
+		try {
+			InetSocketAddress bound = GossipListener.bindWantedOrAny(opened, this.address,
+					this.settings.advertisedPort() == null);
+			opened.advertise(
+					AdvertisedAddress.of(bound, this.settings.advertisedAddress(), this.settings.advertisedPort()));
+			return opened;
+		}
+		catch (IOException ex) {
+			opened.close();
+			throw ex;
+		}
 	}
 
 	private synchronized void unbind() {
@@ -101,7 +121,7 @@ final class FormerMembership {
 	}
 
 	/**
-	 * End the current lookup, and start no further one. Blocks until the port is free.
+	 * End all lookups, and start no further one. Blocks until the port is free.
 	 */
 	synchronized void close() {
 		this.closed = true;

@@ -66,19 +66,22 @@ record MemberLookup(MemberQueries queries, List<HostAndPort> seeds, ClusterView 
 		return Flux.fromIterable(SeedJoiner.shuffled(elements));
 	}
 
-	private Flux<List<Member>> memberLists(Flux<String> addresses) {
+	private Flux<MemberQueries.MemberList> memberLists(Flux<String> addresses) {
 		return addresses
 			.index((index, address) -> Mono.delay(HEAD_START.multipliedBy(index), RpcScheduler.TIMERS.get())
 				.thenReturn(address))
 			.flatMap((due) -> due.flatMap(this.queries::members).onErrorComplete());
 	}
 
-	private Flux<ClusterEvent> update(Map<String, Node> known, List<Member> listed) {
+	private Flux<ClusterEvent> update(Map<String, Node> known, MemberQueries.MemberList listed) {
 		Map<String, Node> unlisted = new HashMap<>(known);
 		List<Flux<ClusterEvent>> updates = new ArrayList<>();
-		for (Member member : listed) {
+		for (Member member : listed.members()) {
 			Node node = unlisted.remove(member.id());
-			if (node == null || node.state() != NodeState.UP) {
+			if (listed.leaving().contains(member)) {
+				updates.add(Flux.fromIterable(this.view.left(member.id())));
+			}
+			else if (node == null || node.state() != NodeState.UP) {
 				updates.add(describe(member, List::of));
 			}
 		}

@@ -2,6 +2,7 @@ package io.rpcnet.internal.gossip;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
@@ -22,21 +23,19 @@ public record MemberQueries(GossipNetwork transport, String namespace) {
 
 	/**
 	 * Request the member list from a node.
-	 * @return the members that are not leaving; no list if there is no such member in
-	 * this namespace
+	 * @return the list; empty if it has no member of this namespace
 	 */
-	public Mono<List<Member>> members(String address) {
+	public Mono<MemberList> members(String address) {
 		return request(address, () -> GossipCodec.emptySync(this.transport.address()), MembershipProtocolImpl.SYNC_ACK)
-			.map((response) -> staying(MembershipRecords.of(response)))
-			.filter((members) -> !members.isEmpty());
+			.map(MembershipRecords::of)
+			.map((records) -> new MemberList(ofCluster(records.members()), records.leaving()))
+			.filter((list) -> !list.members().isEmpty());
 	}
 
-	private List<Member> staying(MembershipRecords records) {
-		return records.members()
-			.stream()
+	private List<Member> ofCluster(List<Member> members) {
+		return members.stream()
 			.filter((member) -> KnownMembers.areRelated(member.namespace(), this.namespace))
-			.filter((member) -> !records.leaving().contains(member)
-					&& !member.address().equals(this.transport.address()))
+			.filter((member) -> !member.address().equals(this.transport.address()))
 			.limit(KnownMembers.MAX_NODES)
 			.toList();
 	}
@@ -54,6 +53,15 @@ public record MemberQueries(GossipNetwork transport, String namespace) {
 			.map((request) -> Message.with(request).correlationId(UUID.randomUUID().toString()).build())
 			.flatMap((request) -> this.transport.requestResponse(address, request))
 			.filter((response) -> responseQualifier.equals(response.qualifier()));
+	}
+
+	/**
+	 * The members that a node has listed.
+	 *
+	 * @param members all members
+	 * @param leaving those that have announced their leave
+	 */
+	public record MemberList(List<Member> members, Set<Member> leaving) {
 	}
 
 }

@@ -1,5 +1,8 @@
 package io.rpcnet.lifecycle;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,12 +16,14 @@ import org.springframework.context.Lifecycle;
 import org.springframework.util.StringUtils;
 
 import io.rpcnet.NodesExtension;
+import io.rpcnet.Relay;
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.cluster.NodeUpdated;
+import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,8 +94,10 @@ class FormerMemberTests {
 	@Tag("slow")
 	void successorCanTakeTheGossipPortAndIsFound() {
 		assertThat(Caches.clearAll(this.caller).block(SOON)).containsExactly("old");
-		start(Caches.Peer.class, "new",
-				this.caller.getEnvironment().resolvePlaceholders("--rpcnet.cluster.port=${local.rpcnet.cluster.port}"));
+		int port = this.caller.getEnvironment().getRequiredProperty("local.rpcnet.cluster.port", Integer.class);
+		await().ignoreExceptions()
+			.untilAsserted(() -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close());
+		start(Caches.Peer.class, "new", "--rpcnet.cluster.port=" + port);
 		this.old.close();
 		assertThat(call()).succeedsWithin(SOON).isEqualTo("new");
 	}
@@ -103,6 +110,25 @@ class FormerMemberTests {
 		membership().start();
 		start(Caches.Peer.class, "new");
 		assertThat(waiting).succeedsWithin(SOON).isEqualTo("new");
+	}
+
+	@Test
+	@Tag("slow")
+	void whenCalledNodeFreezesThenItsSuccessorIsFound() throws IOException {
+		try (Relay network = new Relay()) {
+			network.leadTo(start(Caches.Peer.class, "frozen", "--rpcnet.server.advertised-port=" + network.port())
+				.getBean(RpcServer.class)
+				.address()
+				.getPort());
+			this.old.close();
+			assertThat(call()).succeedsWithin(SOON).isEqualTo("frozen");
+			start(Caches.Peer.class, "new");
+			network.freeze();
+			CompletableFuture<String> unanswered = call();
+			await().until(() -> labels(this.caller).contains("new"));
+			network.thaw();
+			assertThat(unanswered).as("found before the connection was given up").succeedsWithin(SOON);
+		}
 	}
 
 	private Lifecycle membership() {
