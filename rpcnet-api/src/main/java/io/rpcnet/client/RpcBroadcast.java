@@ -32,9 +32,9 @@ public interface RpcBroadcast {
 	 * normal call does. To keep all thread-locals, the subscribing thread itself waits
 	 * for service discovery if the application has client interceptors, or if it
 	 * subscribes with one of Reactor's {@code block} methods without a timeout argument.
-	 * Only if both apply does it also wait for a node or a seed that is down. The
-	 * {@code timeout} operator ends each wait. Event loops and other non-blocking threads
-	 * never wait.
+	 * Only if both apply does it also wait for a node or a seed that is known to be down.
+	 * The {@code timeout} operator ends each wait. Event loops and other non-blocking
+	 * threads never wait.
 	 * <p>
 	 * After any other wait, the function and the client interceptors run on another
 	 * thread, with the thread-locals that Micrometer's context propagation supports. The

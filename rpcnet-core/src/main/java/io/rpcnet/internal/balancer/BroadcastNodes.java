@@ -103,8 +103,8 @@ public final class BroadcastNodes {
 
 	/**
 	 * Wait for the list, and for the first connections to its nodes, which would
-	 * otherwise count towards the method's timeout. One new node delays no other
-	 * broadcast.
+	 * otherwise count towards the method's timeout. A node that is added later delays a
+	 * broadcast only if its connection must identify it.
 	 * @return why the list may be incomplete; empty if it is complete
 	 */
 	private Mono<String> discover(Mono<Void> listed) {

@@ -40,6 +40,13 @@ final class DualStackNodes {
 				|| (merged.stream().anyMatch(NodeConnection::isIpv6) && !findPairs(merged).isEmpty());
 	}
 
+	/** Return whether any connection uses IPv6, or is being opened to an IPv6 address. */
+	static boolean hasIpv6(List<NodeConnection> all) {
+		return all.stream()
+			.anyMatch((connection) -> connection.isIpv6()
+					|| String.valueOf(connection.node().rpcAddress()).startsWith("["));
+	}
+
 	/** Return one connection for each node. */
 	List<NodeConnection> merge(List<NodeConnection> all) {
 		List<Pair> found = findPairs(all);

@@ -296,7 +296,7 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Return whether only a connection shows if {@link #nodes()} includes its node. */
 	boolean identifiesNodesByConnection() {
-		return this.rule != null || mergesAddresses();
+		return this.rule != null || (mergesAddresses() && DualStackNodes.hasIpv6(this.candidates.all()));
 	}
 
 	private List<Node> drainingNodes() {

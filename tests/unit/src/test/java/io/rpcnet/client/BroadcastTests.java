@@ -1,5 +1,8 @@
 package io.rpcnet.client;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -130,6 +134,20 @@ class BroadcastTests {
 		this.callers.join("bad", byLabel.get("bad"), Map.of(), "broadcast.Names");
 		assertThat(waiting).succeedsWithin(SOON).isEqualTo(RpcStatus.NOT_FOUND);
 		assertThat(status.block(SOON)).as("without waiting").isEqualTo(RpcStatus.NOT_FOUND);
+	}
+
+	@Test
+	void fixedAddressThatDoesNotRespondDelaysNoOtherNode() throws IOException {
+		try (ServerSocket unresponsive = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			ConfigurableApplicationContext caller = this.callers.start(ClientApplication.class,
+					"--rpcnet.client.wait-for-worker=1m",
+					"--rpcnet.client.contracts.[broadcast.Names].addresses=127.0.0.1:%d,%s".formatted(
+							unresponsive.getLocalPort(),
+							byLabel.get("a").getBean(RpcServer.class).advertisedAddress()));
+			caller.getBean(Names.class).name().block(SOON);
+			assertThat(caller.getBean(RpcBroadcast.class).call(Names.class, Mono::just).count().toFuture())
+				.isCompletedWithValue(2L);
+		}
 	}
 
 	@Test
