@@ -33,6 +33,14 @@ public record MembershipSettings(InetSocketAddress address, boolean anyPortInste
 		Duration startupTimeout, String namespace, @Nullable TlsContext tls) {
 
 	/**
+	 * Announce this node to the members that are known without seeds.
+	 * @return their addresses
+	 */
+	List<HostAndPort> meetNeighbours(InetSocketAddress bound) {
+		return this.neighbours.apply(bound);
+	}
+
+	/**
 	 * Return the same settings for a node that looks for no other one.
 	 */
 	public MembershipSettings alone() {

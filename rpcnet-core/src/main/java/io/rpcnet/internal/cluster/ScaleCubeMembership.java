@@ -189,7 +189,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		if (early != null) {
 			change(early, at(early.listener(), self));
 			// Announces the RPC address, which was unknown at the early join
-			this.settings.neighbours().apply(early.listener().bound());
+			this.settings.meetNeighbours(early.listener().bound());
 			return early;
 		}
 		byte[] metadata = this.description.encode(self);

@@ -112,7 +112,7 @@ final class SeedJoiner {
 	 */
 	SeedJoiner(MembershipSettings settings, EarlierMembers lost, GossipListener listener, ClusterView view,
 			Supplier<Message> sync) {
-		List<HostAndPort> neighbours = settings.neighbours().apply(listener.bound());
+		List<HostAndPort> neighbours = settings.meetNeighbours(listener.bound());
 		this.seeds = settings.seeds().isEmpty() ? neighbours : settings.seeds();
 		this.settings = settings;
 		this.lost = lost;
