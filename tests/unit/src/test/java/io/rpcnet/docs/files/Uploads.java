@@ -1,8 +1,10 @@
 package io.rpcnet.docs.files;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
+import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
 import reactor.core.publisher.Flux;
@@ -18,7 +20,9 @@ public interface Uploads {
 	Mono<UUID> store(Flux<byte[]> chunks);
 
 	default Mono<UUID> upload(Path file) {
-		return store(DataBufferUtils.read(file, DefaultDataBufferFactory.sharedInstance, 65_536).map((buffer) -> {
+		Flux<DataBuffer> buffers = DataBufferUtils.readByteChannel(() -> Files.newByteChannel(file),
+				DefaultDataBufferFactory.sharedInstance, 65_536);
+		return store(buffers.map((buffer) -> {
 			byte[] chunk = new byte[buffer.readableByteCount()];
 			buffer.read(chunk);
 			return chunk;
