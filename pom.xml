@@ -44,7 +44,7 @@
 		<module>sample-worker</module>
 		<module>sample-director</module>
 		<module>tests/fixtures</module>
-		<module>tests/unit</module>
+		<module>tests/autoconfigure</module>
 		<module>tests/deploy</module>
 		<module>tests/node</module>
 		<module>tests/hostile</module>

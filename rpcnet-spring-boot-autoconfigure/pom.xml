@@ -11,7 +11,7 @@
 	<name>RpcNet Auto-configuration</name>
 	<description>Wires the runtime into Spring Boot: Actuator, metrics, tracing, web and Spring Cloud integration.</description>
 	<properties>
-		<!-- The tests start applications with the starter, so they are in tests/unit. -->
+		<!-- The tests start applications with the starter, so they are in tests/autoconfigure. -->
 		<maven.test.skip>true</maven.test.skip>
 	</properties>
 	<dependencies>

@@ -8,9 +8,9 @@
 		<version>0.1.0-SNAPSHOT</version>
 		<relativePath>../../pom.xml</relativePath>
 	</parent>
-	<artifactId>rpcnet-unit-tests</artifactId>
-	<name>RpcNet Unit Tests</name>
-	<description>Short tests of the library. A module of their own, so that the others need not wait for them.</description>
+	<artifactId>rpcnet-autoconfigure-tests</artifactId>
+	<name>RpcNet Auto-configuration Tests</name>
+	<description>Tests of the auto-configuration. They use the starter, and other modules need not wait for them.</description>
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
