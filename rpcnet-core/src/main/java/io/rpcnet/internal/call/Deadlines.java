@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -16,6 +18,14 @@ import io.rpcnet.internal.thread.RpcScheduler;
 public final class Deadlines {
 
 	private Deadlines() {
+	}
+
+	/** Format a timeout for a message. */
+	public static String text(@Nullable Duration time) {
+		// The time that a caller has chosen is a little shorter when the call begins
+		long micros = (time != null && !time.equals(ContractMethod.NO_TIMEOUT)) ? time.toNanos() / 1000 : 0;
+		long millis = (micros + 500) / 1000;
+		return (millis % 1000 == 0) ? millis / 1000 + " s" : millis + " ms";
 	}
 
 	/**

@@ -34,6 +34,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.BroadcastNodes;
 import io.rpcnet.internal.call.CallLocalAccessor;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -151,7 +152,7 @@ public final class BroadcastWait {
 		}
 		Mono<List<Node>> expired = Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 				"No node for '%s' within %s, the deadline of the broadcast.".formatted(contract,
-						CallDeadline.text(limit))));
+						Deadlines.text(limit))));
 		return nodes.or(Mono.delay(limit, RpcScheduler.TIMERS.get()).then(expired));
 	}
 

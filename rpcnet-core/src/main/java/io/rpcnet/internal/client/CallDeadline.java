@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -102,18 +103,11 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 	 */
 	String describe(CallSettings settings) {
 		if (this.limit != null && (this.firstItem == null || System.nanoTime() - this.nanos >= 0)) {
-			return this.configured ? "%s ('%s')".formatted(text(this.limit), settings.timeoutKey())
-					: "%s, the deadline of the call".formatted(text(this.limit));
+			return this.configured ? "%s ('%s')".formatted(Deadlines.text(this.limit), settings.timeoutKey())
+					: "%s, the deadline of the call".formatted(Deadlines.text(this.limit));
 		}
-		return "%s%s ('%s')".formatted(text(settings.timeout()),
+		return "%s%s ('%s')".formatted(Deadlines.text(settings.timeout()),
 				(this.progress != null) ? " after the last item was sent" : "", settings.timeoutKey());
-	}
-
-	static String text(@Nullable Duration time) {
-		// The time that a caller has chosen is a little shorter when the call begins
-		long micros = (time != null && !time.equals(ContractMethod.NO_TIMEOUT)) ? time.toNanos() / 1000 : 0;
-		long millis = (micros + 500) / 1000;
-		return (millis % 1000 == 0) ? millis / 1000 + " s" : millis + " ms";
 	}
 
 	/**

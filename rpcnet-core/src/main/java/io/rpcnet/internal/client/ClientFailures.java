@@ -12,6 +12,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallFailure.Reason;
+import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.credentials.CachedToken;
@@ -100,7 +101,7 @@ final class ClientFailures {
 	static RpcException attemptTimedOut(ClientCall call) {
 		RetryPolicy retry = call.retryPolicy();
 		return create(call, RpcStatus.DEADLINE_EXCEEDED, "No response from '%s' within %s ('%s').".formatted(
-				call.printableRoute(), CallDeadline.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
+				call.printableRoute(), Deadlines.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
 	}
 
 	/** Return the failure of a call that an interceptor has not passed on in time. */

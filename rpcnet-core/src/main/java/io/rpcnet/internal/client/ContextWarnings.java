@@ -40,7 +40,8 @@ public final class ContextWarnings {
 
 	/** The classes that give a thread the context of the code that they call. */
 	private static final Pattern OWNING = Pattern
-		.compile("io\\.rpcnet\\.internal\\.(server\\.|client\\.StageContext).*|reactor\\..*RestoringThreadLocals.*");
+		.compile("(io\\.rpcnet\\.internal\\.server\\.|%s|reactor\\..*RestoringThreadLocals).*"
+			.formatted(Pattern.quote(StageContext.class.getName())));
 
 	/**
 	 * A stack walk takes microseconds, and the other check adds an operator. So only this
@@ -60,11 +61,15 @@ public final class ContextWarnings {
 	 */
 	static boolean isSharedResultOnStack() {
 		return StackWalker.getInstance()
-			.walk((frames) -> frames.dropWhile((frame) -> !frame.getClassName().equals(ClientInvoker.class.getName()))
+			.walk((frames) -> frames.dropWhile((frame) -> isCheck(frame.getClassName()))
 				.takeWhile((frame) -> !OWNING.matcher(frame.getClassName()).matches())
 				.anyMatch((frame) -> SHARING.matcher(frame.getClassName()).matches()
 						|| (frame.getClassName().equals(CompletableFuture.class.getName())
 								&& frame.getMethodName().equals("postComplete"))));
+	}
+
+	private static boolean isCheck(String className) {
+		return className.equals(ContextWarnings.class.getName()) || className.equals(StageContext.class.getName());
 	}
 
 	/**

@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
+import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.log.StartupWarning;
@@ -74,7 +75,7 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 			StartupWarning.UPLOAD_TIMEOUT.reportFor(method.service(), LoggerFactory.getLogger(ContractSettings.class),
 					"'{}' limits the whole upload of '{}' to {}, because only the default timeout restarts with each item. "
 							+ "Set '{}.timeout' to the time that an upload may take",
-					call.timeoutKey(), method.route(), CallDeadline.text(call.timeout()), methodKey(method));
+					call.timeoutKey(), method.route(), Deadlines.text(call.timeout()), methodKey(method));
 		}
 	}
 
