@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.balancer.strategy.Balancing;
-import io.rpcnet.internal.client.ClientSettings;
-import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.settings.ClientSettings;
+import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.cluster.AttachedSettingsReader;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.log.StartupWarning;

@@ -16,7 +16,7 @@ import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.call.Side;
-import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.forward.AttachedWorkers;
@@ -24,12 +24,12 @@ import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.forward.RoutingConnector;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.observability.CallObservers;
-import io.rpcnet.internal.operations.ServerNotices;
-import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.CallerIntroduction;
+import io.rpcnet.internal.wiring.ClientRuntime;
+import io.rpcnet.internal.wiring.ServerNotices;
 import io.rpcnet.transport.ServerProperties;
 
 /**

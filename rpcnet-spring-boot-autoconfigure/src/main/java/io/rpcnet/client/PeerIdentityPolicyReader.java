@@ -17,8 +17,8 @@ import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.director.DirectorProperties;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
-import io.rpcnet.internal.client.ClientSettings;
-import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.settings.ClientSettings;
+import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.BoundProperties;

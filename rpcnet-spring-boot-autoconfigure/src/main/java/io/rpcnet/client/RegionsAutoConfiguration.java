@@ -13,10 +13,10 @@ import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.forward.Regions;
-import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
 

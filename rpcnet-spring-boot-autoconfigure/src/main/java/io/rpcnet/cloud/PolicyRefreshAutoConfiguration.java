@@ -13,8 +13,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 import io.rpcnet.internal.policy.CallPolicies;
-import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.wiring.ClientRuntime;
 
 /**
  * Auto-configuration that applies changed timeouts, retries and concurrency limits when

@@ -16,8 +16,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-import io.rpcnet.internal.operations.ClusterHealthIndicator;
-import io.rpcnet.internal.operations.HealthGroupPostProcessor;
+import io.rpcnet.internal.operations.endpoint.ClusterHealthIndicator;
+import io.rpcnet.internal.operations.endpoint.HealthGroupPostProcessor;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 
 /**

@@ -16,15 +16,15 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.condition.OncePer;
-import io.rpcnet.internal.connection.DirectorNotices;
+import io.rpcnet.internal.connection.control.DirectorNotices;
 import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.forward.AttachGrants;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.Forwarder;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.OverflowSettings;
-import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.server.ServerRuntime;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.transport.RpcServer;
 
 /**

@@ -15,7 +15,7 @@ import org.springframework.context.annotation.Lazy;
 
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.observability.CallMetrics;
-import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.transport.RpcServer;
 
 /**

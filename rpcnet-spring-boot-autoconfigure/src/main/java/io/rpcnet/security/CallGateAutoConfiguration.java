@@ -25,7 +25,7 @@ import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.jwt.TokenRuntimeHints;
 import io.rpcnet.internal.net.EventLoops;
-import io.rpcnet.internal.operations.CertificateReport;
+import io.rpcnet.internal.operations.view.CertificateReport;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CertificateCallers;
 import io.rpcnet.internal.security.RejectedCallListener;

@@ -10,7 +10,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import io.rpcnet.internal.connection.JvmKeeper;
+import io.rpcnet.internal.thread.JvmKeeper;
 
 /**
  * Keeps the JVM of a worker alive if DevTools restarts the application while a compiler

@@ -10,15 +10,15 @@ import io.rpcnet.internal.cluster.AttachedNode;
 import io.rpcnet.internal.connection.AttachedRpcServer;
 import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
-import io.rpcnet.internal.connection.DirectorNotices;
 import io.rpcnet.internal.connection.IntendedMemberCheck;
 import io.rpcnet.internal.connection.ListenerSettings;
 import io.rpcnet.internal.connection.RSocketRpcServer;
-import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.connection.control.DirectorNotices;
+import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.net.EventLoops;
-import io.rpcnet.internal.operations.MembershipLookup;
-import io.rpcnet.internal.operations.ServerNotices;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.internal.wiring.MembershipLookup;
+import io.rpcnet.internal.wiring.ServerNotices;
 
 /**
  * Creates the server of this node: a listener, or for an attached worker the connections

@@ -20,9 +20,9 @@ import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.net.EventLoops;
-import io.rpcnet.internal.operations.CertificateReport;
-import io.rpcnet.internal.operations.HealthGroupPostProcessor;
-import io.rpcnet.internal.operations.TransportHealthIndicator;
+import io.rpcnet.internal.operations.endpoint.HealthGroupPostProcessor;
+import io.rpcnet.internal.operations.endpoint.TransportHealthIndicator;
+import io.rpcnet.internal.operations.view.CertificateReport;
 import io.rpcnet.internal.tls.TlsContexts;
 
 /**

@@ -59,13 +59,16 @@ class ArchitectureTests {
 	 */
 	private static final List<Set<String>> LAYERS = List.of(Set.of("injection", "condition", "http.adapter"),
 			Set.of("http"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
-			Set.of("operations"), Set.of("forward"), Set.of("policy"), Set.of("client", "server", "cloud"),
-			Set.of("server.route"), Set.of("server.limit", "server.pool"),
-			Set.of("balancer", "export", "observability"), Set.of("balancer.strategy"), Set.of("balancer.node"),
-			Set.of("balancer.discovery", "security.review"), Set.of("readiness", "schema"),
-			Set.of("connection", "cluster"), Set.of("frame", "gossip", "credentials", "dev"),
-			Set.of("codec", "net", "security", "diagnosis"), Set.of("codec.jackson", "call", "tls", "jwt"),
-			Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"), Set.of("log", "lifecycle"));
+			Set.of("operations.endpoint"), Set.of("operations"), Set.of("operations.view"),
+			Set.of("operations.lifecycle", "wiring"), Set.of("forward"), Set.of("policy"),
+			Set.of("client", "server", "cloud"), Set.of("server.route", "client.context", "client.settings"),
+			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
+			Set.of("balancer.strategy"), Set.of("balancer.node"), Set.of("balancer.discovery", "security.review"),
+			Set.of("readiness", "schema"), Set.of("connection", "cluster"), Set.of("connection.control"),
+			Set.of("frame", "gossip", "credentials", "dev"), Set.of("codec", "net", "security", "diagnosis"),
+			Set.of("codec.jackson", "call", "tls", "jwt"), Set.of("codec.jackson.time", "context"),
+			Set.of("codec.jackson.support"), Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"),
+			Set.of("log", "lifecycle"));
 
 	/**
 	 * The packages of the CLI below {@code io.rpcnet}, in the same order. They are below

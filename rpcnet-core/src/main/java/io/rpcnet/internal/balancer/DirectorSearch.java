@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.rpcnet.internal.connection.Attachment.Confirmation;
+import io.rpcnet.internal.connection.control.Attachment.Confirmation;
 
 /**
  * Decides whether a client tries to reach one more director, and with which connection.

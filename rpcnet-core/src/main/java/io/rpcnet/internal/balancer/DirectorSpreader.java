@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.rpcnet.internal.balancer.node.NodeConnection;
-import io.rpcnet.internal.connection.Attachment.Confirmation;
+import io.rpcnet.internal.connection.control.Attachment.Confirmation;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**

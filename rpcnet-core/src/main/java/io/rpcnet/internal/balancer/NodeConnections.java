@@ -27,7 +27,7 @@ import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.strategy.NodeShares;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.cluster.Reachability;
-import io.rpcnet.internal.connection.ReadinessNotices;
+import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.net.EventLoops;

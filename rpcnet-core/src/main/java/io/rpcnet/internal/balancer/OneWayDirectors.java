@@ -3,7 +3,7 @@ package io.rpcnet.internal.balancer;
 import java.util.List;
 
 import io.rpcnet.internal.balancer.node.NodeConnection;
-import io.rpcnet.internal.connection.Attachment.Confirmation;
+import io.rpcnet.internal.connection.control.Attachment.Confirmation;
 
 /**
  * Decides which directors get one-way calls. A director that has just started lacks the

@@ -12,6 +12,7 @@ import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**

@@ -32,9 +32,12 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.BroadcastNodes;
-import io.rpcnet.internal.call.CallLocalAccessor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
+import io.rpcnet.internal.client.context.FutureThreads;
+import io.rpcnet.internal.client.context.LoggedSubscriber;
+import io.rpcnet.internal.client.context.StageContext;
+import io.rpcnet.internal.context.CallLocalAccessor;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.Deadlines;
+import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.CallMetadata;

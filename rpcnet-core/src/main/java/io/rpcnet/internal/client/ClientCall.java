@@ -26,6 +26,8 @@ import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.client.context.LoggedSubscriber;
+import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.CallerSource;

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.util.context.Context;
 
-import io.rpcnet.internal.call.DerivedContext;
 import io.rpcnet.internal.call.DroppedErrors;
+import io.rpcnet.internal.context.DerivedContext;
 
 /**
  * The Reactor context of a call. It only logs errors that arrive after the end of the

@@ -15,6 +15,7 @@ import io.rpcnet.internal.call.CallFailure.Reason;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.call.ResponseStatuses;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.wire.WireErrors;
@@ -100,8 +101,8 @@ final class ClientFailures {
 	/** Return the failure of an attempt that has reached the attempt timeout. */
 	static RpcException attemptTimedOut(ClientCall call) {
 		RetryPolicy retry = call.retryPolicy();
-		return create(call, RpcStatus.DEADLINE_EXCEEDED, "No response from '%s' within %s ('%s').".formatted(
-				call.printableRoute(), Deadlines.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
+		return create(call, RpcStatus.DEADLINE_EXCEEDED, "No response from '%s' within %s ('%s')."
+			.formatted(call.printableRoute(), Deadlines.text(retry.attemptTimeout()), retry.attemptTimeoutKey()), null);
 	}
 
 	/** Return the failure of a call that an interceptor has not passed on in time. */

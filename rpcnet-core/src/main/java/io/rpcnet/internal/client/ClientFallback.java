@@ -34,6 +34,8 @@ import io.rpcnet.client.RpcFallback;
 import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.SpreadHandles;
+import io.rpcnet.internal.client.context.FutureThreads;
+import io.rpcnet.internal.client.context.StageContext;
 import io.rpcnet.internal.codec.UnwritableValueException;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;

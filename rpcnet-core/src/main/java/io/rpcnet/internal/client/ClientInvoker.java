@@ -18,6 +18,8 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.cbor.Defaults;
+import io.rpcnet.internal.client.context.ContextualFuture;
+import io.rpcnet.internal.client.context.StageContext;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.credentials.TokenRelay;

@@ -10,6 +10,8 @@ import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.client.context.ContextWarnings;
+import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;

@@ -6,6 +6,7 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
+import io.rpcnet.internal.client.context.FutureThreads;
 import io.rpcnet.internal.contract.ResultStyle;
 
 /**

@@ -19,6 +19,7 @@ import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;

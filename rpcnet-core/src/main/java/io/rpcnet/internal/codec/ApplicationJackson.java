@@ -26,7 +26,7 @@ import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.jackson.PageSizes;
-import io.rpcnet.internal.codec.jackson.PatternZone;
+import io.rpcnet.internal.codec.jackson.time.PatternZone;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.transport.ServerProperties;

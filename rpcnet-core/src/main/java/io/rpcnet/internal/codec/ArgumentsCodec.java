@@ -21,6 +21,7 @@ import io.rpcnet.internal.cbor.Defaults;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ContractMethod.Parameter;
 import io.rpcnet.internal.contract.KotlinDefaults;
+import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.wire.ArgumentForm;
 
 /**

@@ -14,6 +14,7 @@ import io.rpcnet.internal.cbor.CborTuple;
 import io.rpcnet.internal.cbor.CborValueCodec;
 import io.rpcnet.internal.cbor.PlainShapeFinder;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
+import io.rpcnet.internal.lifecycle.Lazy;
 
 /**
  * The CBOR format. Plain types are prepared without Jackson, so that startup does not

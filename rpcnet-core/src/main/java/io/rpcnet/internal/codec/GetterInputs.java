@@ -20,7 +20,7 @@ import org.springframework.asm.Type;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
-import io.rpcnet.internal.codec.jackson.Libraries;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.contract.Supertypes;
 
 /**

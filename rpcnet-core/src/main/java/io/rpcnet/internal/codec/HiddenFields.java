@@ -32,16 +32,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
-import io.rpcnet.internal.codec.jackson.DeclaredType;
 import io.rpcnet.internal.codec.jackson.FileTypes;
-import io.rpcnet.internal.codec.jackson.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
-import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
+import io.rpcnet.internal.codec.jackson.support.DeclaredType;
+import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.thread.RpcScheduler;
 

@@ -17,11 +17,11 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 
-import io.rpcnet.internal.codec.jackson.DeclaredType;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
 import io.rpcnet.internal.codec.jackson.UnknownFields;
+import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 
 /**
  * A format of Jackson, shared by its codecs.

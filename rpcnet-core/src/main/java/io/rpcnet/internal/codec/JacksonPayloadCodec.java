@@ -20,6 +20,7 @@ import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.StrictValues;
 import io.rpcnet.internal.codec.stream.CborTags;
+import io.rpcnet.internal.lifecycle.Lazy;
 
 /**
  * CBOR or JSON, written and read by Jackson. Unknown fields are ignored, and missing ones

@@ -35,8 +35,8 @@ import io.rpcnet.internal.cbor.CborScalars;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.PlainShapeFinder;
 import io.rpcnet.internal.cbor.UnusualCborException;
-import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.PayloadModule;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
 
 /**
  * Finds the shapes of simple types. A record is simple if Jackson writes its components

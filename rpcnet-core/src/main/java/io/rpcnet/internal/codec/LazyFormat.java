@@ -4,6 +4,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.lifecycle.Lazy;
 
 /**
  * A default format that is created when a connection first uses it.

@@ -42,10 +42,10 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 import io.rpcnet.internal.codec.jackson.FieldNames;
 import io.rpcnet.internal.codec.jackson.GetterOnlyCollections;
-import io.rpcnet.internal.codec.jackson.JacksonInternals;
-import io.rpcnet.internal.codec.jackson.Libraries;
-import io.rpcnet.internal.codec.jackson.LostProperties;
-import io.rpcnet.internal.codec.jackson.PatternZone;
+import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.codec.jackson.support.LostProperties;
+import io.rpcnet.internal.codec.jackson.time.PatternZone;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**

@@ -19,6 +19,7 @@ import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.log.Printable;
 
 /**

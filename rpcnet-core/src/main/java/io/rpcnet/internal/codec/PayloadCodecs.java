@@ -27,6 +27,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.StrictValues;
+import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;

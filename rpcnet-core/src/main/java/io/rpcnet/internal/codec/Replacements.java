@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 
-import io.rpcnet.internal.codec.jackson.Libraries;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.Supertypes;
 

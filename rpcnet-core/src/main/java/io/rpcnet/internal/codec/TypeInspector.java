@@ -21,8 +21,8 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.ClassIntrospector;
 
 import io.rpcnet.internal.codec.jackson.FileTypes;
-import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.SealedTypes;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
 
 /**
  * Rejects, at startup, types that Jackson would reject during a call or write in a form

@@ -26,11 +26,11 @@ import tools.jackson.databind.deser.std.StdConvertingDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 
 import io.rpcnet.internal.codec.jackson.FieldNames;
-import io.rpcnet.internal.codec.jackson.JacksonInternals;
-import io.rpcnet.internal.codec.jackson.LegacyTime;
-import io.rpcnet.internal.codec.jackson.Libraries;
 import io.rpcnet.internal.codec.jackson.OrderedCollections;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
+import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.codec.jackson.time.LegacyTime;
 import io.rpcnet.internal.contract.Contract;
 
 /**

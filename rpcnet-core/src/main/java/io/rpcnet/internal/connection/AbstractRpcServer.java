@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.thread.JvmKeeper;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.transport.RpcServer;
 

@@ -10,6 +10,8 @@ import io.rsocket.transport.ServerTransport;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.connection.control.DrainNotices;
+import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.tls.TlsContext;

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.connection.control.Attachment;
 import io.rpcnet.internal.frame.FrameConnection;
 
 /**

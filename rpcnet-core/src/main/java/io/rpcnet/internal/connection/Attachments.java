@@ -1,6 +1,7 @@
 package io.rpcnet.internal.connection;
 
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.connection.control.Attachment;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.FrameLimits;
 

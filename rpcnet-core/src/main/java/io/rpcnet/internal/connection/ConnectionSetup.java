@@ -9,6 +9,11 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.connection.control.ControlFrames;
+import io.rpcnet.internal.connection.control.DirectorNotices;
+import io.rpcnet.internal.connection.control.DrainNotice;
+import io.rpcnet.internal.connection.control.DrainNotices;
+import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.RequestResponseResponder;
 import io.rpcnet.internal.wire.FramePayloads;

@@ -17,6 +17,9 @@ import io.rsocket.transport.ServerTransport;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.connection.control.Attachment;
+import io.rpcnet.internal.connection.control.ControlFrames;
+import io.rpcnet.internal.connection.control.DrainNotice;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.OwnedPayload;

@@ -21,6 +21,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
+import io.rpcnet.internal.connection.control.Attachment;
+import io.rpcnet.internal.connection.control.DrainNotices;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;

@@ -10,6 +10,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
+import io.rpcnet.internal.connection.control.Attachment;
+import io.rpcnet.internal.connection.control.DrainNotice;
 import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.internal.wire.ServerInstance;
 

@@ -12,6 +12,9 @@ import org.springframework.util.Assert;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.connection.control.DirectorNotices;
+import io.rpcnet.internal.connection.control.DrainNotices;
+import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.net.AdvertisedAddress;

@@ -19,6 +19,11 @@ import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.DroppedOneWayCalls;
+import io.rpcnet.internal.connection.control.Attachment;
+import io.rpcnet.internal.connection.control.ControlFrames;
+import io.rpcnet.internal.connection.control.DirectorNotices;
+import io.rpcnet.internal.connection.control.DrainNotice;
+import io.rpcnet.internal.connection.control.KeepaliveBackup;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.frame.RequestResponseRequester;

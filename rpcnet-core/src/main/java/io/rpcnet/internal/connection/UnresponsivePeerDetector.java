@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.connection.control.ControlFrames;
 import io.rpcnet.internal.frame.FrameConnection;
 
 /**

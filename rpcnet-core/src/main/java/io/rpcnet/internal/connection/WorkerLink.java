@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
+import io.rpcnet.internal.connection.control.Attachment;
+import io.rpcnet.internal.connection.control.ControlFrames;
+import io.rpcnet.internal.connection.control.DrainNotice;
 import io.rpcnet.internal.frame.FrameConnection;
 
 /**

@@ -9,8 +9,8 @@ import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 import io.rpcnet.client.RelayFrom;
-import io.rpcnet.internal.call.CallLocalAccessor;
-import io.rpcnet.internal.call.CallLocals;
+import io.rpcnet.internal.context.CallLocalAccessor;
+import io.rpcnet.internal.context.CallLocals;
 
 /**
  * Finds the caller on whose behalf the calls of a contract are made. Its token is

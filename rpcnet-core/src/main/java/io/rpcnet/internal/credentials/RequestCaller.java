@@ -9,8 +9,8 @@ import reactor.util.context.ContextView;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.call.CallLocalAccessor;
-import io.rpcnet.internal.call.ThreadLocals;
+import io.rpcnet.internal.context.CallLocalAccessor;
+import io.rpcnet.internal.context.ThreadLocals;
 
 /**
  * The caller of a request on WebFlux, as a value of its Reactor context. Context

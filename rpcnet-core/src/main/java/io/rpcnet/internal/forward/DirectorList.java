@@ -10,7 +10,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
-import io.rpcnet.internal.connection.Attachment;
+import io.rpcnet.internal.connection.control.Attachment;
 
 /**
  * The directors of the cluster, as they are announced to attached workers and clients.

@@ -1,5 +1,5 @@
 /**
- * Decides when the resources of outgoing calls are suspended and closed. Start with
+ * Decides when the parts of a node are created, suspended and closed. Start with
  * {@link SuspendingLifecycle}.
  */
 @NullMarked

@@ -22,7 +22,7 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.util.ClassUtil;
 
-import io.rpcnet.internal.codec.jackson.JacksonInternals;
+import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 
 /**
  * The properties that Jackson's deserializer accepts for a class.

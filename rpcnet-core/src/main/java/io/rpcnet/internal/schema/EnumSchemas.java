@@ -15,7 +15,7 @@ import tools.jackson.databind.deser.jdk.EnumDeserializer;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.rpcnet.internal.codec.jackson.JacksonInternals;
+import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 
 /**
  * Describes enums by serializing their constants.

@@ -7,7 +7,7 @@ import reactor.util.context.Context;
 import io.rpcnet.CallLabels;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.call.ThreadLocals;
+import io.rpcnet.internal.context.ThreadLocals;
 
 /**
  * Hides the caller that a thread works for, while the thread may run the stages of a

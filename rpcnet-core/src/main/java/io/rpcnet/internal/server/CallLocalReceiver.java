@@ -9,7 +9,7 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcCallLocal;
-import io.rpcnet.internal.call.CallLocals;
+import io.rpcnet.internal.context.CallLocals;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.service.RpcServerInterceptor;
 

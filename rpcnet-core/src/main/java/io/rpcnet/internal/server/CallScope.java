@@ -8,8 +8,8 @@ import reactor.util.context.ContextView;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
-import io.rpcnet.internal.call.ThreadLocals;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.context.ThreadLocals;
 
 /**
  * Gives a thread the context of one incoming call while it runs application code for that

@@ -8,9 +8,9 @@ import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
-import io.rpcnet.internal.call.DerivedContext;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.FatalErrors;
+import io.rpcnet.internal.context.DerivedContext;
 
 /**
  * The Reactor context of a handler. To the subscriber's context it adds hooks for errors

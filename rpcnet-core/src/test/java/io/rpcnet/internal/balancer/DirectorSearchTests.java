@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-import io.rpcnet.internal.connection.Attachment.Confirmation;
+import io.rpcnet.internal.connection.control.Attachment.Confirmation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

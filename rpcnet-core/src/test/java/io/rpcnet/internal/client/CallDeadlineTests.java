@@ -5,6 +5,9 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
+import io.rpcnet.internal.client.settings.CallSettings;
+import io.rpcnet.internal.client.settings.RetryPolicy;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

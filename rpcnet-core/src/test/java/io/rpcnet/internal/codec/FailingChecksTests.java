@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
-import io.rpcnet.internal.codec.jackson.JacksonInternals;
+import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;

@@ -23,6 +23,7 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.wire.ArgumentForm;
 
 import static org.assertj.core.api.Assertions.assertThat;

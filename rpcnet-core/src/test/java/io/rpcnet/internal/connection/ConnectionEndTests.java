@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.rpcnet.internal.connection.control.DrainNotice;
 import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.wire.FrameAllocator;
 

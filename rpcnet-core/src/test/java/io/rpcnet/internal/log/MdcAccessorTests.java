@@ -18,7 +18,7 @@ import reactor.util.context.Context;
 import io.rpcnet.CallLabels;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.call.RpcContextAccessor;
+import io.rpcnet.internal.context.RpcContextAccessor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

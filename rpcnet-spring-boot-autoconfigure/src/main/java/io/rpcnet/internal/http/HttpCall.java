@@ -18,7 +18,7 @@ import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.client.CallSettings;
+import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.RequestCaller;

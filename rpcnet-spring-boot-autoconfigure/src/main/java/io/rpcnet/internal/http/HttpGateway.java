@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.call.CallLocals;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.context.CallLocals;
 import io.rpcnet.internal.http.catalog.CallPath;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.http.catalog.HttpSettings;

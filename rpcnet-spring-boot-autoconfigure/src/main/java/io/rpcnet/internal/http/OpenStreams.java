@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.observability.AbstractLifecycle;
+import io.rpcnet.internal.lifecycle.AbstractLifecycle;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.lifecycle.RpcDrain;
 

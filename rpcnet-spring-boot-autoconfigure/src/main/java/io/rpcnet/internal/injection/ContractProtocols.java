@@ -17,7 +17,7 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.client.RpcClientProperties.Protocol;
-import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.Supertypes;
 import io.rpcnet.internal.settings.BoundProperties;

@@ -26,11 +26,11 @@ import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.client.RpcClientProperties.Discovery;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.client.ClientFallback;
-import io.rpcnet.internal.client.ContractSettings;
+import io.rpcnet.internal.client.settings.ContractSettings;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.settings.WrittenProperties;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.token.RpcTokenProvider;
 
 /**

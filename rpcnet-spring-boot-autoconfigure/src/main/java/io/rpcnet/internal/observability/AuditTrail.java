@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.Lifecycle;
 
+import io.rpcnet.internal.lifecycle.AbstractLifecycle;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.ForwardedOperator;
 import io.rpcnet.internal.security.RejectedCall;

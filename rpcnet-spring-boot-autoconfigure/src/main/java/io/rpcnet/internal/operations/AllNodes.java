@@ -21,6 +21,8 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.operations.NodeOperations.NodeResponse;
+import io.rpcnet.internal.operations.view.Member;
+import io.rpcnet.internal.operations.view.NodeReport;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.ForwardedOperator;
 import io.rpcnet.internal.thread.RpcScheduler;

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.internal.observability.AuditTrail;
+import io.rpcnet.internal.operations.view.Member;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.tls.RpcCertificates;
 
@@ -115,7 +116,7 @@ public record NodeControl(@Nullable RpcDrain drain, @Nullable RpcCertificates ce
 	/**
 	 * Record a rejected action.
 	 */
-	void reject(String action, Requester who, String reason) {
+	public void reject(String action, Requester who, String reason) {
 		if (this.audit != null) {
 			this.audit.rejected(who.user(), who.address(), action, reason);
 		}

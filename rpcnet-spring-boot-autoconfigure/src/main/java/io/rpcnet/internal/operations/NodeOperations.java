@@ -11,17 +11,18 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.operations.view.Member;
 
 /**
  * Shows a node and its cluster to operators, and runs their actions. Every node with an
- * RPC listener has this service. {@link OperatorRule} authorizes its calls.
+ * RPC listener has this service. {@code OperatorRule} authorizes its calls.
  */
 @RpcContract(name = "rpcnet.Node")
 interface NodeOperations {
 
 	/**
 	 * Return a view of this node.
-	 * @param view the name of the view, as in {@link NodeReport#view}
+	 * @param view the name of the view, as in {@code NodeReport.view}
 	 * @param context the caller
 	 * @return the view
 	 */
@@ -56,7 +57,7 @@ interface NodeOperations {
 
 	/**
 	 * The response of a node. A node without a listener gives only
-	 * {@link NodeReport#COMPLETE_VIEWS}. A view that came over the gossip port may
+	 * {@code NodeReport.COMPLETE_VIEWS}. A view that came over the gossip port may
 	 * accompany the failure of the RPC port.
 	 *
 	 * @param node the node, as this node sees it

@@ -7,6 +7,10 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 import io.rpcnet.internal.codec.ContractHints;
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.operations.view.CallsView;
+import io.rpcnet.internal.operations.view.ClusterSnapshot;
+import io.rpcnet.internal.operations.view.NodeSummary;
+import io.rpcnet.internal.operations.view.NodeViews;
 import io.rpcnet.internal.policy.PoliciesView;
 import io.rpcnet.security.SecurityProperties;
 

@@ -21,6 +21,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.operations.view.Member;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;

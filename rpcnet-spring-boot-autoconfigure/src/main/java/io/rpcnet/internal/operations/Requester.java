@@ -23,7 +23,7 @@ public record Requester(@Nullable Principal user, @Nullable SocketAddress addres
 	/**
 	 * Create a requester that uses no browser.
 	 */
-	Requester(@Nullable Principal user, @Nullable SocketAddress address) {
+	public Requester(@Nullable Principal user, @Nullable SocketAddress address) {
 		this(user, address, null, "Pages are served only by Spring MVC and Spring WebFlux.", false);
 	}
 

@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.operations.view.ClusterSnapshot;
 
 /**
  * A snapshot in a file. A new snapshot replaces the file only after it is completely on

@@ -26,6 +26,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.cluster.EarlierMembers;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.operations.view.ClusterSnapshot;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.snapshot.SnapshotProperties;

@@ -1,6 +1,6 @@
 /**
- * Shows a node to operators, and drains it. Open {@link RpcEndpoint} first, then
- * {@link CoordinatedDrain}.
+ * Serves the requests of operators, and passes them on to other nodes. Start with
+ * {@link NodeService}.
  * <p>
  * The Javadoc of {@code io.rpcnet.observability} describes the views and actions.
  */

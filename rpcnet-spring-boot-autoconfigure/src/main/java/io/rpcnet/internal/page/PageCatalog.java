@@ -9,8 +9,8 @@ import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.cli.page.ClusterCatalog;
 import io.rpcnet.internal.cluster.CatalogRequests;
-import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.operations.NodeManagement;
+import io.rpcnet.internal.operations.view.Member;
 
 /**
  * Describes the contracts of the cluster. Every description is requested over RPC with

@@ -20,10 +20,10 @@ import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cli.page.Runbooks;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cli.diagnosis.Diagnosis;
-import io.rpcnet.internal.operations.Member;
 import io.rpcnet.internal.operations.NodeManagement;
-import io.rpcnet.internal.operations.NodeReport;
 import io.rpcnet.internal.operations.Requester;
+import io.rpcnet.internal.operations.view.Member;
+import io.rpcnet.internal.operations.view.NodeReport;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**

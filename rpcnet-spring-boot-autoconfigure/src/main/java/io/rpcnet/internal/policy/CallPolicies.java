@@ -21,8 +21,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 
 import io.rpcnet.client.RpcClientProperties;
-import io.rpcnet.internal.client.ClientSettings;
-import io.rpcnet.internal.client.ContractSettingsReader;
+import io.rpcnet.internal.client.settings.ClientSettings;
+import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.log.Printable;

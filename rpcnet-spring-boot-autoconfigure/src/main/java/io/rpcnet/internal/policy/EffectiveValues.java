@@ -15,10 +15,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
 
 import io.rpcnet.internal.call.RouteForwarder;
-import io.rpcnet.internal.client.CallSettings;
-import io.rpcnet.internal.client.ClientSettings;
-import io.rpcnet.internal.client.ContractSettingsReader;
-import io.rpcnet.internal.client.RetryPolicy;
+import io.rpcnet.internal.client.settings.CallSettings;
+import io.rpcnet.internal.client.settings.ClientSettings;
+import io.rpcnet.internal.client.settings.ContractSettingsReader;
+import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.policy.PoliciesView.Value;

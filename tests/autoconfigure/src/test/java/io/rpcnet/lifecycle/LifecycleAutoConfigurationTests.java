@@ -13,7 +13,7 @@ import org.springframework.context.SmartLifecycle;
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
-import io.rpcnet.internal.operations.CoordinatedDrain;
+import io.rpcnet.internal.operations.lifecycle.CoordinatedDrain;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;

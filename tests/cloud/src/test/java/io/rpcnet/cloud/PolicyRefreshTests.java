@@ -52,7 +52,7 @@ import io.rpcnet.cli.RpcNetCommand;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.internal.policy.CallPolicies;
-import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.transport.RpcServer;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -29,7 +29,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.SaturatedPools;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.cluster.WorkerRegistry;
-import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;

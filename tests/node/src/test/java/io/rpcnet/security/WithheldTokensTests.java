@@ -54,12 +54,12 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.policy.ClientRuntime;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.Voucher;
 import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.service.RpcServerInterceptor;
 import io.rpcnet.transport.RpcServer;
 

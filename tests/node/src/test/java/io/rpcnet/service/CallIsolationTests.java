@@ -47,7 +47,7 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientFactory;
-import io.rpcnet.internal.client.CallSettings;
+import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.wire.WireErrors;
 import io.rpcnet.transport.RpcServer;
 

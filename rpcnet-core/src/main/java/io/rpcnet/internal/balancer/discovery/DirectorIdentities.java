@@ -17,8 +17,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.connection.Attachment.Confirmation;
 import io.rpcnet.internal.connection.NoticeReader;
+import io.rpcnet.internal.connection.control.Attachment.Confirmation;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.InternalRequest;

@@ -38,6 +38,9 @@ import tools.jackson.dataformat.cbor.CBORFactory;
 import tools.jackson.dataformat.cbor.CBORGenerator;
 import tools.jackson.dataformat.cbor.CBORParser;
 
+import io.rpcnet.internal.codec.jackson.support.DeclaredType;
+import io.rpcnet.internal.codec.jackson.support.WrappingSerializer;
+
 /**
  * Marks a value with a CBOR tag if it is declared as a sorted set or map and has a
  * comparator. The receiver sorts unmarked content in its natural order. Where the tag

@@ -20,6 +20,9 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.ser.std.StdConvertingSerializer;
 
+import io.rpcnet.internal.codec.jackson.support.DeclaredType;
+import io.rpcnet.internal.codec.jackson.support.WrappingSerializer;
+
 /**
  * Sends types of another library as records, their models. The declared type selects the
  * model. A subclass of the application, or a type that a module or mixin handles, keeps

@@ -33,6 +33,8 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.type.CollectionType;
 import tools.jackson.databind.type.MapType;
 
+import io.rpcnet.internal.codec.jackson.support.Libraries;
+
 /**
  * Makes sets and maps keep the order in which their content arrives. Jackson would order
  * it by hash code, or sort it. A declared sorted type keeps that order only if its

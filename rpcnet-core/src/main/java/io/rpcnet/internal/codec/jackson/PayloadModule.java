@@ -12,6 +12,10 @@ import tools.jackson.databind.deser.std.StdScalarDeserializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
 
+import io.rpcnet.internal.codec.jackson.time.ExactTimes;
+import io.rpcnet.internal.codec.jackson.time.LegacyTimeDeserializers;
+import io.rpcnet.internal.codec.jackson.time.LegacyTimeSerializers;
+
 /**
  * Adds generic sealed types, sets of enums with unknown constants, and Netty buffers
  * inside other values. Such a buffer is binary data like a {@code byte[]}: copied, and

@@ -28,6 +28,7 @@ import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
 import io.rpcnet.internal.cbor.Defaults;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.DefaultMethods;
 

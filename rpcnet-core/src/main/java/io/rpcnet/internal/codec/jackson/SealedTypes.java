@@ -14,6 +14,8 @@ import org.springframework.util.Assert;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
 
+import io.rpcnet.internal.codec.jackson.support.Libraries;
+
 /**
  * The rules for sealed types. A value that is declared as a sealed type has the property
  * {@code @type}, which names its class: the {@code @JsonTypeName}, or else the simple

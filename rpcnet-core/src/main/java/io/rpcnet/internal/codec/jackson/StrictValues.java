@@ -59,6 +59,8 @@ import tools.jackson.databind.type.LogicalType;
 import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.StdDateFormat;
 
+import io.rpcnet.internal.codec.jackson.support.Libraries;
+
 /**
  * Rejects the input that Jackson would turn into another value. Typed clients cannot send
  * most of it, and rely on unknown enum constants being read as null.

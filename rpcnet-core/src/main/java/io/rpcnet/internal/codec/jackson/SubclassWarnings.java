@@ -22,6 +22,9 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
+import io.rpcnet.internal.codec.jackson.support.DeclaredType;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.codec.jackson.support.WrappingSerializer;
 
 /**
  * Warns when an object of a subclass is sent for the first time. The receiver creates an

@@ -19,6 +19,7 @@ import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.util.TokenBuffer;
 
+import io.rpcnet.internal.codec.jackson.support.LostProperties;
 import io.rpcnet.internal.log.Printable;
 
 /**

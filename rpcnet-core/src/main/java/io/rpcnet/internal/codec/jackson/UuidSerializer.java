@@ -9,6 +9,8 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.ser.jdk.UUIDSerializer;
 
+import io.rpcnet.internal.codec.jackson.support.DeclaredType;
+
 /**
  * Writes a UUID as text where its type is not declared, for example in a
  * {@code Map<String, Object>}. Jackson writes it to CBOR as bytes, which such a receiver

@@ -26,9 +26,9 @@ import org.springframework.util.ObjectUtils;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**

@@ -13,7 +13,7 @@ import io.rpcnet.internal.codec.Format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that no value is made of one that does not fit, with {@link ExactTimes}.
+ * Tests that no value is made of one that does not fit, with {@code ExactTimes}.
  */
 class ExactValuesTests {
 

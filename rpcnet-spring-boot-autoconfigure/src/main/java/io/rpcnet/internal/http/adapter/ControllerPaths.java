@@ -8,12 +8,12 @@ import org.springframework.http.server.RequestPath;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-import io.rpcnet.internal.codec.Lazy;
 import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.RequestHeadReader;
 import io.rpcnet.internal.http.catalog.CallPath;
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
+import io.rpcnet.internal.lifecycle.Lazy;
 
 /**
  * Decides which requests under the base path belong to the application's controllers. As

@@ -30,7 +30,7 @@ import reactor.core.publisher.SignalType;
 import reactor.core.publisher.Sinks;
 import reactor.util.context.Context;
 
-import io.rpcnet.internal.call.ThreadLocals;
+import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.http.HttpExchange;
 import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.HttpReply;

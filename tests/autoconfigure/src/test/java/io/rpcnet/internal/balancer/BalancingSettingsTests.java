@@ -14,7 +14,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.client.RpcClientProperties.LoadBalancing.Strategy;
-import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -41,7 +41,7 @@ import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.net.TestNameServer;
-import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.wiring.ClientRuntime;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -29,6 +29,8 @@ import io.rpcnet.RpcService;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.client.settings.ClientSettings;
+import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.TestConnections;

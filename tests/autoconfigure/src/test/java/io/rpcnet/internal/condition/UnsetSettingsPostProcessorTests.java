@@ -18,7 +18,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.client.RpcClientProperties;
-import io.rpcnet.internal.policy.ClientRuntime;
+import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.observability.AccessLogAutoConfiguration;
 import io.rpcnet.tls.CertificatesAutoConfiguration;
 import io.rpcnet.transport.TransportAutoConfiguration;

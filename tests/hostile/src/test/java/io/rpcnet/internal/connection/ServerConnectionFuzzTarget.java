@@ -18,6 +18,8 @@ import io.rpcnet.fuzz.FuzzTarget;
 import io.rpcnet.fuzz.FuzzedApplication;
 import io.rpcnet.fuzz.LogWatch;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.connection.control.DrainNotices;
+import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.FrameLimits;
 

@@ -36,6 +36,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.control.Attachment;
 import io.rpcnet.internal.frame.RawPeer;
 import io.rpcnet.internal.wire.FrameAllocator;
 import io.rpcnet.internal.wire.RouteMetadata;

@@ -1,0 +1,137 @@
+package io.rpcnet.internal.client.context;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+
+import io.micrometer.context.ContextRegistry;
+import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.CallIdentity;
+import io.rpcnet.RpcContext;
+
+/**
+ * Warns once for each method if its calls get the wrong context. Thread-safe.
+ * <ul>
+ * <li><b>Shared result</b>, for blocking methods and futures: a thread has the context of
+ * one call, but runs code that may belong to another: a subscriber of a sink or of a
+ * cached publisher, or a stage of a future that the first call has completed. Only the
+ * stack shows this.</li>
+ * <li><b>Hidden context</b>, for methods that return a publisher: with automatic context
+ * propagation, Reactor replaces the thread-locals by the subscriber's context, which is
+ * empty after {@code subscribe()} or {@code toFuture()}. The call does not capture them
+ * itself, because the subscriber may be shared by several callers.</li>
+ * </ul>
+ */
+public final class ContextWarnings {
+
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.client.ClientCall");
+
+	/** Reactor's classes that signal subscribers of any caller. */
+	private static final Pattern SHARING = Pattern.compile("reactor\\.core\\.publisher\\."
+			+ "(Sink(One|Empty|Many)|NextProcessor|MonoCache|FluxReplay|FluxPublish\\$).*");
+
+	/** The classes that give a thread the context of the code that they call. */
+	private static final Pattern OWNING = Pattern
+		.compile("(io\\.rpcnet\\.internal\\.server\\.|%s|reactor\\..*RestoringThreadLocals).*"
+			.formatted(Pattern.quote(StageContext.class.getName())));
+
+	/**
+	 * A stack walk takes microseconds, and the other check adds an operator. So only this
+	 * many calls of a method are checked.
+	 */
+	private static final int CHECKED_CALLS = 200;
+
+	private final AtomicInteger checksLeft = new AtomicInteger(CHECKED_CALLS);
+
+	private final AtomicBoolean reportedHidden = new AtomicBoolean();
+
+	private volatile boolean reportedArgument;
+
+	/**
+	 * Return whether a shared result lies between the current client call and the code
+	 * that has set the context of the thread.
+	 */
+	static boolean isSharedResultOnStack() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.dropWhile((frame) -> isCheck(frame.getClassName()))
+				.takeWhile((frame) -> !OWNING.matcher(frame.getClassName()).matches())
+				.anyMatch((frame) -> SHARING.matcher(frame.getClassName()).matches()
+						|| (frame.getClassName().equals(CompletableFuture.class.getName())
+								&& frame.getMethodName().equals("postComplete"))));
+	}
+
+	private static boolean isCheck(String className) {
+		return className.equals(ContextWarnings.class.getName()) || className.equals(StageContext.class.getName());
+	}
+
+	/**
+	 * Warn once if a call relays the token of the thread's call, although its argument is
+	 * the context of another call.
+	 */
+	public void checkArgument(String route, RpcContext given) {
+		RpcContext handled = RpcContext.handled();
+		if (given.peer() != null && handled != null && CallIdentity.of(given) != CallIdentity.of(handled)
+				&& !this.reportedArgument) {
+			this.reportedArgument = true;
+			logger.warn("'{}' is called with the RpcContext of one call, but relays the token of another call, which "
+					+ "its thread is handling. To relay the token of the argument, set "
+					+ "'rpcnet.client.token.relay-from=explicit'", route);
+		}
+	}
+
+	/**
+	 * Warn once if a call takes its context from a thread that delivers a shared result.
+	 * The context stays, because a subscriber that belongs to no call may rely on it.
+	 */
+	public void checkShared(String route) {
+		if (this.checksLeft.get() > 0 && RpcContext.handled() != null && this.checksLeft.getAndDecrement() > 0
+				&& isSharedResultOnStack() && this.checksLeft.getAndSet(-1) >= 0) {
+			logger.warn("'{}' is called while a sink, a cached publisher or a future delivers a result, so it gets "
+					+ "the token, request id and deadline of the call that produced this result. If other callers "
+					+ "share the result, return a Mono from the contract's method, which takes them from its "
+					+ "subscriber, or set 'rpcnet.client.token.relay-from=explicit'", route);
+		}
+	}
+
+	public Mono<Object> checkHidden(String route, Mono<Object> result) {
+		return mayBeHidden() ? result.transformDeferredContextual((call, context) -> warnIfHidden(route, call, context))
+				: result;
+	}
+
+	public Flux<Object> checkHidden(String route, Flux<Object> results) {
+		return mayBeHidden()
+				? results.transformDeferredContextual((call, context) -> warnIfHidden(route, call, context)) : results;
+	}
+
+	private boolean mayBeHidden() {
+		return Hooks.isAutomaticContextPropagationEnabled() && this.checksLeft.get() > 0
+				&& this.checksLeft.getAndDecrement() > 0;
+	}
+
+	private <T> T warnIfHidden(String route, T call, ContextView subscriber) {
+		if (subscriber.isEmpty() && threadHasContext() && !this.reportedHidden.getAndSet(true)) {
+			logger.warn("'{}' is called without the token, trace, request id and deadline of its thread, because "
+					+ "'spring.reactor.context-propagation=auto' hides them from subscribe() and toFuture(). "
+					+ "Add contextCapture() before that method", route);
+		}
+		return call;
+	}
+
+	// Calls take nothing from the MDC
+	private static boolean threadHasContext() {
+		return ContextRegistry.getInstance()
+			.getThreadLocalAccessors()
+			.stream()
+			.anyMatch(
+					(accessor) -> !Slf4jThreadLocalAccessor.KEY.equals(accessor.key()) && accessor.getValue() != null);
+	}
+
+}

@@ -1,0 +1,212 @@
+package io.rpcnet.internal.client.settings;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.util.ClassUtils;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.client.RelayFrom;
+import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.internal.context.CallLocals;
+import io.rpcnet.internal.credentials.CachedToken;
+import io.rpcnet.internal.credentials.CallerSource;
+import io.rpcnet.internal.credentials.ClientCredentialsTokens;
+import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.credentials.TokenFile;
+import io.rpcnet.internal.credentials.TokenRelay;
+import io.rpcnet.internal.credentials.TokenSource;
+import io.rpcnet.internal.credentials.TokenText;
+import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.security.TokenConverters;
+import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.token.RpcTokenProvider;
+
+/**
+ * Reads where calls get their tokens: from {@code rpcnet.client.token},
+ * {@code rpcnet.client.contracts.<name>.token}, or a bean.
+ */
+public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) {
+
+	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.client.TokenSettingsReader");
+
+	private static final String COMMON = ContractSettingsReader.CLIENT + ".token";
+
+	// The filter chain of each web stack cannot be loaded on the other
+	private static final String WEB_SECURITY = "org.springframework.security.web.PortMapper";
+
+	private static final String JWT = "org.springframework.security.oauth2.jwt.Jwt";
+
+	private static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
+
+	/**
+	 * Read the settings.
+	 * @param common the settings of all contracts, or null
+	 * @param contracts the settings of single contracts, by name
+	 * @param encrypted whether connections use TLS
+	 * @param withholding decides which tokens attached workers do not get
+	 * @return the tokens, none of which is requested yet
+	 */
+	public ClientTokens read(RpcClientProperties.@Nullable Token common, Map<String, ContractSettings> contracts,
+			BooleanSupplier encrypted, TokenWithholding withholding) {
+		Map<String, TokenSource> ofContracts = new HashMap<>();
+		Map<String, CallerSource> callers = new HashMap<>();
+		Set<String> named = new HashSet<>();
+		contracts.forEach((name, contract) -> {
+			RpcClientProperties.Token own = contract.token();
+			String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token";
+			TokenSource source = source(own, key);
+			if (own != null && own.relayFrom() != null) {
+				callers.put(name, callers(own, key));
+			}
+			if (own != null && source != null) {
+				ofContracts.put(name, source);
+				named.add(String.valueOf(own.provider()));
+			}
+		});
+		TokenSource ofAll = source(common, COMMON);
+		if (ofAll == null) {
+			ofAll = ofBean(named);
+		}
+		if ((ofAll != null || !ofContracts.isEmpty()) && !encrypted.getAsBoolean()) {
+			throw new FailureAnalyzedException(
+					"Calls would send a token over connections without TLS, where an attacker could read and reuse it.",
+					("Set an SSL bundle in 'rpcnet.server.ssl.bundle' or 'rpcnet.client.ssl.bundle', or remove "
+							+ "the properties under '%s' and 'rpcnet.client.contracts.<name>.token'.")
+						.formatted(COMMON));
+		}
+		if (ofAll != null) {
+			warnOfFixedAddresses(contracts);
+			contracts.forEach(TokenSettingsReader::warnOfDisabledToken);
+		}
+		CachedToken own = (ofAll instanceof CachedToken cached) ? cached : null;
+		return new ClientTokens(own, (own != null) ? null : ofAll, ofContracts, withholding, callers(common, COMMON),
+				callers);
+	}
+
+	private CallerSource callers(RpcClientProperties.@Nullable Token token, String key) {
+		boolean explicit = token != null && token.relayFrom() == RelayFrom.EXPLICIT;
+		return new CallerSource(explicit ? key + ".relay-from" : null, this.locals);
+	}
+
+	private static void warnOfFixedAddresses(Map<String, ContractSettings> contracts) {
+		List<String> keys = contracts.entrySet()
+			.stream()
+			.filter((contract) -> !contract.getValue().addresses().isEmpty() && contract.getValue().token() == null)
+			.map((contract) -> ConfigurableNames.key(ContractSettingsReader.CONTRACTS, contract.getKey()) + ".token")
+			.sorted()
+			.toList();
+		if (!keys.isEmpty()) {
+			StartupWarning.MISSING_TOKEN.report(logger,
+					"Calls to servers in 'addresses' carry no token: the token of '{}' or of an RpcTokenProvider "
+							+ "bean is not sent to them. Set 'file', 'value', 'registration', 'provider' or 'relay' under '{}', "
+							+ "or 'relay=false' there if the servers need no token.",
+					COMMON, String.join("', '", keys));
+		}
+	}
+
+	private static void warnOfDisabledToken(String name, ContractSettings contract) {
+		if (contract.addresses().isEmpty()
+				&& new RpcClientProperties.Token(null, null, null, null, false).equals(contract.token())) {
+			String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token";
+			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, logger,
+					"'{}' names no token source, so its calls still carry the token of '{}' or of an RpcTokenProvider bean, "
+							+ "even with 'relay=false'. To send none, set the token only for the contracts that need it.",
+					key, COMMON);
+		}
+	}
+
+	private @Nullable TokenSource source(RpcClientProperties.@Nullable Token token, String key) {
+		if (token == null) {
+			return null;
+		}
+		MutuallyExclusiveConfigurationPropertiesException.throwIfMultipleNonNullValuesIn((entries) -> {
+			entries.put(key + ".value", token.value());
+			entries.put(key + ".file", token.file());
+			entries.put(key + ".registration", token.registration());
+			entries.put(key + ".provider", token.provider());
+			entries.put(key + ".relay", token.relay() ? true : null);
+		});
+		if (token.relay()) {
+			return new TokenRelay(key + ".relay", isPresent(WEB_SECURITY),
+					() -> isPresent(JWT) ? TokenConverters.describe(this.beans) : "a converter of tokens");
+		}
+		if (token.value() != null) {
+			String value = token.value();
+			return kept("'%s.value'".formatted(key), () -> Mono.just(value), Duration.ofDays(1));
+		}
+		if (token.file() != null) {
+			return kept("'%s.file'".formatted(key), new TokenFile(token.file()), FILE_INTERVAL);
+		}
+		if (token.registration() != null) {
+			return new CachedToken("'%s.registration'".formatted(key),
+					registration(token.registration(), key + ".registration"), null);
+		}
+		return (token.provider() != null) ? provider(token.provider(), key + ".provider") : null;
+	}
+
+	private static boolean isPresent(String type) {
+		return ClassUtils.isPresent(type, TokenSettingsReader.class.getClassLoader());
+	}
+
+	private static TokenSource kept(String origin, RpcTokenProvider provider, @Nullable Duration interval) {
+		return new CachedToken(origin, () -> provider.token().map(TokenText::read), interval);
+	}
+
+	private Supplier<Mono<TokenText>> registration(String name, String key) {
+		if (!isPresent("org.springframework.security.oauth2.client.OAuth2AuthorizedClientManager")) {
+			throw new FailureAnalyzedException(
+					"'%s' is set, but the library that it requires is not on the classpath.".formatted(key),
+					"Add the dependency org.springframework.boot:spring-boot-starter-security-oauth2-client.");
+		}
+		if (!ClientCredentialsTokens.isAnyIn(this.beans)) {
+			throw new FailureAnalyzedException(
+					"'%s' is '%s', but no OAuth 2 client is registered.".formatted(key, name),
+					"Set 'spring.security.oauth2.client.registration.%s.client-id' and the related properties, and "
+						.formatted(name)
+							+ "add the dependency org.springframework.boot:spring-boot-starter-security-oauth2-client, "
+							+ "or declare a ClientRegistrationRepository.");
+		}
+		return new ClientCredentialsTokens(this.beans, name);
+	}
+
+	private TokenSource provider(String bean, String key) {
+		List<String> names = List.of(this.beans.getBeanNamesForType(RpcTokenProvider.class));
+		if (!names.contains(bean)) {
+			throw new FailureAnalyzedException(
+					"'%s' is '%s', but no bean of type RpcTokenProvider has that name.".formatted(key, bean),
+					names.isEmpty() ? "Declare an RpcTokenProvider bean." : "Use one of %s.".formatted(names));
+		}
+		return kept("'%s'".formatted(key), () -> this.beans.getBean(bean, RpcTokenProvider.class).token(), null);
+	}
+
+	// Created with the first token, so that the bean may itself depend on clients
+	private @Nullable TokenSource ofBean(Set<String> named) {
+		List<String> names = Stream.of(this.beans.getBeanNamesForType(RpcTokenProvider.class))
+			.filter((name) -> !named.contains(name))
+			.toList();
+		if (names.isEmpty()) {
+			return null;
+		}
+		return kept("the RpcTokenProvider of the application",
+				() -> ((names.size() == 1) ? this.beans.getBean(names.get(0), RpcTokenProvider.class)
+						: this.beans.getBean(RpcTokenProvider.class))
+					.token(),
+				null);
+	}
+
+}

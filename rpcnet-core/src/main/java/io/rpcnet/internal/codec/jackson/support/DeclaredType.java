@@ -1,0 +1,47 @@
+package io.rpcnet.internal.codec.jackson.support;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationContext;
+
+/**
+ * Lets serializers know the declared type of a value. Jackson tells them only the
+ * property, which a value that is a whole payload, or an element of it, does not have.
+ */
+public final class DeclaredType {
+
+	private static final Object KEY = DeclaredType.class;
+
+	private DeclaredType() {
+	}
+
+	/**
+	 * Prepare to write payloads of a type.
+	 */
+	public static ObjectWriter writer(ObjectWriter writer, JavaType payload) {
+		return writer.withAttribute(KEY, payload).forType(payload);
+	}
+
+	/**
+	 * Return the declared type of the property that contains a value, or that of the
+	 * payload.
+	 * @return the type, or null if it is not known
+	 */
+	public static @Nullable JavaType of(SerializationContext context, @Nullable BeanProperty property) {
+		return (property != null) ? property.getType() : (JavaType) context.getAttribute(KEY);
+	}
+
+	/**
+	 * Return the type of the elements that a container has at its innermost level.
+	 */
+	public static JavaType innermost(JavaType type) {
+		JavaType inner = type;
+		while (inner.getContentType() != null) {
+			inner = inner.getContentType();
+		}
+		return inner;
+	}
+
+}

@@ -1,0 +1,139 @@
+package io.rpcnet.internal.connection.control;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.internal.frame.FrameConnection;
+
+/**
+ * Tells connected clients that this node drains, including those that connect during the
+ * drain. Also asks single clients to replace their connection. Only clients that are
+ * known to accept notices get any. Thread-safe.
+ *
+ * @see DrainNotice
+ */
+public final class DrainNotices {
+
+	/**
+	 * How long a drain waits for an unresponsive client, unless this node is attached to
+	 * it.
+	 */
+	private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+	/** Marks a connection that was told of no drain yet. */
+	private static final Supplier<Duration> NONE = () -> Duration.ZERO;
+
+	/** The connections that get notices, each with the last drain it was told of. */
+	private final Map<Client, Supplier<Duration>> clients = new ConcurrentHashMap<>();
+
+	private volatile @Nullable Supplier<Duration> left;
+
+	/**
+	 * Send notices to all clients that accept them, and to those that connect later.
+	 * @param left returns the time left until connections are closed
+	 * @return reports whether the connected clients have received the notice, so that
+	 * their last requests have arrived. For one thread at a time
+	 */
+	public BooleanSupplier begin(Supplier<Duration> left) {
+		// Set this before reading the connections. add() does the reverse, so that no
+		// connection is missed
+		this.left = left;
+		List<Client> told = List.copyOf(this.clients.keySet());
+		told.forEach((client) -> tell(client, left));
+		List<Receipt> missing = told.stream().map(Receipt::new).collect(Collectors.toCollection(ArrayList::new));
+		return () -> {
+			missing.removeIf(Receipt::isSettled);
+			return missing.isEmpty();
+		};
+	}
+
+	/**
+	 * Stop sending notices. Clients that were told notice the end of the drain when they
+	 * connect again.
+	 */
+	public void end() {
+		this.left = null;
+	}
+
+	public boolean isDraining() {
+		return this.left != null;
+	}
+
+	/**
+	 * Add the connection of a client that accepts notices.
+	 * @param director whether this node is attached to the client
+	 */
+	public void add(FrameConnection connection, boolean director) {
+		Client client = new Client(connection, director);
+		this.clients.put(client, NONE);
+		connection.onClose().subscribe(null, null, () -> this.clients.remove(client));
+		Supplier<Duration> current = this.left;
+		if (current != null) {
+			tell(client, current);
+		}
+	}
+
+	private void tell(Client client, Supplier<Duration> current) {
+		// begin() and add() may both find a connection that opens as a drain begins
+		Supplier<Duration> known = this.clients.replace(client, current);
+		if (known != null && known != current) {
+			ControlFrames.push(client.connection(), DrainNotice.encode(current.get()));
+		}
+	}
+
+	/**
+	 * Ask a client of the listener to replace a connection, and to close it after its
+	 * last call. Return false if the client accepts no notices.
+	 */
+	public boolean expire(FrameConnection connection) {
+		Supplier<Duration> told = this.clients.get(new Client(connection, false));
+		if (told == NONE) {
+			ControlFrames.push(connection, DrainNotice.encodeExpiry());
+		}
+		return told != null;
+	}
+
+	/** The echo that proves that a client has received the notice. */
+	private static final class Receipt {
+
+		private final Client client;
+
+		private final CompletableFuture<@Nullable Void> echo;
+
+		private int reads;
+
+		private long heard = System.nanoTime();
+
+		private Receipt(Client client) {
+			this.client = client;
+			this.reads = client.connection().reads();
+			this.echo = ControlFrames.roundTrip(client.connection()).toFuture();
+		}
+
+		// On a slow link, the echo waits behind the client's requests
+		private boolean isSettled() {
+			int now = this.client.connection().reads();
+			if (now != this.reads) {
+				this.reads = now;
+				this.heard = System.nanoTime();
+			}
+			return this.echo.isDone()
+					|| (!this.client.director() && System.nanoTime() - this.heard >= PATIENCE.toNanos());
+		}
+
+	}
+
+	private record Client(FrameConnection connection, boolean director) {
+
+	}
+
+}

@@ -1,0 +1,89 @@
+package io.rpcnet.internal.context;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.micrometer.context.ThreadLocalAccessor;
+import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.RpcCallLocal;
+
+/**
+ * Propagates the values of all {@link RpcCallLocal} beans through Micrometer's context
+ * propagation, as one map. Registered as a service, so that it precedes the accessors
+ * that an application registers for the same thread-locals, and never clears their
+ * values.
+ */
+public final class CallLocalAccessor implements ThreadLocalAccessor<Map<RpcCallLocal<?>, Object>> {
+
+	/** The beans of all running applications, because accessors are global. */
+	private static volatile List<RpcCallLocal<?>> beans = List.of();
+
+	static synchronized void add(List<RpcCallLocal<?>> added) {
+		beans = Stream.concat(beans.stream(), added.stream()).toList();
+	}
+
+	// By identity, because the records of two applications may be equal
+	static synchronized void remove(List<RpcCallLocal<?>> removed) {
+		List<RpcCallLocal<?>> left = new ArrayList<>(beans);
+		for (RpcCallLocal<?> bean : removed) {
+			IntStream.range(0, left.size()).filter((i) -> left.get(i) == bean).findFirst().ifPresent(left::remove);
+		}
+		beans = List.copyOf(left);
+	}
+
+	static boolean isUnused() {
+		return beans.isEmpty();
+	}
+
+	/** Return the values of this thread by bean, or null if it has none. */
+	public static @Nullable Map<RpcCallLocal<?>, Object> ofThread() {
+		List<RpcCallLocal<?>> all = beans;
+		Map<RpcCallLocal<?>, Object> values = null;
+		for (int i = 0; i < all.size(); i++) {
+			Object value = all.get(i).get();
+			if (value != null) {
+				values = (values != null) ? values : new IdentityHashMap<>(all.size());
+				values.put(all.get(i), value);
+			}
+		}
+		return values;
+	}
+
+	/** Return the values in a Reactor context by bean, or null if it has none. */
+	public static @Nullable Map<RpcCallLocal<?>, Object> of(ContextView context) {
+		return context.getOrDefault(RpcCallLocal.class, null);
+	}
+
+	@Override
+	public Object key() {
+		return RpcCallLocal.class;
+	}
+
+	@Override
+	public @Nullable Map<RpcCallLocal<?>, Object> getValue() {
+		return ofThread();
+	}
+
+	// Clears first, because two beans may stand for one thread-local
+	@Override
+	@SuppressWarnings("unchecked")
+	public void setValue(Map<RpcCallLocal<?>, Object> values) {
+		setValue();
+		values.forEach((bean, value) -> ((RpcCallLocal<Object>) bean).set(value));
+	}
+
+	@Override
+	public void setValue() {
+		List<RpcCallLocal<?>> all = beans;
+		for (int i = 0; i < all.size(); i++) {
+			all.get(i).set(null);
+		}
+	}
+
+}

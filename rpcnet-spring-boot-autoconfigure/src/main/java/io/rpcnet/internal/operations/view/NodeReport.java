@@ -1,0 +1,210 @@
+package io.rpcnet.internal.operations.view;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.cluster.NodeContract;
+import io.rpcnet.cluster.NodeDescription;
+import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.observability.AuditTrail;
+import io.rpcnet.internal.operations.lifecycle.ApplicationReadiness;
+import io.rpcnet.internal.operations.view.NodeViews.Certificates;
+import io.rpcnet.internal.operations.view.NodeViews.Connections;
+import io.rpcnet.internal.operations.view.NodeViews.Overview;
+import io.rpcnet.internal.operations.view.NodeViews.Services;
+import io.rpcnet.internal.operations.view.NodeViews.Worker;
+import io.rpcnet.internal.operations.view.NodeViews.Workers;
+import io.rpcnet.internal.policy.CallPolicies;
+import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.security.ForwardedOperator;
+import io.rpcnet.internal.settings.DevelopmentMode;
+import io.rpcnet.internal.wiring.ClientRuntime;
+import io.rpcnet.lifecycle.RpcDrain;
+import io.rpcnet.service.RpcServices;
+import io.rpcnet.transport.RpcServer;
+
+/**
+ * Describes this node to operators: creates the {@link NodeViews views} from the
+ * components that this node has.
+ *
+ * @param application has the name, the version and the start time of the application
+ * @param properties the configured description of the node
+ * @param description what this node tells others about itself, or null
+ * @param server the listener, or null
+ * @param exported the exported services, or null without a listener
+ * @param drain drains the node, or null
+ * @param readiness the readiness of the application, or null
+ * @param cluster describes the cluster
+ * @param traffic describes calls and connections
+ * @param certificates describes the certificates
+ */
+public record NodeReport(ApplicationContext application, NodeProperties properties,
+		@Nullable NodeDescription description, @Nullable RpcServer server, @Nullable RpcServices exported,
+		@Nullable RpcDrain drain, @Nullable ApplicationReadiness readiness, ClusterReport cluster,
+		TrafficReport traffic, CertificateReport certificates) {
+
+	public static final String SUMMARY = "summary";
+
+	/** The names of the views. */
+	static final List<String> VIEWS = List.of("node", "services", "cluster", "workers", "certificates", "snapshot",
+			"calls", SUMMARY, "policies");
+
+	/**
+	 * The views that include members without a listener, and all attached workers.
+	 * Released checks expect neither in others.
+	 */
+	public static final List<String> COMPLETE_VIEWS = List.of(SUMMARY, "policies");
+
+	/**
+	 * Return a view of this node.
+	 * @param name one of {@link #VIEWS}
+	 * @return the object to serialize, or null if there is no such view
+	 */
+	public @Nullable Object view(String name) {
+		return switch (name) {
+			case "node" -> overview();
+			case "services" -> new Services(services());
+			case "cluster" -> this.cluster.view();
+			case "workers" -> new Workers(this.traffic.connections().map(Worker::of).toList(),
+					this.cluster.reachability().regions().all());
+			case "certificates" -> new Certificates(this.certificates.used().get(), this.certificates.updates().get());
+			case "snapshot" -> ClusterSnapshot.of(this.cluster.membership(), this.cluster.namespace(), Map.of());
+			case "calls" -> CallsView.of(this.traffic);
+			case SUMMARY -> NodeSummary.of(this, showsDetails(null));
+			case "policies" -> policies().map((policies) -> policies.view(this.cluster.attached().size())).orElse(null);
+			default -> null;
+		};
+	}
+
+	/**
+	 * Return a view of this node, or fail with a reason for the caller.
+	 * @param caller the caller, or null for this node itself
+	 */
+	public Object find(String name, @Nullable Caller caller) {
+		if (caller instanceof ForwardedOperator operator) {
+			this.application.getBeanProvider(AuditTrail.class).ifAvailable((audit) -> audit.read(operator));
+		}
+		Object found = name.equals(SUMMARY) ? NodeSummary.of(this, showsDetails(caller)) : view(name);
+		if (found == null) {
+			throw new RpcException(RpcStatus.NOT_FOUND,
+					"There is no view '%s' of this node: use one of %s.".formatted(Printable.text(name), VIEWS));
+		}
+		return found;
+	}
+
+	/**
+	 * Return whether a caller may see messages and stack frames. Users of Actuator have
+	 * no known permissions.
+	 */
+	public boolean showsDetails(@Nullable Caller caller) {
+		return (caller != null) ? OperatorRule.MESSAGES.allows(caller)
+				: DevelopmentMode.isEnabled(this.application.getEnvironment());
+	}
+
+	/**
+	 * Return the members of the cluster, and this node also without one.
+	 * @return this node first
+	 */
+	public List<Member> members() {
+		return Stream.concat(Stream.of(self()), this.cluster.others().stream().map(Member::of)).toList();
+	}
+
+	/**
+	 * Return this node as others see it.
+	 */
+	public Member self() {
+		ClusterMembership membership = this.cluster.membership();
+		return (membership != null) ? Member.of(membership.self())
+				: node().with(state(),
+						services().stream()
+							.filter((contract) -> !Contract.isBuiltIn(contract.name()))
+							.map((contract) -> new NodeContract(contract.name(), contract.version()))
+							.toList());
+	}
+
+	Optional<CallPolicies> policies() {
+		return Optional.ofNullable(this.application.getBeanProvider(ClientRuntime.class).getIfAvailable())
+			.map(ClientRuntime::policies)
+			.or(() -> this.application.getBeanProvider(CallPolicies.class).stream().findFirst());
+	}
+
+	public Overview overview() {
+		Instant started = Instant.ofEpochMilli(this.application.getStartupDate());
+		boolean refusing = !isReady() && this.readiness != null && this.readiness.isRefusing();
+		return new Overview(node(), state(), isReady(), refusing ? true : null, drainState(), drainSince(), started,
+				Duration.between(started, Instant.now()).truncatedTo(ChronoUnit.SECONDS),
+				new Connections((this.server != null) ? this.server.connections() : 0,
+						ClientRuntime.openConnections(this.traffic.beans())),
+				this.traffic.inFlight());
+	}
+
+	private Member node() {
+		ClusterMembership membership = this.cluster.membership();
+		if (membership != null) {
+			return Member.identity(membership.self());
+		}
+		if (this.description != null) {
+			return Member.identity(this.description.node());
+		}
+		Environment environment = this.application.getEnvironment();
+		String name = environment.getProperty("spring.application.name", "application");
+		String label = this.properties.label();
+		return new Member(null, (label != null) ? label : name, NodeViews.name(this.properties.role()), null,
+				this.properties.zone(), this.properties.region(), name,
+				environment.getProperty("spring.application.version"), rpcAddress(), null, this.properties.weight(),
+				new TreeMap<>(this.properties.tags()), null);
+	}
+
+	private @Nullable String rpcAddress() {
+		try {
+			return (this.server != null) ? this.server.advertisedAddress() : null;
+		}
+		catch (IllegalStateException ex) {
+			// The listener is stopped
+			return null;
+		}
+	}
+
+	private NodeState state() {
+		ClusterMembership membership = this.cluster.membership();
+		if (membership != null) {
+			return membership.self().state();
+		}
+		RpcDrain.State state = drainState();
+		return (state == null || state == RpcDrain.State.ACTIVE) ? NodeState.UP : NodeState.DRAINING;
+	}
+
+	// Without a server, the state affects no call
+	boolean isReady() {
+		return this.server == null || this.readiness == null || this.readiness.isReady();
+	}
+
+	RpcDrain.@Nullable State drainState() {
+		return (this.drain != null) ? this.drain.state() : null;
+	}
+
+	@Nullable Instant drainSince() {
+		return (this.drain != null) ? this.drain.since() : null;
+	}
+
+	private List<RpcServices.Service> services() {
+		return (this.exported != null) ? this.exported.all() : List.of();
+	}
+
+}
