@@ -57,8 +57,7 @@ record MembershipFactory(ClusterProperties cluster, ConfigurableApplicationConte
 		return MembershipSettingsReader.read(this.cluster, this.application.getEnvironment(), tls,
 				development || isPureCaller(),
 				this.application.getBeanProvider(EarlierMembers.class).getIfAvailable(() -> List::of),
-				(bound) -> (neighbours != null) ? neighbours.meet(this.cluster.namespace(), bound, rpcAddress())
-						: List.of());
+				(neighbours != null) ? neighbours.inNamespace(this.cluster.namespace(), this::rpcAddress) : null);
 	}
 
 	// A call during startup makes this node join before its listener exists

@@ -386,8 +386,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 		}
 
 		@Override
-		public void responsivenessChanged() {
-			memberSearch().request();
+		public void responsivenessChanged(NodeConnection connection) {
+			searchIfMember(connection);
 			NodeConnections.this.selectors.forEach(LoadBalancingSelector::mergeAddresses);
 		}
 
@@ -409,7 +409,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 
 		private void findSuccessor(NodeConnection ended) {
 			NodeConnections.this.fixed.ended(ended);
-			if (NodeConnections.this.members.contains(ended)) {
+			searchIfMember(ended);
+		}
+
+		private void searchIfMember(NodeConnection connection) {
+			if (NodeConnections.this.members.contains(connection)) {
 				memberSearch().request();
 			}
 		}

@@ -3,7 +3,9 @@ package io.rpcnet.internal.cluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -14,7 +16,7 @@ import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.GossipTransport;
 import io.rpcnet.internal.gossip.MemberQueries;
-import io.rpcnet.internal.net.AdvertisedAddress;
+import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -31,6 +33,8 @@ final class FormerMembership {
 	private static final Duration LINGER = Duration.ofSeconds(1);
 
 	private final MembershipSettings settings;
+
+	private final ContactPoints contacts;
 
 	private final InetSocketAddress address;
 
@@ -52,9 +56,10 @@ final class FormerMembership {
 	 * @param address the address to which the gossip listener was bound
 	 * @param left completes when that listener is closed
 	 */
-	FormerMembership(MembershipSettings settings, InetSocketAddress address, ClusterView view,
+	FormerMembership(ContactPoints contacts, InetSocketAddress address, ClusterView view,
 			CompletableFuture<Void> left) {
-		this.settings = settings;
+		this.settings = contacts.settings();
+		this.contacts = contacts;
 		this.address = address;
 		this.view = view;
 		this.left = left;
@@ -62,16 +67,22 @@ final class FormerMembership {
 
 	/** Return a lookup, which runs to its end even if its subscriber cancels. */
 	Flux<ClusterEvent> lookUp() {
-		if (this.view.isAlone() && this.settings.seeds().isEmpty()) {
+		// Finding neighbours, binding and closing block
+		return Mono.fromFuture(this.left, true)
+			.then(Mono.fromCallable(this::start).subscribeOn(RpcScheduler.BACKGROUND.get()))
+			.flatMapMany(Function.identity())
+			.cache();
+	}
+
+	private Flux<ClusterEvent> start() throws IOException {
+		List<HostAndPort> seeds = this.contacts.seeds();
+		List<HostAndPort> earlier = this.contacts.someEarlier();
+		if (this.view.isAlone() && seeds.isEmpty() && earlier.isEmpty()) {
 			return Flux.empty();
 		}
-		// Binding and closing block
-		return Mono.fromFuture(this.left, true)
-			.then(Mono.fromCallable(this::acquire).subscribeOn(RpcScheduler.BACKGROUND.get()))
-			.flatMapMany((queries) -> new MemberLookup(queries, this.settings.seeds(), this.view).run()
-				.takeUntilOther(this.closing.asMono())
-				.doFinally((signal) -> releaseLater()))
-			.cache();
+		return new MemberLookup(acquire(), seeds, earlier, this.view).run()
+			.takeUntilOther(this.closing.asMono())
+			.doFinally((signal) -> releaseLater());
 	}
 
 	private synchronized MemberQueries acquire() throws IOException {
@@ -79,7 +90,9 @@ final class FormerMembership {
 			throw new IOException("This node has closed or restarted its membership.");
 		}
 		if (this.transport == null) {
-			this.transport = bind();
+			GossipNetwork opened = new GossipTransport(this.settings.tls(), null);
+			GossipListener.listen(opened, this.settings, this.address, this.settings.advertisedPort() == null);
+			this.transport = opened;
 		}
 		this.users++;
 		return new MemberQueries(this.transport, this.settings.namespace());
@@ -95,21 +108,6 @@ final class FormerMembership {
 	private synchronized void release() {
 		if (--this.users == 0) {
 			unbind();
-		}
-	}
-
-	private GossipNetwork bind() throws IOException {
-		GossipNetwork opened = new GossipTransport(this.settings.tls(), null);
-		try {
-			InetSocketAddress bound = GossipListener.bindWantedOrAny(opened, this.address,
-					this.settings.advertisedPort() == null);
-			opened.advertise(
-					AdvertisedAddress.of(bound, this.settings.advertisedAddress(), this.settings.advertisedPort()));
-			return opened;
-		}
-		catch (IOException ex) {
-			opened.close();
-			throw ex;
 		}
 	}
 

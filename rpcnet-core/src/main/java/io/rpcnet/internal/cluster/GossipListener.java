@@ -29,13 +29,11 @@ record GossipListener(GossipNetwork transport, KnownMembers knownMembers, InetSo
 		KnownMembers knownMembers = new KnownMembers();
 		GossipNetwork transport = network.apply(knownMembers);
 		try {
-			InetSocketAddress bound = bindWantedOrAny(transport, settings.address(), settings.anyPortInstead());
-			transport.advertise(AdvertisedAddress.of(bound, settings.advertisedAddress(), settings.advertisedPort()));
+			InetSocketAddress bound = listen(transport, settings, settings.address(), settings.anyPortInstead());
 			AdvertisedAddress.warnIfUnreachable(bound.getAddress(), transport.address(), "rpcnet.cluster");
 			return new GossipListener(transport, knownMembers, bound);
 		}
 		catch (IOException ex) {
-			transport.close();
 			throw new FailureAnalyzedException(
 					"The gossip listener cannot listen on %s: %s".formatted(HostAndPort.of(settings.address()),
 							reason(ex)),
@@ -45,8 +43,25 @@ record GossipListener(GossipNetwork transport, KnownMembers knownMembers, InetSo
 		}
 	}
 
-	static InetSocketAddress bindWantedOrAny(GossipNetwork transport, InetSocketAddress wanted, boolean anyPortInstead)
-			throws IOException {
+	/**
+	 * Bind a transport and set its advertised address, or close it.
+	 * @return the bound address
+	 */
+	static InetSocketAddress listen(GossipNetwork transport, MembershipSettings settings, InetSocketAddress wanted,
+			boolean anyPortInstead) throws IOException {
+		try {
+			InetSocketAddress bound = bindWantedOrAny(transport, wanted, anyPortInstead);
+			transport.advertise(AdvertisedAddress.of(bound, settings.advertisedAddress(), settings.advertisedPort()));
+			return bound;
+		}
+		catch (IOException ex) {
+			transport.close();
+			throw ex;
+		}
+	}
+
+	private static InetSocketAddress bindWantedOrAny(GossipNetwork transport, InetSocketAddress wanted,
+			boolean anyPortInstead) throws IOException {
 		try {
 			return transport.bind(wanted);
 		}

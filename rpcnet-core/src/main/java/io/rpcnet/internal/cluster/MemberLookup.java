@@ -28,9 +28,10 @@ import io.rpcnet.internal.thread.RpcScheduler;
  *
  * @param queries sends the requests
  * @param seeds the seeds, in case all known members have been replaced
+ * @param earlier earlier addresses of members, in case the seeds have been replaced
  * @param view the view to update
  */
-record MemberLookup(MemberQueries queries, List<HostAndPort> seeds, ClusterView view) {
+record MemberLookup(MemberQueries queries, List<HostAndPort> seeds, List<HostAndPort> earlier, ClusterView view) {
 
 	/** The time limit of each of the two steps. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -44,9 +45,10 @@ record MemberLookup(MemberQueries queries, List<HostAndPort> seeds, ClusterView 
 	 */
 	Flux<ClusterEvent> run() {
 		Map<String, Node> known = this.view.others();
-		// Separately, so that neither kind of address waits behind stale ones of the
-		// other
-		return Flux.merge(memberLists(shuffled(known.values()).map(Node::gossipAddress)), memberLists(seedAddresses()))
+		// Separately, so that no kind of address waits behind stale ones of another
+		return Flux
+			.merge(memberLists(shuffled(known.values()).map(Node::gossipAddress)), memberLists(resolve(this.seeds)),
+					memberLists(resolve(this.earlier)))
 			.next()
 			.take(TIMEOUT, RpcScheduler.TIMERS.get())
 			.switchIfEmpty(Mono
@@ -54,16 +56,16 @@ record MemberLookup(MemberQueries queries, List<HostAndPort> seeds, ClusterView 
 			.flatMapMany((listed) -> update(known, listed));
 	}
 
-	private Flux<String> seedAddresses() {
-		return shuffled(this.seeds)
-			.flatMap((seed) -> Mono.fromFuture(this.queries.transport().resolve(seed), true).onErrorComplete())
+	private Flux<String> resolve(List<HostAndPort> names) {
+		return shuffled(names)
+			.flatMap((name) -> Mono.fromFuture(this.queries.transport().resolve(name), true).onErrorComplete())
 			.concatMap(MemberLookup::shuffled)
 			.map((address) -> HostAndPort.of(address).toString())
 			.filter((address) -> !address.equals(this.queries.transport().address()));
 	}
 
 	private static <T> Flux<T> shuffled(Collection<T> elements) {
-		return Flux.fromIterable(SeedJoiner.shuffled(elements));
+		return Flux.fromIterable(ContactPoints.shuffled(elements));
 	}
 
 	private Flux<MemberQueries.MemberList> memberLists(Flux<String> addresses) {

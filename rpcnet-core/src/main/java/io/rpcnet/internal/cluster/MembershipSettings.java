@@ -3,7 +3,6 @@ package io.rpcnet.internal.cluster;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +19,7 @@ import io.rpcnet.internal.tls.TlsContext;
  * @param advertisedPort the port that others connect to, or null for the bound one
  * @param seeds the addresses of members to join through
  * @param earlier earlier addresses of members, which are asked as well
- * @param neighbours takes the bound address, and returns those of members that are known
- * without seeds
+ * @param neighbours the members that are known without seeds, or null
  * @param startup whether the start waits for another member
  * @param startupTimeout how long it waits
  * @param namespace the name of the cluster
@@ -29,23 +27,15 @@ import io.rpcnet.internal.tls.TlsContext;
  */
 public record MembershipSettings(InetSocketAddress address, boolean anyPortInstead, @Nullable String advertisedAddress,
 		@Nullable Integer advertisedPort, List<HostAndPort> seeds, EarlierMembers earlier,
-		Function<InetSocketAddress, List<HostAndPort>> neighbours, ClusterProperties.Startup startup,
-		Duration startupTimeout, String namespace, @Nullable TlsContext tls) {
-
-	/**
-	 * Announce this node to the members that are known without seeds.
-	 * @return their addresses
-	 */
-	List<HostAndPort> meetNeighbours(InetSocketAddress bound) {
-		return this.neighbours.apply(bound);
-	}
+		@Nullable Neighbours neighbours, ClusterProperties.Startup startup, Duration startupTimeout, String namespace,
+		@Nullable TlsContext tls) {
 
 	/**
 	 * Return the same settings for a node that looks for no other one.
 	 */
 	public MembershipSettings alone() {
 		return new MembershipSettings(this.address, this.anyPortInstead, this.advertisedAddress, this.advertisedPort,
-				List.of(), List::of, (bound) -> List.of(), this.startup, this.startupTimeout, this.namespace, this.tls);
+				List.of(), List::of, null, this.startup, this.startupTimeout, this.namespace, this.tls);
 	}
 
 }

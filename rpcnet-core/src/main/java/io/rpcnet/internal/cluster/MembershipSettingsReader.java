@@ -3,7 +3,6 @@ package io.rpcnet.internal.cluster;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ public final class MembershipSettingsReader {
 	 * @param anyPort whether a free port may replace the default port if that is in use
 	 */
 	public static MembershipSettings read(ClusterProperties cluster, Environment environment, @Nullable TlsContext tls,
-			boolean anyPort, EarlierMembers earlier, Function<InetSocketAddress, List<HostAndPort>> neighbours) {
+			boolean anyPort, EarlierMembers earlier, @Nullable Neighbours neighbours) {
 		check("port", cluster.port(), 0);
 		check("advertised-port", cluster.advertisedPort(), 1);
 		String host = cluster.advertisedAddress();

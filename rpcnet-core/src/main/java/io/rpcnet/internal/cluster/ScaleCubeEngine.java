@@ -41,12 +41,12 @@ record ScaleCubeEngine(GossipListener listener, ScaleCubeProtocol protocol, Seed
 	 * background.
 	 * @param self the encoded description of this node
 	 * @param view the nodes of the cluster, which the events update
-	 * @param lost members that disappeared, and may come back
+	 * @param contacts the addresses to join through
 	 * @param reused receives each SYNC_ACK
 	 * @param events receives membership events on the thread of the engine
 	 */
 	static ScaleCubeEngine start(MembershipSettings settings, GossipListener listener, byte[] self, ClusterView view,
-			EarlierMembers lost, ReusedAddresses reused, Consumer<MembershipEvent> events) {
+			ContactPoints contacts, ReusedAddresses reused, Consumer<MembershipEvent> events) {
 		GossipNetwork transport = listener.transport();
 		// Without seeds, because the engine would contact them once and then hardly ever
 		ClusterConfig config = ScaleCubeProfile.config()
@@ -56,7 +56,7 @@ record ScaleCubeEngine(GossipListener listener, ScaleCubeProtocol protocol, Seed
 		try {
 			ScaleCubeProtocol protocol = new ScaleCubeProtocol(transport, listener.knownMembers(), config, events);
 			protocol.start();
-			SeedJoiner joiner = new SeedJoiner(settings, lost, listener, view, protocol::syncMessage);
+			SeedJoiner joiner = new SeedJoiner(contacts, listener, view, protocol::syncMessage);
 			CompletableFuture<Void> listed = new CompletableFuture<>();
 			transport.listen()
 				.filter((message) -> MembershipProtocolImpl.SYNC_ACK.equals(message.qualifier()))

@@ -72,6 +72,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 
 	private final LostMembers lost = new LostMembers(System::nanoTime);
 
+	private final ContactPoints contacts;
+
 	private final ReusedAddresses reused;
 
 	private final MemberCensuses censuses = new MemberCensuses();
@@ -84,8 +86,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 
 	private volatile @Nullable ScaleCubeEngine engine;
 
-	/** Completes when the view has the members of the current engine's first list. */
-	private volatile Mono<Void> allKnown = Mono.fromFuture(this.decided, true).then(Mono.defer(() -> this.allKnown));
+	/** Ends when the view has the first member list, or the join is given up. */
+	private volatile Sinks.Empty<Void> allKnown = Sinks.empty();
 
 	/** Why an early join has failed, until membership starts. */
 	private volatile @Nullable String earlyFailure;
@@ -126,6 +128,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		this.portListener = portListener;
 		this.view = new ClusterView(template);
 		this.events = new ClusterEvents(publisher);
+		this.contacts = new ContactPoints(settings, this.lost);
 		this.reused = new ReusedAddresses(this.view, this.lost, settings.earlier());
 		this.events.addListener(this.lost::changed);
 		this.events.addListener(this.reused::changed);
@@ -189,24 +192,28 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		if (early != null) {
 			change(early, at(early.listener(), self));
 			// Announces the RPC address, which was unknown at the early join
-			this.settings.meetNeighbours(early.listener().bound());
+			this.contacts.announce(early.listener().bound());
 			return early;
 		}
 		byte[] metadata = this.description.encode(self);
+		if (this.former != null || this.earlyFailure != null) {
+			// The previous join has ended
+			this.allKnown = Sinks.empty();
+		}
 		closeFormer();
 		GossipListener listener = GossipListener.bind(this.settings, this.network);
 		this.portListener.accept(listener.bound().getPort());
 		this.view.clear(at(listener, self));
 		this.censuses.clear();
-		ScaleCubeEngine engine = ScaleCubeEngine.start(this.settings, listener, metadata, this.view, this.lost,
+		ScaleCubeEngine engine = ScaleCubeEngine.start(this.settings, listener, metadata, this.view, this.contacts,
 				this.reused, (event) -> this.events.publish(() -> change(event)));
 		this.suspicions = listener.knownMembers().suspicions();
 		engine.protocol().reports().serve((peer, query) -> this.responder.respond(peer, query));
 		this.engine = engine;
 		this.earlyFailure = null;
-		Sinks.Empty<Void> joined = Sinks.empty();
-		engine.joined().thenRun(() -> this.events.afterDelivery(joined::tryEmitEmpty));
-		this.allKnown = joined.asMono().or(engine.joiner().nothingToJoin());
+		Runnable joined = this.allKnown::tryEmitEmpty;
+		engine.joined().thenRun(() -> this.events.afterDelivery(joined));
+		engine.joiner().nothingToJoin().subscribe(null, null, joined);
 		engine.decided().thenRun(() -> this.decided.complete(null));
 		logger.info("Gossip listener started on {}", listener.transport().address());
 		return engine;
@@ -246,7 +253,7 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 			// Calls report this now, and the regular start tries again
 			logger.debug("Could not join the cluster before the application has started", ex);
 			this.earlyFailure = String.valueOf(ex.getMessage());
-			this.allKnown = Mono.error(ex);
+			this.allKnown.tryEmitError(ex);
 			this.decided.complete(null);
 		}
 	}
@@ -263,12 +270,9 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 
 	@Override
 	public Mono<Void> allKnown() {
-		if (this.former != null) {
-			return Mono.empty();
-		}
-		return !this.events.isDelivering() ? this.allKnown : this.allKnown
-			.or(Mono.error(() -> new IllegalStateException(
-					"This node is still joining the cluster, and cannot continue until a listener for cluster events returns.")));
+		Mono<Void> known = this.allKnown.asMono();
+		return !this.events.isDelivering() ? known : known.or(Mono.error(() -> new IllegalStateException(
+				"This node is still joining the cluster, and cannot continue until a listener for cluster events returns.")));
 	}
 
 	@Override
@@ -341,10 +345,11 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		CompletableFuture<Void> left = new CompletableFuture<>();
 		synchronized (this) {
 			this.running = false;
-			this.former = new FormerMembership(this.settings, engine.listener().bound(), this.view, left);
+			this.former = new FormerMembership(this.contacts, engine.listener().bound(), this.view, left);
 			this.engine = null;
 			this.view.self(self().toBuilder().state(NodeState.DRAINING).build());
 		}
+		this.allKnown.tryEmitEmpty();
 		// The others stay in the view, because the calls that are left may need them
 		engine.leave(() -> {
 			// Calls must not wait for a join that has been given up

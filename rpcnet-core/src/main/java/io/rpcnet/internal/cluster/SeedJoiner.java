@@ -5,9 +5,6 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -55,9 +52,6 @@ final class SeedJoiner {
 	 */
 	private static final int ROUNDS_FOR_LOOKUP = 60;
 
-	/** How many earlier members get a SYNC in one round. */
-	private static final int MOST_EARLIER = 10;
-
 	/** How many addresses of seeds get a SYNC in one round, at first. */
 	private static final int FIRST_SEEDS = 3;
 
@@ -67,7 +61,7 @@ final class SeedJoiner {
 
 	private final MembershipSettings settings;
 
-	private final EarlierMembers lost;
+	private final ContactPoints contacts;
 
 	private final GossipListener listener;
 
@@ -102,20 +96,15 @@ final class SeedJoiner {
 
 	/**
 	 * Create a joiner, which sends nothing before {@link #sendSync()}.
-	 * @param settings contains the seeds, and earlier addresses of members, some of which
-	 * get a SYNC in each round
-	 * @param lost addresses of members that have disappeared since, which are treated in
-	 * the same way
+	 * @param contacts the addresses that get a SYNC
 	 * @param listener this node's listener, which never gets a SYNC
 	 * @param view the nodes that are already known
 	 * @param sync returns the SYNC message
 	 */
-	SeedJoiner(MembershipSettings settings, EarlierMembers lost, GossipListener listener, ClusterView view,
-			Supplier<Message> sync) {
-		List<HostAndPort> neighbours = settings.meetNeighbours(listener.bound());
-		this.seeds = settings.seeds().isEmpty() ? neighbours : settings.seeds();
-		this.settings = settings;
-		this.lost = lost;
+	SeedJoiner(ContactPoints contacts, GossipListener listener, ClusterView view, Supplier<Message> sync) {
+		this.seeds = contacts.announce(listener.bound());
+		this.settings = contacts.settings();
+		this.contacts = contacts;
 		this.listener = listener;
 		this.view = view;
 		this.sync = sync;
@@ -203,9 +192,8 @@ final class SeedJoiner {
 		if (alone || this.round % ROUNDS_BETWEEN_MERGES == 0) {
 			Set<String> members = this.view.members().stream().map(Node::gossipAddress).collect(Collectors.toSet());
 			AtomicInteger budget = new AtomicInteger(FIRST_SEEDS << (alone ? this.roundsAlone : 0));
-			shuffled(this.seeds).forEach((seed) -> sendSync(seed, members, budget));
-			sendSyncToSome(this.settings.earlier(), members);
-			sendSyncToSome(this.lost, members);
+			ContactPoints.shuffled(this.seeds).forEach((seed) -> sendSync(seed, members, budget));
+			sendSyncToEarlier(members);
 		}
 		this.roundsAlone = alone ? Math.min(MAX_DOUBLINGS, this.roundsAlone + 1) : 0;
 		if (this.round == 2 * ROUNDS_BETWEEN_MERGES) {
@@ -216,15 +204,8 @@ final class SeedJoiner {
 		}
 	}
 
-	static <T> List<T> shuffled(Collection<T> elements) {
-		List<T> shuffled = new ArrayList<>(elements);
-		Collections.shuffle(shuffled);
-		return shuffled;
-	}
-
-	private void sendSyncToSome(EarlierMembers earlier, Set<String> members) {
-		shuffled(earlier.addresses()).stream()
-			.limit(MOST_EARLIER)
+	private void sendSyncToEarlier(Set<String> members) {
+		this.contacts.someEarlier()
 			.forEach((address) -> this.listener.transport()
 				.resolve(address)
 				.thenAccept((found) -> strangers(found, members).forEach(this::sendSync)));
@@ -245,7 +226,8 @@ final class SeedJoiner {
 			else {
 				List<InetSocketAddress> others = strangers(addresses, members);
 				this.states.found(seed, others.stream().map(SeedJoiner::text).toList());
-				shuffled(others).stream()
+				ContactPoints.shuffled(others)
+					.stream()
 					.filter((address) -> !this.pending.contains(text(address)) && budget.getAndDecrement() > 0)
 					.forEach(this::sendSync);
 			}

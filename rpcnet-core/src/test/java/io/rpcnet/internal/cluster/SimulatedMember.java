@@ -42,8 +42,8 @@ final class SimulatedMember {
 
 	SimulatedMember(String id, NodeRole role, HostAndPort address, List<HostAndPort> seeds, SimulatedNetwork network) {
 		MembershipSettings settings = new MembershipSettings(new InetSocketAddress(address.host(), address.port()),
-				false, null, null, seeds, List::of, (bound) -> List.of(), PROPERTIES.startup(),
-				PROPERTIES.startupTimeout(), PROPERTIES.namespace(), null);
+				false, null, null, seeds, List::of, null, PROPERTIES.startup(), PROPERTIES.startupTimeout(),
+				PROPERTIES.namespace(), null);
 		this.membership = new ScaleCubeMembership(settings,
 				Node.builder(id, id).role(role).state(NodeState.STARTING).build(), List::of, (port) -> {
 				}, (event) -> {

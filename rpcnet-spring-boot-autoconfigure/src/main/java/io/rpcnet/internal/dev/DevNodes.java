@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.function.ThrowingFunction;
 
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.cluster.Neighbours;
 import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.net.HostAndPort;
 
@@ -62,6 +65,26 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 	}
 
 	/**
+	 * Return the nodes of one cluster.
+	 * @param rpcAddress returns the RPC address of this node, or null without one
+	 */
+	public Neighbours inNamespace(String namespace, Supplier<@Nullable String> rpcAddress) {
+		return new Neighbours() {
+
+			@Override
+			public List<HostAndPort> meet(InetSocketAddress bound) {
+				return DevNodes.this.meet(namespace, bound, rpcAddress.get());
+			}
+
+			@Override
+			public List<HostAndPort> find() {
+				return withDirectory((directory) -> others(namespace, directory));
+			}
+
+		};
+	}
+
+	/**
 	 * Tell others about this node, and find them.
 	 * @param namespace the cluster of this node
 	 * @param bound the address of its listener for gossip
@@ -69,21 +92,25 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 	 * @return the addresses of the others in the same cluster; empty if the directory
 	 * cannot be used
 	 */
-	public synchronized List<HostAndPort> meet(String namespace, InetSocketAddress bound, @Nullable String rpcAddress) {
+	public List<HostAndPort> meet(String namespace, InetSocketAddress bound, @Nullable String rpcAddress) {
 		String host = bound.getAddress().isAnyLocalAddress() ? "127.0.0.1" : bound.getAddress().getHostAddress();
 		HostAndPort address = new HostAndPort(host, bound.getPort());
+		// Of two nodes that start at the same time, the second finds the first
+		return withDirectory((directory) -> {
+			close();
+			List<HostAndPort> others = others(namespace, directory);
+			// Nodes with other addresses may have the same port
+			write(namespace + "\n" + address + "\n" + ((rpcAddress != null) ? rpcAddress + "\n" : ""),
+					directory.path().resolve(UUID.randomUUID() + ".node"), directory);
+			return others;
+		});
+	}
+
+	private synchronized List<HostAndPort> withDirectory(ThrowingFunction<PrivateDirectory, List<HostAndPort>> search) {
 		try {
 			PrivateDirectory directory = PrivateDirectory.open(this.certificates.directory().resolve("nodes"));
-			// Of two nodes that start at the same time, the second finds the first
 			return directory.alone(() -> {
-			}, (locked) -> {
-				close();
-				List<HostAndPort> others = others(namespace, directory);
-				// Nodes with other addresses may have the same port
-				write(namespace + "\n" + address + "\n" + ((rpcAddress != null) ? rpcAddress + "\n" : ""),
-						directory.path().resolve(UUID.randomUUID() + ".node"), directory);
-				return others;
-			});
+			}, (locked) -> search.apply(directory));
 		}
 		catch (IOException | RuntimeException ex) {
 			logger.debug("Other nodes in development mode cannot be found", ex);
@@ -91,10 +118,13 @@ public final class DevNodes implements Suspendable, AutoCloseable {
 		}
 	}
 
-	private static List<HostAndPort> others(String namespace, PrivateDirectory directory) throws IOException {
+	private List<HostAndPort> others(String namespace, PrivateDirectory directory) throws IOException {
 		List<HostAndPort> others = new ArrayList<>();
 		try (DirectoryStream<Path> files = Files.newDirectoryStream(directory.path(), "*.node")) {
 			for (Path file : files) {
+				if (file.equals(this.file)) {
+					continue;
+				}
 				String own = ownFiles.get(file.getFileName());
 				if (own == null && !isLocked(file)) {
 					Files.delete(file);

@@ -241,12 +241,12 @@ class ClusterAutoConfigurationTests {
 				new ClusterProperties.Ssl(false, null, List.of()),
 				new ClusterProperties.Readiness(null, List.of(), Duration.ZERO));
 		MockEnvironment environment = new MockEnvironment();
-		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, (bound) -> List.of())
-			.anyPortInstead()).isTrue();
-		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, (bound) -> List.of())
-			.address()).isEqualTo(new InetSocketAddress(7946));
-		assertThat(MembershipSettingsReader.read(settings, environment, null, false, List::of, (bound) -> List.of())
-			.anyPortInstead()).isFalse();
+		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, null).anyPortInstead())
+			.isTrue();
+		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, null).address())
+			.isEqualTo(new InetSocketAddress(7946));
+		assertThat(MembershipSettingsReader.read(settings, environment, null, false, List::of, null).anyPortInstead())
+			.isFalse();
 	}
 
 	@ParameterizedTest

@@ -270,7 +270,7 @@ public final class NodeConnection {
 
 	private void opened(RSocket opened) {
 		this.pending = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.patience() : null,
-				this.listener::doubted, () -> schedule(this.listener::responsivenessChanged, PROBE_LAG));
+				this.listener::doubted, () -> schedule(() -> this.listener.responsivenessChanged(this), PROBE_LAG));
 		RpcConnectionFactory.countCalls(opened, this::inFlight);
 		if (this.socket != opened) {
 			describe(opened);
@@ -639,7 +639,7 @@ public final class NodeConnection {
 		}
 
 		/** The node has become unresponsive a moment ago, or responds again. */
-		default void responsivenessChanged() {
+		default void responsivenessChanged(NodeConnection connection) {
 		}
 
 		/** The node drains. The connection is already retired. */

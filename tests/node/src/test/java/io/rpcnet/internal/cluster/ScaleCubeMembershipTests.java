@@ -333,7 +333,7 @@ class ScaleCubeMembershipTests {
 		TestMember a = start("a");
 		InetSocketAddress taken = new InetSocketAddress("127.0.0.1", a.port());
 		GossipListener listener = GossipListener.bind(
-				new MembershipSettings(taken, true, null, null, List.of(), List::of, (bound) -> List.of(),
+				new MembershipSettings(taken, true, null, null, List.of(), List::of, null,
 						ClusterProperties.Startup.LAZY, Duration.ofSeconds(30), "rpcnet", null),
 				(known) -> new GossipTransport(null, known));
 		assertThat(listener.bound().getPort()).isPositive().isNotEqualTo(a.port());
