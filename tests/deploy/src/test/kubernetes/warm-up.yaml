@@ -8,11 +8,11 @@ spec:
             - name: LOADER_PATH
               value: /warm-up
             - name: SPRING_MAIN_SOURCES
-              value: io.rpcnet.deploy.WarmUp
+              value: io.rpcnet.deploy.kubernetes.WarmUp
           command: [/java, -cp, /application.jar, org.springframework.boot.loader.launch.PropertiesLauncher]
           volumeMounts:
             - name: warm-up
-              mountPath: /warm-up/io/rpcnet/deploy
+              mountPath: /warm-up/io/rpcnet/deploy/kubernetes
       volumes:
         - name: warm-up
           configMap:

@@ -20,7 +20,12 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.yaml.snakeyaml.Yaml;
 
-import io.rpcnet.deploy.Script.Result;
+import io.rpcnet.deploy.support.CountingClient;
+import io.rpcnet.deploy.support.Manifests;
+import io.rpcnet.deploy.support.Programs;
+import io.rpcnet.deploy.support.SampleJars;
+import io.rpcnet.deploy.support.Script;
+import io.rpcnet.deploy.support.Script.Result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -107,7 +112,7 @@ class ComposeExampleIT {
 	private Map<String, String> environment(String service, String address) throws IOException {
 		Map<String, String> variables = new HashMap<>(
 				Map.of("RPCNET_SERVER_ADDRESS", address, "RPCNET_CLUSTER_ADDRESS", address, "SERVER_ADDRESS", address));
-		DeployFilesIT.map(service(service).get("environment"))
+		Manifests.map(service(service).get("environment"))
 			.forEach((key, value) -> variables.put(key, onThisMachine(value.toString())));
 		return variables;
 	}
@@ -118,7 +123,7 @@ class ComposeExampleIT {
 
 	private static Map<String, Object> service(String name) throws IOException {
 		Map<String, Object> file = new Yaml().load(Files.readString(EXAMPLE));
-		return DeployFilesIT.map(DeployFilesIT.map(file.get("services")).get(name));
+		return Manifests.map(Manifests.map(file.get("services")).get(name));
 	}
 
 }

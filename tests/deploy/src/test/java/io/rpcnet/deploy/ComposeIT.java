@@ -32,7 +32,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.rpcnet.deploy.Script.Result;
+import io.rpcnet.deploy.support.CountingClient;
+import io.rpcnet.deploy.support.Document;
+import io.rpcnet.deploy.support.Programs;
+import io.rpcnet.deploy.support.SampleJars;
+import io.rpcnet.deploy.support.Script;
+import io.rpcnet.deploy.support.Script.Result;
+import io.rpcnet.deploy.support.SteadyHttpCalls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

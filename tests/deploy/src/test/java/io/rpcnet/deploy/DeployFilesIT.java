@@ -2,11 +2,9 @@ package io.rpcnet.deploy;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Method;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +15,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -27,13 +24,14 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
+
+import io.rpcnet.deploy.support.Manifests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,12 +45,7 @@ class DeployFilesIT {
 
 	private static final Path RUNBOOKS = Path.of("../../src-docs/src/docs/asciidoc/runbooks.adoc");
 
-	private static final List<String> OF_OTHERS = List.of("cert-manager.io", "monitoring.coreos.com", "keda.sh",
-			"external-secrets.io", "secrets-store.csi.x-k8s.io", "kustomize", "builtin");
-
 	private static final Pattern VARIABLE = Pattern.compile("\\b(RPCNET_[A-Z_]+)\\b");
-
-	private static final KubernetesSerialization kubernetes = new KubernetesSerialization();
 
 	static Stream<Path> manifests() throws IOException {
 		try (Stream<Path> files = Files.walk(DEPLOY.resolve("kubernetes"))) {
@@ -63,35 +56,8 @@ class DeployFilesIT {
 		}
 	}
 
-	private static Stream<Map<String, Object>> documents(Path file) {
-		try {
-			return documents(Files.readString(file));
-		}
-		catch (IOException ex) {
-			throw new IllegalStateException(ex);
-		}
-	}
-
-	static Stream<Map<String, Object>> documents(String yaml) {
-		return StreamSupport.stream(new Yaml().loadAll(yaml).spliterator(), false)
-			.map(DeployFilesIT::map)
-			.toList()
-			.stream();
-	}
-
-	@SuppressWarnings("unchecked")
-	static Map<String, Object> map(Object value) {
-		return (Map<String, Object>) value;
-	}
-
 	private static Stream<HasMetadata> resources() throws IOException {
-		return resources(manifests().flatMap(DeployFilesIT::documents));
-	}
-
-	static Stream<HasMetadata> resources(Stream<Map<String, Object>> documents) {
-		return documents
-			.filter((document) -> OF_OTHERS.stream().noneMatch(String.valueOf(document.get("apiVersion"))::contains))
-			.map((document) -> (HasMetadata) kubernetes.unmarshal(new Yaml().dump(document)));
+		return Manifests.resources(manifests().flatMap(Manifests::documents));
 	}
 
 	private static List<Deployment> deployments() throws IOException {
@@ -101,39 +67,7 @@ class DeployFilesIT {
 	@ParameterizedTest
 	@MethodSource("manifests")
 	void manifestHasNothingThatKubernetesDoesNotKnow(Path file) {
-		resources(documents(file)).forEach((resource) -> requireKnown(resource, ""));
-	}
-
-	static void requireKnown(Object value, String path) {
-		if (value instanceof Collection<?> several) {
-			several.forEach((one) -> requireKnown(one, path));
-		}
-		else if (value instanceof Map<?, ?> entries) {
-			entries.values().forEach((one) -> requireKnown(one, path));
-		}
-		else if (value != null && value.getClass().getName().startsWith("io.fabric8.kubernetes.api.model.")) {
-			for (Method method : value.getClass().getMethods()) {
-				if (method.getName().startsWith("get") && method.getParameterCount() == 0
-						&& method.getDeclaringClass() != Object.class && !value.getClass().isEnum()) {
-					Object part = invoke(method, value);
-					if (method.getName().equals("getAdditionalProperties")) {
-						assertThat((Map<?, ?>) part).as("unknown at %s", path).isEmpty();
-					}
-					else {
-						requireKnown(part, path + "/" + method.getName().substring(3));
-					}
-				}
-			}
-		}
-	}
-
-	private static Object invoke(Method method, Object value) {
-		try {
-			return method.invoke(value);
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new IllegalStateException(ex);
-		}
+		Manifests.resources(Manifests.documents(file)).forEach((resource) -> Manifests.requireKnown(resource, ""));
 	}
 
 	private static Container node() throws IOException {
@@ -187,28 +121,20 @@ class DeployFilesIT {
 
 	@Test
 	void authorityOutlivesItsCertificatesAndKeepsItsKey() {
-		Map<String, Object> authority = certificate(documents(DEPLOY.resolve("kubernetes/dev/authority.yaml")),
-				"rpcnet-ca");
+		Map<String, Object> authority = Manifests
+			.certificate(Manifests.documents(DEPLOY.resolve("kubernetes/dev/authority.yaml")), "rpcnet-ca");
 		assertThat(hours(authority.get("duration"))).isGreaterThan(5 * 365 * 24);
-		assertThat(map(authority.get("privateKey"))).containsEntry("rotationPolicy", "Never");
+		assertThat(Manifests.map(authority.get("privateKey"))).containsEntry("rotationPolicy", "Never");
 	}
 
 	private static int hours(Object duration) {
 		return Integer.parseInt(duration.toString().replaceFirst("h$", ""));
 	}
 
-	static Map<String, Object> certificate(Stream<Map<String, Object>> documents, String name) {
-		return documents.filter((document) -> document.get("kind").equals("Certificate"))
-			.filter((document) -> map(document.get("metadata")).get("name").equals(name))
-			.map((document) -> map(document.get("spec")))
-			.findFirst()
-			.orElseThrow();
-	}
-
 	private static int port(String settings, String key) {
 		Object value = new Yaml().loadAll(settings).iterator().next();
 		for (String part : key.split("\\.")) {
-			value = map(value).get(part);
+			value = Manifests.map(value).get(part);
 		}
 		return (Integer) value;
 	}
@@ -244,11 +170,14 @@ class DeployFilesIT {
 
 	@Test
 	void rulesOfTheOperatorAreThoseOfTheFiles() throws IOException {
-		Object groups = map(documents(DEPLOY.resolve("kubernetes/monitoring/prometheus-rule.yaml")).findFirst()
-			.orElseThrow()
-			.get("spec")).get("groups");
+		Object groups = Manifests
+			.map(Manifests.documents(DEPLOY.resolve("kubernetes/monitoring/prometheus-rule.yaml"))
+				.findFirst()
+				.orElseThrow()
+				.get("spec"))
+			.get("groups");
 		List<Object> expected = Stream.of("rules.yml", "alerts.yml")
-			.flatMap((file) -> documents(DEPLOY.resolve("prometheus").resolve(file)))
+			.flatMap((file) -> Manifests.documents(DEPLOY.resolve("prometheus").resolve(file)))
 			.flatMap((file) -> ((List<?>) file.get("groups")).stream())
 			.<Object>map((group) -> group)
 			.toList();
@@ -261,8 +190,8 @@ class DeployFilesIT {
 			.splitAsStream(Files.readString(RUNBOOKS))
 			.collect(Collectors.toMap(DeployFilesIT::anchor, Function.identity()));
 		assertThat(alerts(DEPLOY.resolve("prometheus/alerts.yml"))).isNotEmpty().allSatisfy((alert) -> {
-			assertThat(map(alert.get("labels")).get("severity")).isIn("critical", "warning");
-			String[] link = map(alert.get("annotations")).get("runbook_url").toString().split("#");
+			assertThat(Manifests.map(alert.get("labels")).get("severity")).isIn("critical", "warning");
+			String[] link = Manifests.map(alert.get("annotations")).get("runbook_url").toString().split("#");
 			assertThat(link[0]).isEqualTo("https://docs.example.com/rpcnet/runbooks.html");
 			assertThat(runbooks).containsKey(link[1]);
 			assertThat(runbooks.get(link[1])).contains("`" + alert.get("alert") + "`");
@@ -270,9 +199,10 @@ class DeployFilesIT {
 	}
 
 	private static Stream<Map<String, Object>> alerts(Path file) {
-		return documents(file).flatMap((document) -> ((List<?>) document.get("groups")).stream())
-			.flatMap((group) -> ((List<?>) map(group).get("rules")).stream())
-			.map(DeployFilesIT::map);
+		return Manifests.documents(file)
+			.flatMap((document) -> ((List<?>) document.get("groups")).stream())
+			.flatMap((group) -> ((List<?>) Manifests.map(group).get("rules")).stream())
+			.map(Manifests::map);
 	}
 
 	private static String anchor(String section) {

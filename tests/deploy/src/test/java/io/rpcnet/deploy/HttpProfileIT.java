@@ -7,7 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.rpcnet.deploy.Script.Result;
+import io.rpcnet.deploy.kubernetes.KubernetesCluster;
+import io.rpcnet.deploy.support.KeptCluster;
+import io.rpcnet.deploy.support.SampleJars;
+import io.rpcnet.deploy.support.Script;
+import io.rpcnet.deploy.support.Script.Result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -30,21 +29,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.io.FileSystemResource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.rpcnet.RpcContract;
-import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.deploy.support.AnalyzingClient;
+import io.rpcnet.deploy.support.AnalyzingClient.Analyzer;
+import io.rpcnet.deploy.support.AnalyzingClient.Missing;
+import io.rpcnet.deploy.support.FreePorts;
+import io.rpcnet.deploy.support.KeptCluster;
+import io.rpcnet.deploy.support.Programs;
+import io.rpcnet.deploy.support.Script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -118,7 +119,7 @@ class PrometheusIT {
 		List<String> arguments = new ArrayList<>(cluster.toJoin());
 		arguments.addAll(List.of("--rpcnet.node.role=client", "--rpcnet.node.label=load",
 				"--rpcnet.client.contracts.[text.Missing].addresses=" + cluster.rpc("worker-1")));
-		return new SpringApplicationBuilder(Client.class).web(WebApplicationType.NONE)
+		return new SpringApplicationBuilder(AnalyzingClient.class).web(WebApplicationType.NONE)
 			.run(arguments.toArray(String[]::new));
 	}
 
@@ -407,30 +408,6 @@ class PrometheusIT {
 		return Stream.of(yaml.getPropertyNames())
 			.filter((name) -> name.endsWith("." + key))
 			.map((name) -> String.valueOf(yaml.getProperty(name)));
-	}
-
-	@RpcContract(name = "text.Analyzer")
-	interface Analyzer {
-
-		Flux<Map<String, Object>> analyze(Flux<byte[]> document);
-
-	}
-
-	/**
-	 * A contract that no worker has, so that there is an error to count.
-	 */
-	@RpcContract(name = "text.Missing")
-	interface Missing {
-
-		Mono<String> call();
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@EnableAutoConfiguration
-	@ImportRpcClients(types = { Analyzer.class, Missing.class })
-	static class Client {
-
 	}
 
 }

@@ -9,7 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.rpcnet.deploy.Script.Result;
+import io.rpcnet.deploy.support.Script;
+import io.rpcnet.deploy.support.Script.Result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -3,6 +3,8 @@ package io.rpcnet.deploy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.rpcnet.deploy.support.Script;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

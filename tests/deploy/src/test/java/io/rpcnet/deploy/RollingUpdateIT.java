@@ -18,7 +18,10 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.rpcnet.deploy.Script.Result;
+import io.rpcnet.deploy.support.Script;
+import io.rpcnet.deploy.support.Script.Result;
+import io.rpcnet.deploy.support.SteadyCalls;
+import io.rpcnet.deploy.support.UpdatedNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -11,6 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.rpcnet.deploy.support.FreePorts;
+import io.rpcnet.deploy.support.Programs;
+import io.rpcnet.deploy.support.Script;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

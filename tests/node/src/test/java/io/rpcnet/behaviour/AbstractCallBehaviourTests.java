@@ -16,7 +16,7 @@ import io.rpcnet.security.TestIssuer;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(OutputCaptureExtension.class)
-abstract class AbstractCallBehaviourTests
+public abstract class AbstractCallBehaviourTests
 		implements CallBehaviour, ErrorBehaviour, PermissionBehaviour, NonBlockingBehaviour {
 
 	private final TestCluster cluster;
@@ -27,7 +27,7 @@ abstract class AbstractCallBehaviourTests
 	 * Create the tests.
 	 * @param properties more default properties of all nodes
 	 */
-	AbstractCallBehaviourTests(Topology topology, String... properties) {
+	public AbstractCallBehaviourTests(Topology topology, String... properties) {
 		this.cluster = new TestCluster(topology, TestNodes.ShopApplication.class);
 		this.cluster.properties(properties);
 	}

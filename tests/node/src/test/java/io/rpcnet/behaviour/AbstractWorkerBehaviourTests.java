@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * supplies the {@link Topology}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class AbstractWorkerBehaviourTests {
+public abstract class AbstractWorkerBehaviourTests {
 
 	private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(400);
 
@@ -51,7 +51,7 @@ abstract class AbstractWorkerBehaviourTests {
 
 	private final TestCluster cluster;
 
-	AbstractWorkerBehaviourTests(Topology topology) {
+	public AbstractWorkerBehaviourTests(Topology topology) {
 		this.cluster = new TestCluster(topology, TestNodes.WorkerApplication.class);
 	}
 

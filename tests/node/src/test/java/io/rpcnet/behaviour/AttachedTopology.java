@@ -9,10 +9,10 @@ import io.rpcnet.transport.RpcServer;
 /**
  * An external caller calls through a director, to which the workers are attached.
  */
-class AttachedTopology extends DirectorTopology {
+public class AttachedTopology extends DirectorTopology {
 
 	@Override
-	TestNode startDirector(TestNodes nodes, List<String> more) {
+	public TestNode startDirector(TestNodes nodes, List<String> more) {
 		List<String> arguments = new ArrayList<>(more);
 		arguments.addAll(List.of("--rpcnet.director.attach.[*.example.com]=behaviour.*",
 				"--rpcnet.director.attach.[*.other.example.com]=behaviour.*"));

@@ -4,7 +4,7 @@ package io.rpcnet.behaviour;
  * The typed clients of a caller.
  */
 @FunctionalInterface
-interface Clients {
+public interface Clients {
 
 	<T> T of(Class<T> contract);
 

@@ -3,7 +3,7 @@ package io.rpcnet.behaviour;
 /**
  * The caller is a member, and calls other members directly.
  */
-class DirectTopology implements Topology {
+public class DirectTopology implements Topology {
 
 	@Override
 	public TestNode startRouter(TestNodes nodes) {

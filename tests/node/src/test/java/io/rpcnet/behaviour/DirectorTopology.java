@@ -8,14 +8,14 @@ import io.rpcnet.transport.RpcServer;
 /**
  * An external caller calls members through a director.
  */
-class DirectorTopology implements Topology {
+public class DirectorTopology implements Topology {
 
 	@Override
 	public TestNode startRouter(TestNodes nodes) {
 		return startDirector(nodes, List.of());
 	}
 
-	TestNode startDirector(TestNodes nodes, List<String> more) {
+	public TestNode startDirector(TestNodes nodes, List<String> more) {
 		List<String> arguments = new ArrayList<>(more);
 		arguments.addAll(List.of("--rpcnet.director.contracts.[behaviour.Jobs].peer-identities=*.example.com",
 				"--rpcnet.node.role=director", "--rpcnet.director.forward=behaviour.*"));

@@ -7,7 +7,7 @@ import reactor.core.publisher.FluxSink;
 /**
  * Parses the lines of a response as server-sent events.
  */
-final class EventParser implements Flow.Subscriber<String> {
+public final class EventParser implements Flow.Subscriber<String> {
 
 	private final FluxSink<Event> events;
 
@@ -53,9 +53,9 @@ final class EventParser implements Flow.Subscriber<String> {
 	/**
 	 * An event. An item has no name, and a heartbeat has neither name nor data.
 	 */
-	record Event(String name, String data) {
+	public record Event(String name, String data) {
 
-		static final Event HEARTBEAT = new Event(null, null);
+		public static final Event HEARTBEAT = new Event(null, null);
 
 	}
 

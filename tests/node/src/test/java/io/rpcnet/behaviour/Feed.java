@@ -9,7 +9,7 @@ import io.rpcnet.RpcService;
  * A contract with a stream that is faster than any client.
  */
 @RpcContract(name = "behaviour.Feed")
-interface Feed {
+public interface Feed {
 
 	int ITEM_SIZE = 64 * 1024;
 

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * What the tests in the {@code …Behaviour} interfaces use. One class implements several
  * of these interfaces, so that their tests share the nodes.
  */
-interface Fixture {
+public interface Fixture {
 
 	TestCluster cluster();
 

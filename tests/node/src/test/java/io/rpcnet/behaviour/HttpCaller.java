@@ -26,13 +26,13 @@ import static io.rpcnet.Timeouts.SOON;
  * by its path, such as {@code behaviour.Shop/v1/echo}. Headers are names and values in
  * turn.
  */
-final class HttpCaller implements Clients {
+public final class HttpCaller implements Clients {
 
 	private static final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	private final int port;
 
-	HttpCaller(ConfigurableApplicationContext node) {
+	public HttpCaller(ConfigurableApplicationContext node) {
 		this.port = node.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
 	}
 
@@ -42,11 +42,11 @@ final class HttpCaller implements Clients {
 	}
 
 	/** Make a call and wait for the whole response. */
-	Response post(String path, String json, String... headers) {
+	public Response post(String path, String json, String... headers) {
 		return send(path, json, headers).block(SOON);
 	}
 
-	Mono<Response> send(String path, String json, String... headers) {
+	public Mono<Response> send(String path, String json, String... headers) {
 		return Mono
 			.fromFuture(() -> client.sendAsync(request(path, json, headers), HttpResponse.BodyHandlers.ofString()))
 			.map(Response::new);
@@ -71,12 +71,12 @@ final class HttpCaller implements Clients {
 			}));
 	}
 
-	Flux<EventParser.Event> events(String path, String json) {
+	public Flux<EventParser.Event> events(String path, String json) {
 		return events(path, json, (response) -> new AssertionError("Not a stream: " + response));
 	}
 
 	/** Send a request on a new connection, whose client reads only when the test does. */
-	Socket open(String path, String json) throws IOException {
+	public Socket open(String path, String json) throws IOException {
 		return open(path, json, "Content-Length: " + json.length());
 	}
 
@@ -84,7 +84,7 @@ final class HttpCaller implements Clients {
 	 * Send the beginning of a request on a new connection.
 	 * @param headers whole header lines
 	 */
-	Socket open(String path, String json, String... headers) throws IOException {
+	public Socket open(String path, String json, String... headers) throws IOException {
 		Socket socket = new Socket();
 		socket.setReceiveBufferSize(64 * 1024);
 		socket.setSoTimeout((int) SOON.toMillis());
@@ -101,7 +101,7 @@ final class HttpCaller implements Clients {
 	}
 
 	/** Send the head of a request on a new HTTP/2 connection. */
-	Http2Call openHttp2(String path, int window, String... headers) throws IOException {
+	public Http2Call openHttp2(String path, int window, String... headers) throws IOException {
 		return new Http2Call(this.port, path, window, headers);
 	}
 
@@ -113,26 +113,26 @@ final class HttpCaller implements Clients {
 		return ((headers.length > 0) ? request.headers(headers) : request).build();
 	}
 
-	record Response(int status, HttpHeaders headers, String body) {
+	public record Response(int status, HttpHeaders headers, String body) {
 
 		Response(HttpResponse<String> response) {
 			this(response.statusCode(), response.headers(), response.body());
 		}
 
-		String header(String name) {
+		public String header(String name) {
 			return this.headers.firstValue(name).orElse(null);
 		}
 
-		String requestId() {
+		public String requestId() {
 			return header("Rpcnet-Request-Id");
 		}
 
-		JsonNode json() {
+		public JsonNode json() {
 			return JsonMapper.shared().readTree(this.body);
 		}
 
 		/** Return the {@code detail} of a problem. */
-		String detail() {
+		public String detail() {
 			return json().path("detail").asString();
 		}
 

@@ -6,11 +6,11 @@ import io.rpcnet.RpcError;
  * The business error of {@link Jobs}.
  */
 @RpcError(type = "behaviour/rejected")
-class JobRejectedException extends RuntimeException {
+public class JobRejectedException extends RuntimeException {
 
 	private final String id;
 
-	JobRejectedException(String id) {
+	public JobRejectedException(String id) {
 		super("Rejected " + id);
 		this.id = id;
 	}

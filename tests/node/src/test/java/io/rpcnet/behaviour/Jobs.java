@@ -10,7 +10,7 @@ import io.rpcnet.RpcMethod;
  * A contract with one method for each interaction model. No method is idempotent.
  */
 @RpcContract(name = "behaviour.Jobs")
-interface Jobs {
+public interface Jobs {
 
 	/** Respond with the id of the call. */
 	Mono<String> request(String id) throws JobRejectedException;

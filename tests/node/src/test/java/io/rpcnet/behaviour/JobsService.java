@@ -10,7 +10,7 @@ import io.rpcnet.RpcService;
  * Records each execution in the {@link Ledger}, and pauses there while a call is held.
  */
 @RpcService
-class JobsService implements Jobs {
+public class JobsService implements Jobs {
 
 	private final Ledger ledger;
 

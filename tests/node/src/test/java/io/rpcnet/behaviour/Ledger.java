@@ -18,7 +18,7 @@ import static io.rpcnet.Timeouts.SOON;
  * Records which workers have executed each call, and holds calls in flight. The test and
  * all workers share one instance.
  */
-final class Ledger {
+public final class Ledger {
 
 	private final AtomicLong ids = new AtomicLong();
 
@@ -30,19 +30,19 @@ final class Ledger {
 
 	private final Map<String, Mono<Void>> releases = new ConcurrentHashMap<>();
 
-	String newId(Model model) {
+	public String newId(Model model) {
 		return model + "-" + this.ids.incrementAndGet();
 	}
 
-	void holdUntil(String id, Mono<Void> release) {
+	public void holdUntil(String id, Mono<Void> release) {
 		this.releases.put(id, release);
 	}
 
-	Mono<Void> whenReleased(String id) {
+	public Mono<Void> whenReleased(String id) {
 		return this.releases.getOrDefault(id, Mono.empty());
 	}
 
-	void started(String id, String worker) {
+	public void started(String id, String worker) {
 		this.executions.merge(id, List.of(worker),
 				(earlier, added) -> Stream.concat(earlier.stream(), added.stream()).toList());
 	}
@@ -56,11 +56,11 @@ final class Ledger {
 	}
 
 	/** Return the name of the worker for each execution of a call. */
-	List<String> executions(String id) {
+	public List<String> executions(String id) {
 		return this.executions.getOrDefault(id, List.of());
 	}
 
-	void awaitStart(String id) {
+	public void awaitStart(String id) {
 		Awaitility.await("the start of " + id)
 			.atMost(SOON)
 			.pollInterval(Duration.ofMillis(5))
@@ -68,7 +68,7 @@ final class Ledger {
 	}
 
 	/** Wait until the executions of a call stop increasing, and return their number. */
-	int awaitPause(String id) {
+	public int awaitPause(String id) {
 		awaitStart(id);
 		AtomicInteger before = new AtomicInteger();
 		return Awaitility.await("a pause of " + id)
@@ -77,11 +77,11 @@ final class Ledger {
 			.until(() -> executions(id).size(), (now) -> before.getAndSet(now) == now);
 	}
 
-	boolean isFinished(String id) {
+	public boolean isFinished(String id) {
 		return this.finished.contains(id);
 	}
 
-	boolean isCancelled(String id) {
+	public boolean isCancelled(String id) {
 		return this.cancelled.contains(id);
 	}
 

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The interaction models.
  */
-enum Model {
+public enum Model {
 
 	REQUEST_RESPONSE, ONE_WAY, STREAM, CHANNEL;
 
-	static final List<Model> OVER_HTTP = List.of(REQUEST_RESPONSE, ONE_WAY, STREAM);
+	public static final List<Model> OVER_HTTP = List.of(REQUEST_RESPONSE, ONE_WAY, STREAM);
 
 	/**
 	 * Make a call, which fails unless all of its response arrives in order.

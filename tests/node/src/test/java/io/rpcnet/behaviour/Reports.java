@@ -10,7 +10,7 @@ import io.rpcnet.RpcService;
  * A second contract of the workers, with blocking handlers that are slow.
  */
 @RpcContract(name = "behaviour.Reports")
-interface Reports {
+public interface Reports {
 
 	/** Block a thread until the {@link Ledger} releases the call. */
 	Mono<String> create(String id);

@@ -16,7 +16,7 @@ import io.rpcnet.RpcStatus;
  * A contract with each kind of result and failure. HTTP callers may be anonymous.
  */
 @RpcContract(name = "behaviour.Shop")
-interface Shop {
+public interface Shop {
 
 	Order echo(Order order);
 

@@ -20,9 +20,9 @@ import io.rpcnet.service.RpcServerInterceptor;
  */
 @RpcService
 @Validated
-class ShopService implements Shop {
+public class ShopService implements Shop {
 
-	static final String REASON = "The database at 10.1.2.3 is read-only";
+	public static final String REASON = "The database at 10.1.2.3 is read-only";
 
 	private final Ledger ledger;
 

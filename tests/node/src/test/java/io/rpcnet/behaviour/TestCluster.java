@@ -14,7 +14,7 @@ import io.rpcnet.cluster.NodeState;
  * The nodes of a {@link Topology}. The router, the caller and one worker are shared by
  * all tests. Other workers, and all traffic, last until {@link #reset()}.
  */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
 
 	private final TestNodes nodes = new TestNodes();
 
@@ -51,7 +51,7 @@ final class TestCluster implements AutoCloseable {
 		this.caller = this.topology.caller(this.nodes, this.router, this.sharedWorker.node());
 	}
 
-	TestNode router() {
+	public TestNode router() {
 		return this.router;
 	}
 
@@ -64,7 +64,7 @@ final class TestCluster implements AutoCloseable {
 		return this.caller instanceof HttpCaller;
 	}
 
-	HttpCaller http() {
+	public HttpCaller http() {
 		return (HttpCaller) this.caller;
 	}
 
@@ -77,7 +77,7 @@ final class TestCluster implements AutoCloseable {
 		return this.nodes.ledger();
 	}
 
-	Worker sharedWorker() {
+	public Worker sharedWorker() {
 		return this.sharedWorker;
 	}
 

@@ -17,9 +17,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A running node whose certificate and trust store a test can replace.
  */
-record TestNode(String name, ConfigurableApplicationContext context, Path directory) {
+public record TestNode(String name, ConfigurableApplicationContext context, Path directory) {
 
-	<T> T bean(Class<T> type) {
+	public <T> T bean(Class<T> type) {
 		return this.context.getBean(type);
 	}
 
@@ -31,7 +31,7 @@ record TestNode(String name, ConfigurableApplicationContext context, Path direct
 	}
 
 	/** Begin the graceful shutdown of a node. */
-	static CompletableFuture<Void> shutDown(ConfigurableApplicationContext node) {
+	public static CompletableFuture<Void> shutDown(ConfigurableApplicationContext node) {
 		return CompletableFuture.runAsync(node::close, (task) -> new Thread(task, "shutdown").start());
 	}
 

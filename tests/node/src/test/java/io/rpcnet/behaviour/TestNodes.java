@@ -18,7 +18,7 @@ import io.rpcnet.client.ImportRpcClients;
  * Starts nodes with mutual TLS and gossip. Each node initially trusts two certificate
  * authorities (CAs), as during a CA rotation.
  */
-final class TestNodes implements AutoCloseable {
+public final class TestNodes implements AutoCloseable {
 
 	static final TestCertificates OLD_CA = new TestCertificates();
 
@@ -43,7 +43,7 @@ final class TestNodes implements AutoCloseable {
 		return this.ledger;
 	}
 
-	TestNode start(Class<?> application, String name, String... arguments) {
+	public TestNode start(Class<?> application, String name, String... arguments) {
 		return start(application, name, CA, List.of(arguments));
 	}
 
@@ -70,7 +70,7 @@ final class TestNodes implements AutoCloseable {
 	}
 
 	@EnableAutoConfiguration
-	static class DirectorApplication {
+	public static class DirectorApplication {
 
 	}
 
@@ -83,7 +83,7 @@ final class TestNodes implements AutoCloseable {
 	@EnableAutoConfiguration
 	@Import({ JobsService.class, ShopService.class, Vault.Service.class, Feed.Service.class, Prices.Service.class,
 			ShopService.Interceptor.class })
-	static class ShopApplication {
+	public static class ShopApplication {
 
 		@Bean
 		static MethodValidationPostProcessor methodValidation() {

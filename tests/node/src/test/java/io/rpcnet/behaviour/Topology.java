@@ -11,7 +11,7 @@ import io.rpcnet.cluster.ReservedPorts;
  * selects the worker and is connected to it: the caller itself, or a director. It lets
  * only certificates for {@code *.example.com} serve {@link Jobs}.
  */
-interface Topology {
+public interface Topology {
 
 	TestNode startRouter(TestNodes nodes);
 

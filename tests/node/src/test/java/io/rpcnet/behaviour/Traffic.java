@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The calls of a test: a steady flow of new calls, and calls that are held in flight.
  */
-final class Traffic implements AutoCloseable {
+public final class Traffic implements AutoCloseable {
 
 	private static final Duration INTERVAL = Duration.ofMillis(25);
 
@@ -51,7 +51,7 @@ final class Traffic implements AutoCloseable {
 	 * Start the flow.
 	 * @param tags the tags that select the workers; empty for all workers
 	 */
-	Traffic(Jobs jobs, Ledger ledger, List<Model> models, Map<String, String> tags) {
+	public Traffic(Jobs jobs, Ledger ledger, List<Model> models, Map<String, String> tags) {
 		this.jobs = jobs;
 		this.ledger = ledger;
 		this.models = models;
@@ -78,7 +78,7 @@ final class Traffic implements AutoCloseable {
 		holdCallsOn(worker.name(), worker.tags());
 	}
 
-	void holdCallsOn(String worker, Map<String, String> tags) {
+	public void holdCallsOn(String worker, Map<String, String> tags) {
 		for (Model model : this.models) {
 			// Without tags, it takes several calls to reach the worker
 			this.held.add(Awaitility.await("a held call on " + worker)
@@ -98,12 +98,12 @@ final class Traffic implements AutoCloseable {
 	}
 
 	/** Start no more calls, and wait until only the held calls are in flight. */
-	void stop() {
+	public void stop() {
 		this.stop.tryEmitEmpty();
 		assertThat(this.flow).succeedsWithin(SOON);
 	}
 
-	void release() {
+	public void release() {
 		this.release.tryEmitEmpty();
 	}
 
@@ -156,7 +156,7 @@ final class Traffic implements AutoCloseable {
 	 * Stop, and assert that the held calls succeeded, that each successful call was
 	 * executed exactly once, and that no failed call was executed.
 	 */
-	void assertExecutedOnceUnlessFailed() {
+	public void assertExecutedOnceUnlessFailed() {
 		finish();
 		assertThat(this.held).as("held calls").noneMatch(Call::hasFailed);
 		assertThat(failures().keySet()).as("failed calls").allMatch((id) -> this.ledger.executions(id).isEmpty());

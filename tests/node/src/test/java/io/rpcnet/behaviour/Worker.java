@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * @param link carries the calls between the router and the worker, but no gossip
  * @param router the node that selects the worker for calls
  */
-record Worker(TestNode node, Relay link, TestNode router) implements AutoCloseable {
+public record Worker(TestNode node, Relay link, TestNode router) implements AutoCloseable {
 
 	static final String TAG = "worker";
 

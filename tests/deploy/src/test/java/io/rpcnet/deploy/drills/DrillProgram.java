@@ -1,0 +1,312 @@
+package io.rpcnet.deploy.drills;
+
+import java.io.BufferedReader;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+import javax.crypto.spec.SecretKeySpec;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.RequiresPermission;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcError;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.client.RpcClient;
+import io.rpcnet.token.RpcTokenProvider;
+
+/**
+ * The applications of the on-call drills: {@code shop} calls {@code orders} and
+ * {@code stock}, and {@code orders} calls {@code stock} with a token. Each line of the
+ * standard input replaces the fault that the process simulates.
+ *
+ * @since 0.1.0
+ */
+public final class DrillProgram {
+
+	static final byte[] KEY = "the key that signs the tokens of the drills".getBytes(StandardCharsets.UTF_8);
+
+	static final String RUNNING = "The drill is running";
+
+	private static volatile String fault = "";
+
+	private DrillProgram() {
+	}
+
+	/**
+	 * Run an application until its input ends.
+	 * @param arguments the name of its class, and then its properties
+	 * @throws ClassNotFoundException if there is no such class
+	 */
+	public static void main(String[] arguments) throws ClassNotFoundException {
+		SpringApplication.run(new Class<?>[] { Base.class, Class.forName(arguments[0]) }, arguments);
+		System.out.println(RUNNING);
+		new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
+			.forEach((line) -> fault = line);
+		System.exit(0);
+	}
+
+	static boolean has(String name) {
+		return fault.equals(name);
+	}
+
+	/** Make a call at a fixed rate, however long the earlier ones take. */
+	static void repeat(int perSecond, Runnable call) {
+		ExecutorService threads = Executors.newCachedThreadPool();
+		Flux.interval(Duration.ofSeconds(1).dividedBy(perSecond))
+			.subscribe((tick) -> CompletableFuture.runAsync(call, threads));
+	}
+
+	@EnableAutoConfiguration
+	static class Base {
+
+	}
+
+	@RpcContract(name = "shop.Stock")
+	interface Stock {
+
+		Level count(String item);
+
+		@RequiresPermission("stock:reserve")
+		void reserve(String item);
+
+		int price(String item);
+
+		Mono<Integer> shelves();
+
+	}
+
+	@RpcContract(name = "shop.Orders")
+	interface Orders {
+
+		void place(String item) throws SoldOutException;
+
+	}
+
+	public record Level(String item, int pieces) {
+	}
+
+	public record RenamedLevel(String item, int units) {
+	}
+
+	@RpcError(type = "sold-out")
+	static class SoldOutException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+	}
+
+	static final class Database {
+
+		private Database() {
+		}
+
+		static int query(int millis) {
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+			return 7;
+		}
+
+	}
+
+	static class Tokens {
+
+		@Bean
+		JwtDecoder decoder() {
+			NimbusJwtDecoder decoder = NimbusJwtDecoder.withSecretKey(new SecretKeySpec(KEY, "HmacSHA256")).build();
+			decoder.setJwtValidator(new JwtTimestampValidator(Duration.ZERO));
+			return decoder;
+		}
+
+	}
+
+	@RpcService
+	@Import(Tokens.class)
+	public static class StockService implements Stock {
+
+		private final AtomicInteger counts = new AtomicInteger();
+
+		@Override
+		public Level count(String item) {
+			if (has("half") && this.counts.incrementAndGet() % 2 == 0) {
+				throw new IllegalStateException("The disk is full");
+			}
+			return new Level(item, Database.query(has("database") ? 3000 : has("slow") ? 400 : 0));
+		}
+
+		@Override
+		public void reserve(String item) {
+		}
+
+		@Override
+		public int price(String item) {
+			if (has("unavailable")) {
+				throw new RpcException(RpcStatus.UNAVAILABLE, "The price list is being rebuilt");
+			}
+			return Database.query(item.equals("all") ? 200 : has("slow") ? 400 : 0);
+		}
+
+		@Override
+		public Mono<Integer> shelves() {
+			return Mono.just(has("blocking") ? Database.query(3000) : 1);
+		}
+
+	}
+
+	@RpcService
+	@RpcContract(name = "shop.Stock")
+	public static class RenamedMethod {
+
+		public Level count(String item) {
+			return new Level(item, 7);
+		}
+
+		public void hold(String item) {
+		}
+
+		public int price(String item) {
+			return 7;
+		}
+
+		public int shelves() {
+			return 1;
+		}
+
+	}
+
+	@RpcService
+	@RpcContract(name = "shop.Stock")
+	public static class RenamedField {
+
+		public RenamedLevel count(String item) {
+			return new RenamedLevel(item, 7);
+		}
+
+		public void reserve(String item) {
+		}
+
+		public int price(String item) {
+			return 7;
+		}
+
+		public int shelves() {
+			return 1;
+		}
+
+	}
+
+	static class Issuer {
+
+		@Bean
+		RpcTokenProvider issuerTokens(@Value("${issuer}") URI issuer) {
+			return () -> Mono.fromCallable(() -> {
+				try (InputStream token = issuer.toURL().openStream()) {
+					return new String(token.readAllBytes(), StandardCharsets.UTF_8);
+				}
+			});
+		}
+
+	}
+
+	@RpcService
+	@Import(Issuer.class)
+	public static class OrderService implements Orders {
+
+		private final AtomicInteger orders = new AtomicInteger();
+
+		@RpcClient
+		Stock stock;
+
+		@Override
+		public void place(String item) {
+			if (has("bug")) {
+				throw new ArithmeticException("The discount exceeds the price");
+			}
+			if (this.stock.count(item).pieces() == 0 || this.orders.incrementAndGet() % 5 == 0) {
+				throw new SoldOutException();
+			}
+			this.stock.reserve(item);
+		}
+
+	}
+
+	/** Starts more members in its process. Every tenth has no RPC listener. */
+	static class Crowd implements CommandLineRunner {
+
+		@Override
+		public void run(String... arguments) {
+			for (int i = 1; i < 39; i++) {
+				Stream<String> own = Stream.of("--rpcnet.server.port=0", "--rpcnet.cluster.port=0",
+						"--rpcnet.node.label=stock-%d-%d".formatted(ProcessHandle.current().pid(), i));
+				new SpringApplicationBuilder(Base.class, (i % 10 != 0) ? StockService.class : Base.class)
+					.web(WebApplicationType.NONE)
+					.run(Stream
+						.concat(own,
+								Stream.of(arguments)
+									.filter((argument) -> !argument.matches("--rpcnet.\\w+.(port|label)=.*")))
+						.toArray(String[]::new));
+			}
+		}
+
+	}
+
+	/** Only reads prices. */
+	static class Kiosk implements CommandLineRunner {
+
+		@RpcClient
+		Stock stock;
+
+		@Override
+		public void run(String... arguments) {
+			repeat(8, () -> this.stock.price("tea"));
+		}
+
+	}
+
+	public static class Storefront extends Kiosk {
+
+		@RpcClient
+		Orders orders;
+
+		@Override
+		public void run(String... arguments) {
+			super.run(arguments);
+			repeat(8, () -> this.orders.place("tea"));
+			repeat(2, () -> this.stock.shelves().block());
+			Flux.interval(Duration.ofMillis(2))
+				.filter((tick) -> has("flood") || (has("retry") && tick % 50 == 0))
+				.onBackpressureDrop()
+				.flatMap((tick) -> Mono.fromCallable(() -> this.stock.price("all"))
+					.retry(has("retry") ? 50 : 0)
+					.onErrorComplete()
+					.subscribeOn(Schedulers.boundedElastic()))
+				.subscribe();
+		}
+
+	}
+
+}

@@ -1,0 +1,55 @@
+package io.rpcnet.deploy.released;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests a half-upgraded cluster of workers whose runners never return. Each of its two
+ * members and two attached workers accepts one stream.
+ */
+@Tag("released")
+class ReleasedEndlessRunnerIT {
+
+	private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+	@TempDir
+	private Path directory;
+
+	@Test
+	void upgradedWorkersTakeTheCallsThatWorkersWithoutReadinessReject() throws Exception {
+		try (TeamCluster cluster = new TeamCluster()) {
+			start(cluster, ReleasedSamples.WITHOUT_READINESS);
+			assertStreams(4, () -> cluster.callThrough(TeamCluster.OLD, TeamCluster.NEW, TeamProgram.ANY_WORKER));
+			assertStreams(2, () -> cluster.callAsMember(TeamCluster.NEW, TeamProgram.ANY_WORKER));
+		}
+	}
+
+	@Test
+	void upgradedWorkersShareTheCallsWithThoseOfTheLatestRelease() throws Exception {
+		try (TeamCluster cluster = new TeamCluster()) {
+			start(cluster, ReleasedSamples.LATEST);
+			assertStreams(2, () -> cluster.callAsMember(TeamCluster.OLD, TeamProgram.ANY_WORKER));
+			assertStreams(2, () -> cluster.callAsMember(TeamCluster.NEW, TeamProgram.ANY_WORKER));
+		}
+	}
+
+	private void start(TeamCluster cluster, String revision) throws Exception {
+		cluster.startEmpty(revision, this.directory);
+		cluster.startWorkers(TeamCluster.OLD, TeamProgram.CONSUMER);
+		cluster.startWorkers(TeamCluster.NEW, TeamProgram.CONSUMER);
+	}
+
+	// A new caller may be rejected before it has connected to all workers
+	private static void assertStreams(int expected, Callable<String> caller) {
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(caller.call()).contains("open streams: " + expected));
+	}
+
+}

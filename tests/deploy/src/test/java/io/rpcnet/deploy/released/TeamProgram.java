@@ -1,0 +1,209 @@
+package io.rpcnet.deploy.released;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
+import io.micrometer.observation.transport.ReceiverContext;
+import io.micrometer.observation.transport.SenderContext;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcContext;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcError;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcService;
+import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.observability.RpcServerObservationContext;
+
+/**
+ * A worker, a director or a caller that runs with the library of any version. An earlier
+ * version ignores {@link RpcError}, because it lacks the class.
+ */
+public final class TeamProgram {
+
+	/** The mode of a worker whose runner never returns. */
+	static final String CONSUMER = "consumer";
+
+	/** The mode of a caller that opens streams to any worker until one is rejected. */
+	static final String ANY_WORKER = "any";
+
+	private TeamProgram() {
+	}
+
+	/**
+	 * Run the program.
+	 * @param arguments {@code worker}, {@code director}, {@link #CONSUMER},
+	 * {@link #ANY_WORKER}, or the names of the workers to call, with commas; then
+	 * properties
+	 */
+	public static void main(String[] arguments) {
+		Class<?> application = switch (arguments[0]) {
+			case "worker" -> Worker.class;
+			case CONSUMER -> QueueConsumer.class;
+			case "director" -> Director.class;
+			default -> Caller.class;
+		};
+		ConfigurableApplicationContext context = new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
+			.run(arguments);
+		if (arguments[0].equals(ANY_WORKER)) {
+			try (context) {
+				fill(context.getBean(Stock.class));
+			}
+		}
+		else if (application == Caller.class) {
+			try (context) {
+				Stream.of(arguments[0].split(",")).forEach((worker) -> call(context.getBean(Stock.class), worker));
+				System.out.println("payouts: " + outcome(context.getBean(Payouts.class).pay()));
+			}
+		}
+	}
+
+	private static void fill(Stock stock) {
+		int open = 0;
+		while (outcome(stock.watch(RpcContext.ofTags(Map.of())).cache().next()).equals("unlimited")) {
+			open++;
+		}
+		System.out.println("open streams: " + open);
+	}
+
+	private static void call(Stock stock, String name) {
+		RpcContext worker = RpcContext.ofTags(Map.of("name", name));
+		Mono<String> second = stock.watch(worker).flatMap((first) -> stock.watch(worker).next()).next();
+		System.out.printf("%s: %s, %s, %s%n", name, outcome(stock.take(worker)), outcome(stock.tenant(worker)),
+				outcome(second));
+	}
+
+	private static String outcome(Mono<String> call) {
+		return call.onErrorResume(OutOfStockException.class, (ex) -> Mono.just(ex.getLeft() + " left"))
+			.onErrorResume(RpcException.class, (ex) -> Mono.just(ex.type()))
+			.block();
+	}
+
+	@RpcError(type = "shop/out-of-stock")
+	static class OutOfStockException extends RuntimeException {
+
+		private final int left;
+
+		OutOfStockException(int left) {
+			this.left = left;
+		}
+
+		int getLeft() {
+			return this.left;
+		}
+
+	}
+
+	@RpcContract(name = "team.Stock")
+	interface Stock {
+
+		Mono<String> take(RpcContext context) throws OutOfStockException;
+
+		Mono<String> tenant(RpcContext context);
+
+		Flux<String> watch(RpcContext context);
+
+	}
+
+	@RpcContract(name = "team.Payouts")
+	interface Payouts {
+
+		Mono<String> pay();
+
+	}
+
+	@RpcService
+	static class TeamService implements Stock, Payouts {
+
+		@Override
+		public Mono<String> take(RpcContext context) {
+			throw new OutOfStockException(2);
+		}
+
+		@Override
+		public Mono<String> tenant(RpcContext context) {
+			return Mono.just(Objects.requireNonNullElse(TenantPropagator.received, "no tenant"));
+		}
+
+		@Override
+		public Flux<String> watch(RpcContext context) {
+			return Flux.just("unlimited").concatWith(Mono.never());
+		}
+
+		@Override
+		public Mono<String> pay() {
+			return Mono.just("paid");
+		}
+
+	}
+
+	/** Writes and reads a header as a tracer's handlers do, which the samples lack. */
+	static class TenantPropagator implements ObservationHandler<Observation.Context> {
+
+		private static volatile String received;
+
+		@Override
+		public boolean supportsContext(Observation.Context context) {
+			return true;
+		}
+
+		@Override
+		public void onStart(Observation.Context context) {
+			if (context instanceof SenderContext<?> sender) {
+				write(sender);
+			}
+			else if (context instanceof RpcServerObservationContext call && call.getMethod().equals("tenant")) {
+				received = read(call);
+			}
+		}
+
+		private static <C> void write(SenderContext<C> context) {
+			context.getSetter().set(context.getCarrier(), "tenant", "acme");
+		}
+
+		private static <C> String read(ReceiverContext<C> context) {
+			return context.getGetter().get(context.getCarrier(), "tenant");
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@Import({ TeamService.class, TenantPropagator.class })
+	static class Worker {
+
+	}
+
+	@Import(Worker.class)
+	static class QueueConsumer implements CommandLineRunner {
+
+		@Override
+		public void run(String... arguments) throws InterruptedException {
+			new CountDownLatch(1).await();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Director {
+
+	}
+
+	@EnableAutoConfiguration
+	@Import(TenantPropagator.class)
+	@ImportRpcClients(types = { Stock.class, Payouts.class })
+	static class Caller {
+
+	}
+
+}
