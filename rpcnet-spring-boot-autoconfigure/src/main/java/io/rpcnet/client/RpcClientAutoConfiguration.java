@@ -81,6 +81,9 @@ public final class RpcClientAutoConfiguration {
 	@Lazy(false)
 	ClientRuntime rpcClientRuntime(RpcClientProperties properties, NodeProperties node, CallLocals locals,
 			ConfigurableApplicationContext application) {
+		if (application.getParent() != null) {
+			new ChildNodeCheck(application.getBeanFactory()).check();
+		}
 		return new ClientRuntimeFactory(properties, application).create(node, locals);
 	}
 

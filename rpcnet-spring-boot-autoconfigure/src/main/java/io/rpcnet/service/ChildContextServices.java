@@ -2,8 +2,8 @@ package io.rpcnet.service;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
@@ -16,8 +16,8 @@ import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.transport.RpcServer;
 
 /**
- * Warns about the services of a child context that callers cannot find. A node exports
- * and announces only the services of the context that has started it.
+ * Warns about the services in a context hierarchy that callers cannot find. A node
+ * exports and announces only the services of the context that has started it.
  *
  * @param child a context with a parent
  */
@@ -31,26 +31,34 @@ record ChildContextServices(ConfigurableApplicationContext child) {
 			return;
 		}
 		if (!OwnBeans.contain(RpcServer.class, this.child)) {
-			warn("is not exported: it is in a child context, which has no RPC listener");
+			warn(this.child, "is not exported: it is in a child context, which has no RPC listener", "parent");
+			return;
 		}
-		else if (inheritsMembership()) {
-			warn("is not announced to the cluster: it is in a child context, and the parent context is the member");
+		if (OwnBeans.isInherited(ClusterMembership.class, this.child)) {
+			warn(this.child,
+					"is not announced to the cluster: it is in a child context, and the parent context is the member",
+					"parent");
+		}
+		for (ApplicationContext parent = this.child.getParent(); parent != null; parent = parent.getParent()) {
+			if (parent instanceof ConfigurableApplicationContext owner && !OwnBeans.contain(RpcServer.class, owner)) {
+				warn(owner, "is not exported: it is in a parent context, and a child context has the RPC listener",
+						"child");
+			}
 		}
 	}
 
-	private boolean inheritsMembership() {
-		return !OwnBeans.contain(ClusterMembership.class, this.child) && BeanFactoryUtils
-			.beanNamesForTypeIncludingAncestors(this.child, ClusterMembership.class, true, false).length > 0;
-	}
-
-	private void warn(String problem) {
-		for (String name : ServiceBeans.names(this.child.getBeanFactory())) {
-			Class<?> type = this.child.getType(name, false);
+	private void warn(ConfigurableApplicationContext owner, String problem, String destination) {
+		StartupWarnings warnings = StartupWarnings.of(this.child);
+		for (String name : ServiceBeans.names(owner.getBeanFactory())) {
+			// Both contexts may scan the same package
+			if (owner != this.child && this.child.containsLocalBean(name)) {
+				continue;
+			}
+			Class<?> type = owner.getType(name, false);
 			String subject = (type != null) ? ClassUtils.getUserClass(type).getName() : name;
-			StartupWarnings.of(this.child)
-				.run(() -> StartupWarning.HIDDEN_SERVICE.atLevel(2)
-					.reportFor(subject, logger, "The service '{}' {}. Move the bean to the parent context", name,
-							problem));
+			warnings.run(() -> StartupWarning.HIDDEN_SERVICE.atLevel(2)
+				.reportFor(subject, logger, "The service '{}' {}. Move the bean to the {} context", name, problem,
+						destination));
 		}
 	}
 

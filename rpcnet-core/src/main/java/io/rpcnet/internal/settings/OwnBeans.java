@@ -2,6 +2,7 @@ package io.rpcnet.internal.settings;
 
 import java.util.stream.Stream;
 
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
@@ -18,6 +19,12 @@ public final class OwnBeans {
 	/** Return whether the context itself has a bean of a type, without creating it. */
 	public static boolean contain(Class<?> type, ListableBeanFactory beans) {
 		return beans.getBeanNamesForType(type, true, false).length > 0;
+	}
+
+	/** Return whether only an ancestor has a bean of a type, without creating it. */
+	public static boolean isInherited(Class<?> type, ListableBeanFactory beans) {
+		return !contain(type, beans)
+				&& BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
 	}
 
 	/** Return a provider that is empty unless the context itself has such a bean. */

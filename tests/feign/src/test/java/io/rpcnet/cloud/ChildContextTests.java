@@ -30,6 +30,8 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcClientFactory;
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.ForwardingClient;
@@ -42,6 +44,7 @@ import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.review.SecurityRefresh;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.lifecycle.RpcDrain;
+import io.rpcnet.tls.RpcCertificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -171,6 +174,33 @@ class ChildContextTests {
 	void childOfAContextWithoutNodeExportsItsService(Class<?> parent, CapturedOutput output) {
 		assertGetsCalls(child(this.nodes.start(parent), Shop.class));
 		assertThat(output).doesNotContain("[hidden-service");
+	}
+
+	@Test
+	void nodeOfAChildReportsThePartsOfAnAutoConfiguredParent(CapturedOutput output) {
+		ConfigurableApplicationContext parent = this.nodes.start(Base.class);
+		ConfigurableApplicationContext node = child(parent, Shop.class, "--rpcnet.warnings.fail=true",
+				"--rpcnet.warnings.ignore=plaintext");
+		assertShared(parent, node, RpcClientFactory.class, RpcCertificates.class);
+		assertThat(output).containsOnlyOnce("uses the RpcClientFactory of a parent")
+			.containsOnlyOnce("uses the RpcCertificates of a parent");
+	}
+
+	@Test
+	void nodeOfAChildReportsTheServicesOfItsParent(CapturedOutput output) {
+		child(this.nodes.start(PriceService.class), Base.class, "--rpcnet.server.enabled=true");
+		assertThat(output).containsOnlyOnce("is not exported: it is in a parent context")
+			.doesNotContain("The node of this child context");
+	}
+
+	@Test
+	@Tag("slow")
+	void directorInAChildReportsTheMembershipOfItsParent(CapturedOutput output) {
+		ConfigurableApplicationContext member = this.nodes.start(Base.class, "--rpcnet.cluster.enabled=true");
+		assertShared(member,
+				child(member, Base.class, "--rpcnet.node.role=director", "--rpcnet.director.forward=child.*"),
+				ClusterMembership.class);
+		assertThat(output).containsOnlyOnce("attaches workers to the node of the parent");
 	}
 
 	private void assertGetsCalls(ConfigurableApplicationContext node) {
