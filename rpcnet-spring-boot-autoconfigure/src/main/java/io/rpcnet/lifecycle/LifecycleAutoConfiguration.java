@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -21,6 +22,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -66,10 +68,15 @@ public final class LifecycleAutoConfiguration {
 	private static final Duration USUAL_PHASE_TIMEOUT = Duration.ofSeconds(30);
 
 	@Bean
-	ApplicationReadiness rpcApplicationReadiness(LifecycleProperties properties, ApplicationContext context) {
+	ApplicationReadiness rpcApplicationReadiness(LifecycleProperties properties,
+			ConfigurableApplicationContext context) {
 		ServerNotices server = OwnBeans.provider(ServerNotices.class, context).getIfAvailable();
+		ChildEvents fromChild = new ChildEvents(context);
+		context.addApplicationListener(fromChild);
+		// A parent that SpringApplication has not started has no events of its own
+		boolean startsWithChild = !OwnBeans.contain(ApplicationArguments.class, context);
 		return new ApplicationReadiness(properties.readinessMode(), (server != null) ? server.readiness() : null,
-				RpcScheduler.TIMERS::get, context);
+				RpcScheduler.TIMERS::get, fromChild, startsWithChild);
 	}
 
 	@Bean

@@ -22,6 +22,7 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -203,6 +204,27 @@ class ChildContextTests {
 		assertThat(output).containsOnlyOnce("attaches workers to the node of the parent");
 	}
 
+	@Test
+	void eventOfABeanChangesTheNodeOnlyIfItIsPublishedInItsContext() {
+		ConfigurableApplicationContext node = this.nodes.start(Shop.class);
+		try (ConfigurableApplicationContext child = plainChild(node, Object.class)) {
+			AvailabilityChangeEvent.publish(child, this, ReadinessState.REFUSING_TRAFFIC);
+			assertThat(node.getBean(ApplicationReadiness.class).isReady()).isTrue();
+			AvailabilityChangeEvent.publish(node, this, ReadinessState.REFUSING_TRAFFIC);
+			assertThat(node.getBean(ApplicationReadiness.class).isReady()).isFalse();
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void childThatWithdrawsTheReadinessDuringItsStartupCanRestoreIt() {
+		ConfigurableApplicationContext node = this.nodes.start(Shop.class);
+		try (ConfigurableApplicationContext child = plainChild(node, ColdCache.class)) {
+			AvailabilityChangeEvent.publish(child, this, ReadinessState.ACCEPTING_TRAFFIC);
+		}
+		assertThat(node.getBean(ApplicationReadiness.class).isReady()).isTrue();
+	}
+
 	private void assertGetsCalls(ConfigurableApplicationContext node) {
 		assertThat(this.nodes.start(Caller.class, NodesExtension.seed(node)).getBean(Prices.class).price()).isOne();
 	}
@@ -255,6 +277,14 @@ class ChildContextTests {
 
 	@ImportRpcClients(types = Prices.class)
 	static class Caller extends Base {
+
+	}
+
+	static final class ColdCache {
+
+		ColdCache(ApplicationEventPublisher publisher) {
+			AvailabilityChangeEvent.publish(publisher, this, ReadinessState.REFUSING_TRAFFIC);
+		}
 
 	}
 

@@ -2,15 +2,14 @@ package io.rpcnet.internal.operations.lifecycle;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.Disposable;
@@ -19,7 +18,6 @@ import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.lifecycle.AbstractLifecycle;
-import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.lifecycle.ReadinessMode;
 import io.rpcnet.lifecycle.RpcDrain;
@@ -43,7 +41,9 @@ public final class ApplicationReadiness extends AbstractLifecycle
 
 	private final Supplier<Scheduler> timer;
 
-	private final ApplicationContext context;
+	private final Predicate<AvailabilityChangeEvent<?>> fromChild;
+
+	private final boolean startsWithChild;
 
 	private volatile boolean ready;
 
@@ -55,13 +55,16 @@ public final class ApplicationReadiness extends AbstractLifecycle
 	/**
 	 * Create the state of an application that is starting.
 	 * @param notices informs the callers, or null if this node serves no calls
+	 * @param fromChild tests whether a child context has published an event
+	 * @param startsWithChild whether the first child that is ready ends the startup
 	 */
 	public ApplicationReadiness(ReadinessMode mode, @Nullable ReadinessNotices notices, Supplier<Scheduler> timer,
-			ApplicationContext context) {
+			Predicate<AvailabilityChangeEvent<?>> fromChild, boolean startsWithChild) {
 		this.mode = mode;
 		this.notices = notices;
 		this.timer = timer;
-		this.context = context;
+		this.fromChild = fromChild;
+		this.startsWithChild = startsWithChild;
 		this.ready = mode == ReadinessMode.OFF;
 		announce();
 	}
@@ -90,16 +93,8 @@ public final class ApplicationReadiness extends AbstractLifecycle
 	}
 
 	private boolean isAboutThisNode(AvailabilityChangeEvent<?> event) {
-		// A parent that SpringApplication has not started has no events of its own
-		return !isDescendant(event.getSource())
-				|| (this.starting && event.getState() == ReadinessState.ACCEPTING_TRAFFIC
-						&& !OwnBeans.contain(ApplicationArguments.class, this.context));
-	}
-
-	// Spring also publishes the events of a context in all its ancestors
-	private boolean isDescendant(@Nullable Object source) {
-		return source instanceof ApplicationContext other
-				&& (other.getParent() == this.context || isDescendant(other.getParent()));
+		return !this.fromChild.test(event)
+				|| (this.startsWithChild && this.starting && event.getState() == ReadinessState.ACCEPTING_TRAFFIC);
 	}
 
 	// An executor could reorder the events

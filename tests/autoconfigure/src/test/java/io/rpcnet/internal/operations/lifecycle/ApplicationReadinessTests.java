@@ -8,7 +8,6 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.support.GenericApplicationContext;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
 import io.rpcnet.internal.connection.control.ReadinessNotices;
@@ -47,8 +46,8 @@ class ApplicationReadinessTests {
 	}
 
 	private ApplicationReadiness start(ReadinessMode mode, ReadinessNotices notices) {
-		ApplicationReadiness readiness = new ApplicationReadiness(mode, notices, () -> this.time,
-				new GenericApplicationContext());
+		ApplicationReadiness readiness = new ApplicationReadiness(mode, notices, () -> this.time, (event) -> false,
+				false);
 		readiness.start();
 		return readiness;
 	}
