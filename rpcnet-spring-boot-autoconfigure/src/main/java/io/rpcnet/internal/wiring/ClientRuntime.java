@@ -14,6 +14,7 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.lifecycle.Lazy;
+import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.policy.CallPolicies;
 
 /**
@@ -31,7 +32,7 @@ import io.rpcnet.internal.policy.CallPolicies;
  */
 public record ClientRuntime(ClientSettings settings, CallPolicies policies, PeerIdentityPolicy servers,
 		Balancing balancing, Lazy<ClientTokens> tokens, Lazy<RpcConnectionFactory> sockets, AtomicInteger open,
-		FutureThreads futures, boolean configured) implements SmartInitializingSingleton, ClientResource {
+		FutureThreads futures, boolean configured) implements SmartInitializingSingleton, Suspendable, ClientResource {
 
 	/** The name of the bean. */
 	public static final String NAME = "rpcClientRuntime";
@@ -51,6 +52,20 @@ public record ClientRuntime(ClientSettings settings, CallPolicies policies, Peer
 		}
 		catch (RuntimeException ex) {
 			throw new BeanCreationException(NAME, String.valueOf(ex.getMessage()), ex);
+		}
+	}
+
+	@Override
+	public void suspend() {
+		if (this.tokens.isMade()) {
+			this.tokens.get().suspend();
+		}
+	}
+
+	@Override
+	public void resume() {
+		if (this.tokens.isMade()) {
+			this.tokens.get().resume();
 		}
 	}
 
