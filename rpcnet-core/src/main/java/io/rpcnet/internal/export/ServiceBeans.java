@@ -42,7 +42,11 @@ public final class ServiceBeans {
 
 	/** Return the names of the service beans, without creating them. */
 	public static Set<String> names(ConfigurableListableBeanFactory beans) {
-		Set<String> names = new LinkedHashSet<>(ServiceSearch.annotated(beans));
+		return names(beans, true);
+	}
+
+	private static Set<String> names(ConfigurableListableBeanFactory beans, boolean createFactories) {
+		Set<String> names = new LinkedHashSet<>(ServiceSearch.annotated(beans, createFactories));
 		for (String name : beans.getBeanDefinitionNames()) {
 			if (FactoryMethodServices.isCreatedAsService(beans, name)) {
 				names.add(name);
@@ -55,7 +59,7 @@ public final class ServiceBeans {
 	 * Return the names under which the services may be exported, without creating a bean.
 	 */
 	public static Set<String> contractNames(ConfigurableListableBeanFactory beans) {
-		return names(beans).stream()
+		return names(beans, false).stream()
 			.flatMap((name) -> Stream.ofNullable(beans.getType(name, false)))
 			.map(ClassUtils::getUserClass)
 			.flatMap((type) -> Contract.typesExportedBy(type).stream())

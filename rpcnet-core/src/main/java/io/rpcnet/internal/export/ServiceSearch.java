@@ -35,7 +35,7 @@ public final class ServiceSearch {
 			return known;
 		}
 		ServiceSearch search = new ServiceSearch(beans);
-		search.found = !annotated(beans).isEmpty();
+		search.found = !annotated(beans, true).isEmpty();
 		beans.registerSingleton(NAME, search);
 		return search;
 	}
@@ -43,11 +43,12 @@ public final class ServiceSearch {
 	/**
 	 * Return the names of the beans with {@link RpcService}, without inspecting those of
 	 * libraries.
+	 * @param createFactories whether to create a {@code FactoryBean} to find its type
 	 */
-	static List<String> annotated(ConfigurableListableBeanFactory beans) {
+	static List<String> annotated(ConfigurableListableBeanFactory beans, boolean createFactories) {
 		List<String> names = new ArrayList<>();
 		beans.getBeanNamesIterator().forEachRemaining(names::add);
-		names.removeIf((name) -> !isService(name, beans));
+		names.removeIf((name) -> !isService(name, beans, createFactories));
 		return names;
 	}
 
@@ -58,16 +59,16 @@ public final class ServiceSearch {
 				.filter(this.checked::add)
 				.filter((name) -> !FactoryMethodServices.isOfLibrary(this.beans, name))
 				.toList();
-			this.found = (!first && added.stream().anyMatch((name) -> isService(name, this.beans)))
+			this.found = (!first && added.stream().anyMatch((name) -> isService(name, this.beans, true)))
 					|| added.stream().anyMatch((name) -> FactoryMethodServices.isCreatedAsService(this.beans, name));
 		}
 		return this.found;
 	}
 
-	private static boolean isService(String name, ConfigurableListableBeanFactory beans) {
+	private static boolean isService(String name, ConfigurableListableBeanFactory beans, boolean createFactories) {
 		boolean skipped = beans.containsBeanDefinition(name)
 				&& (beans.getBeanDefinition(name).isAbstract() || FactoryMethodServices.isAutoConfigured(beans, name));
-		return !skipped && beans.findAnnotationOnBean(name, RpcService.class) != null;
+		return !skipped && beans.findAnnotationOnBean(name, RpcService.class, createFactories) != null;
 	}
 
 }
