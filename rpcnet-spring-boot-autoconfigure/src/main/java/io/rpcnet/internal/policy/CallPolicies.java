@@ -111,7 +111,8 @@ public final class CallPolicies {
 			now.edited(before.seen()).forEach((key) -> warnIfIneffective(key, before, now));
 			this.files.find(this.application.getEnvironment())
 				.forEach((file) -> logger.warn("{} has changed, but Spring Cloud has kept its previous properties. "
-						+ "Instead of emptying or removing a file or a YAML document, leave any other property in it",
+						+ "Instead of emptying or removing a file or a YAML document, leave any other property in it. "
+						+ "After a document was added, removing an older property needs a restart",
 						Printable.text(file)));
 			Collection<String> all = now.changed(before.applied());
 			List<String> changed = all.stream().filter(PropertySnapshot::isPolicy).toList();

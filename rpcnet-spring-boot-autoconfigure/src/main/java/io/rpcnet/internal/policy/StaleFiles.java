@@ -2,11 +2,13 @@ package io.rpcnet.internal.policy;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -22,7 +24,8 @@ import io.rpcnet.internal.settings.WrittenProperties;
 /**
  * Finds properties that still apply although their file has lost them. Spring Cloud
  * replaces property sources but never removes one, so it keeps that of an emptied or
- * deleted file, and that of a removed YAML document.
+ * deleted file, and that of a removed YAML document. Adding a second document renames the
+ * source of the first, so the old source also stays, behind the new ones.
  */
 final class StaleFiles {
 
@@ -30,28 +33,35 @@ final class StaleFiles {
 	private Map<@Nullable Object, Integer> hashes = new IdentityHashMap<>();
 
 	/**
-	 * Return the files that have changed although a source with properties of RpcNet was
-	 * kept.
+	 * Return the files that have changed although a property of RpcNet from their
+	 * previous content still applies.
 	 */
 	Set<Resource> find(Environment environment) {
 		Map<@Nullable Object, Integer> current = new IdentityHashMap<>();
 		Set<Resource> stale = new LinkedHashSet<>();
-		WrittenProperties.sources(environment).forEach((source) -> file(source).ifPresent((file) -> {
-			int hash = hash(file);
-			int loaded = this.hashes.getOrDefault(source.getUnderlyingSource(), hash);
-			current.put(source.getUnderlyingSource(), loaded);
-			if (loaded != hash) {
-				stale.add(file);
-			}
-		}));
+		Set<ConfigurationPropertyName> defined = new HashSet<>();
+		WrittenProperties.sources(environment).forEach((source) -> {
+			// Earlier sources take precedence
+			boolean applies = defined.addAll(names(source).toList());
+			file(source).ifPresent((file) -> {
+				int hash = hash(file);
+				int loaded = this.hashes.getOrDefault(source.getUnderlyingSource(), hash);
+				current.put(source.getUnderlyingSource(), loaded);
+				if (applies && loaded != hash) {
+					stale.add(file);
+				}
+			});
+		});
 		this.hashes = current;
 		return stale;
 	}
 
+	private static Stream<ConfigurationPropertyName> names(IterableConfigurationPropertySource source) {
+		return source.stream().filter(ConfigurationPropertyName.of("rpcnet")::isAncestorOf);
+	}
+
 	private static Optional<Resource> file(IterableConfigurationPropertySource source) {
-		return source.stream()
-			.filter(ConfigurationPropertyName.of("rpcnet")::isAncestorOf)
-			.findFirst()
+		return names(source).findFirst()
 			.map((name) -> Origin.from(source.getConfigurationProperty(name)))
 			.map((origin) -> (origin instanceof PropertySourceOrigin wrapper) ? wrapper.getOrigin() : origin)
 			.map((origin) -> (origin instanceof TextResourceOrigin text) ? text.getResource() : null)
