@@ -1,7 +1,6 @@
 package io.rpcnet.client;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -13,7 +12,6 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
-import io.rpcnet.internal.client.context.FutureThreads;
 import io.rpcnet.internal.client.settings.ClientSettings;
 import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.client.settings.TokenSettingsReader;
@@ -31,11 +29,14 @@ import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.internal.settings.OwnBeans;
+import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.CallerIntroduction;
+import io.rpcnet.internal.wiring.CallPoliciesFactory;
 import io.rpcnet.internal.wiring.ClientRuntime;
-import io.rpcnet.internal.wiring.MembershipLookup;
+import io.rpcnet.internal.wiring.CreatedBeans;
 import io.rpcnet.transport.ServerProperties;
 
 /**
@@ -56,10 +57,16 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 			.imported(beans().getBeanProvider(ImportedContract.class))
 			.warnIfEmpty(environment)
 			.read(this::isEncrypted, () -> loops().areInMemory());
-		return new ClientRuntime(settings, new CallPolicies(this.application, settings, this::settings, this::methods),
-				servers, reader.balancing(node), new Lazy<>(() -> tokens(settings, locals)),
-				new Lazy<>(() -> sockets(reader, settings)), new AtomicInteger(), new FutureThreads(),
-				BoundProperties.areSet(ContractSettingsReader.CLIENT, environment));
+		Lazy<CallPolicies> policies = new Lazy<>(() -> policies(settings));
+		Lazy<ClientTokens> tokens = new Lazy<>(() -> tokens(settings, locals));
+		Lazy<RpcConnectionFactory> sockets = new Lazy<>(() -> sockets(reader, settings));
+		boolean configured = BoundProperties.areSet(ContractSettingsReader.CLIENT, environment);
+		return new ClientRuntime(settings, policies, servers, reader.balancing(node), tokens, sockets, configured);
+	}
+
+	private CallPolicies policies(ClientSettings settings) {
+		return CallPoliciesFactory.create(this.application,
+				new CallPolicies.Clients(new Refreshable<>(settings), this::settings, this::methods));
 	}
 
 	private ClientSettings settings(RpcClientProperties current) {
@@ -81,9 +88,10 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 	}
 
 	private Stream<ContractMethod> methods() {
-		return Stream.concat(imported().stream().flatMap((contract) -> contract.methods().stream()),
-				(beans().getSingleton("rpcClientFactory") instanceof ProxyRpcClientFactory created) ? created.methods()
-						: Stream.empty());
+		Stream<ContractMethod> imported = imported().stream().flatMap((contract) -> contract.methods().stream());
+		RpcClientFactory clients = new CreatedBeans<>(RpcClientFactory.class, beans()).first();
+		return (clients instanceof ProxyRpcClientFactory created) ? Stream.concat(imported, created.methods())
+				: imported;
 	}
 
 	private ClientTokens tokens(ClientSettings settings, CallLocals locals) {
@@ -100,14 +108,14 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 
 	/** Determine how this node introduces itself on each new connection. */
 	private Supplier<CallerIntroduction> introductions() {
-		MembershipLookup membership = new MembershipLookup(beans());
+		CreatedBeans<ClusterMembership> membership = new CreatedBeans<>(ClusterMembership.class, beans());
 		// Only nodes of the same cluster can query this one, and only through a listener
 		if (this.properties.discovery() == RpcClientProperties.Discovery.GOSSIP && this.properties.directors().isEmpty()
-				&& membership.isDefined() && beans().getBeanNamesForType(RouteTable.class, true, false).length > 0) {
+				&& OwnBeans.contain(ClusterMembership.class, beans()) && OwnBeans.contain(RouteTable.class, beans())) {
 			return () -> CallerIntroduction.COUNTING_MEMBER;
 		}
 		return () -> {
-			ClusterMembership member = membership.find();
+			ClusterMembership member = membership.first();
 			return (member != null) ? new CallerIntroduction(false, member.self().id()) : CallerIntroduction.EXTERNAL;
 		};
 	}

@@ -6,14 +6,15 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.wiring.CallPoliciesFactory;
 import io.rpcnet.internal.wiring.ClientRuntime;
 
 /**
@@ -48,8 +49,8 @@ public final class PolicyRefreshAutoConfiguration {
 	static class WithoutClients {
 
 		@Bean
-		CallPolicies rpcServerPolicies(ApplicationContext application) {
-			return new CallPolicies(application);
+		CallPolicies rpcServerPolicies(ConfigurableApplicationContext application) {
+			return CallPoliciesFactory.create(application, null);
 		}
 
 		@Bean

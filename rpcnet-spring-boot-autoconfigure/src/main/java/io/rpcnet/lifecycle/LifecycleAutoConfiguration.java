@@ -7,7 +7,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -39,6 +38,7 @@ import io.rpcnet.internal.operations.lifecycle.ApplicationReadiness;
 import io.rpcnet.internal.operations.lifecycle.CoordinatedDrain;
 import io.rpcnet.internal.operations.lifecycle.DrainedNode;
 import io.rpcnet.internal.readiness.ClusterReadiness;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.settings.PropertyChecks;
@@ -83,13 +83,16 @@ public final class LifecycleAutoConfiguration {
 	@ConditionalOnMissingBean(RpcDrain.class)
 	CoordinatedDrain rpcDrain(LifecycleProperties properties, ObjectProvider<OwnNode> member,
 			ObjectProvider<RpcServer> server, ObjectProvider<ServerNotices> notices,
-			ObjectProvider<ClusterReadiness> readiness, ApplicationReadiness application, ApplicationContext context) {
+			ObjectProvider<ClusterReadiness> readiness, ObjectProvider<RequestLimits> limits,
+			ApplicationReadiness application, ApplicationContext context) {
 		requireNotNegative(properties.drainTimeout(), "drain-timeout");
 		requireNotNegative(properties.streamDrainTimeout(), "stream-drain-timeout");
 		ServerNotices announced = notices.getIfAvailable();
 		ClusterReadiness judge = readiness.getIfAvailable();
-		DrainedNode node = new DrainedNode(member.getIfAvailable(), server.getIfAvailable(),
-				(announced != null) ? announced.drain() : new DrainNotices(), RequestLimits.callsIn(context),
+		RequestLimits limited = limits.getIfAvailable();
+		DrainNotices callers = (announced != null) ? announced.drain() : new DrainNotices();
+		InFlightCalls calls = (limited != null) ? limited.inFlight() : new InFlightCalls();
+		DrainedNode node = new DrainedNode(member.getIfAvailable(), server.getIfAvailable(), callers, calls,
 				(ready) -> {
 					if (judge != null) {
 						judge.setAccepting(ready);
@@ -129,15 +132,13 @@ public final class LifecycleAutoConfiguration {
 
 	@Configuration(value = "rpcReadinessMetrics", proxyBeanMethods = false)
 	@ConditionalOnClass(MeterBinder.class)
-	record ReadinessMetrics(ApplicationReadiness application, BeanFactory beans) implements MeterBinder {
+	record ReadinessMetrics(ApplicationReadiness application, ObjectProvider<RpcDrain> drain) implements MeterBinder {
 
 		@Override
 		public void bindTo(MeterRegistry registry) {
 			Gauge
-				.builder("rpc.node.draining", this.beans,
-						(factory) -> factory.getBeanProvider(RpcDrain.class)
-							.stream()
-							.anyMatch((node) -> node.state() != RpcDrain.State.ACTIVE) ? 1 : 0)
+				.builder("rpc.node.draining", this.drain,
+						(drains) -> drains.stream().anyMatch((node) -> node.state() != RpcDrain.State.ACTIVE) ? 1 : 0)
 				.description("1 if the node is draining or drained, and otherwise 0")
 				.register(registry);
 			Gauge.builder("rpc.node.ready", this.application, (state) -> state.isReady() ? 1 : 0)

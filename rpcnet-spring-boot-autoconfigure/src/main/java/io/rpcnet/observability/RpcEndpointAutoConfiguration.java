@@ -28,6 +28,7 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.diagnosis.RecentCalls;
+import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
 import io.rpcnet.internal.operations.Requester;
@@ -71,8 +72,9 @@ public final class RpcEndpointAutoConfiguration {
 	@Bean
 	@OncePer({ RpcServer.class, ClusterMembership.class })
 	NodeManagement rpcNodeManagement(ConfigurableApplicationContext application,
-			ObjectProvider<ClusterMembership> membership) {
-		return new NodeManagement(application, membership.getIfAvailable());
+			ObjectProvider<ClusterMembership> membership, ObjectProvider<ClientRuntime> clients,
+			ObjectProvider<AuditTrail> audit) {
+		return new NodeManagementFactory(application, membership.getIfAvailable()).create(clients, audit);
 	}
 
 	/**

@@ -16,6 +16,7 @@ import org.springframework.context.annotation.Lazy;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.observability.CallMetrics;
 import io.rpcnet.internal.wiring.ClientRuntime;
+import io.rpcnet.internal.wiring.CreatedBeans;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -37,7 +38,8 @@ public final class RpcMetricsAutoConfiguration {
 	CallMetrics rpcMeteredCalls(MeterRegistry registry, ObjectProvider<RpcServer> server,
 			ConfigurableListableBeanFactory beans) {
 		IntSupplier accepted = () -> server.stream().mapToInt(RpcServer::connections).sum();
-		IntSupplier made = () -> ClientRuntime.openConnections(beans);
+		CreatedBeans<ClientRuntime> clients = new CreatedBeans<>(ClientRuntime.class, beans);
+		IntSupplier made = () -> clients.get().stream().mapToInt(ClientRuntime::openConnections).sum();
 		return new CallMetrics(registry, Map.of(Side.SERVER, accepted, Side.CLIENT, made));
 	}
 

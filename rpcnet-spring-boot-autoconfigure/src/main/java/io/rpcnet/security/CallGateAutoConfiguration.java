@@ -36,6 +36,8 @@ import io.rpcnet.internal.security.TokenReader;
 import io.rpcnet.internal.security.review.AccessReport;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.thread.RpcThreads;
+import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.tls.RpcCertificates;
 
 /**
  * Auto-configuration of the gate that authenticates callers by their tokens and
@@ -102,12 +104,13 @@ public final class CallGateAutoConfiguration {
 
 	@Bean
 	AccessReport rpcAccessReport(SecurityProperties properties, AccessRules rules, ApplicationContext application,
-			ConfigurableListableBeanFactory beans, ObjectProvider<LocalIssuer> localIssuer) {
+			ConfigurableListableBeanFactory beans, ObjectProvider<LocalIssuer> localIssuer,
+			ObjectProvider<TlsContexts> tls, ObjectProvider<RpcCertificates> certificates) {
 		return new AccessReport(properties, rules, () -> {
 			TokenDecoders.Accepted accepted = decoders(application, beans)
 				.find(JwtProperties.of(application.getEnvironment()), localIssuer.getIfAvailable());
 			return (accepted != null) ? accepted.issuer() : null;
-		}, CertificateReport.of(beans).used(), beans);
+		}, CertificateReport.of(tls, certificates).used(), beans);
 	}
 
 }

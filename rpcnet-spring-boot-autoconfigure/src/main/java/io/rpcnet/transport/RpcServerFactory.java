@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.cluster.AttachedNode;
 import io.rpcnet.internal.connection.AttachedRpcServer;
@@ -17,7 +18,7 @@ import io.rpcnet.internal.connection.control.DirectorNotices;
 import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.TlsContexts;
-import io.rpcnet.internal.wiring.MembershipLookup;
+import io.rpcnet.internal.wiring.CreatedBeans;
 import io.rpcnet.internal.wiring.ServerNotices;
 
 /**
@@ -46,8 +47,9 @@ record RpcServerFactory(ServerProperties properties, EventLoops loops, TlsContex
 		if (node.attachTo().isEmpty()) {
 			ListenerSettings settings = ListenerSettingsReader.read(this.properties, environment, this.loops,
 					this.tlsContexts, this.application.getBeanProvider(Attachments.class).getIfAvailable());
-			MembershipLookup membership = new MembershipLookup(this.application.getBeanFactory());
-			return new RSocketRpcServer(this.loops, settings, new IntendedMemberCheck(this.acceptor, membership::find),
+			CreatedBeans<ClusterMembership> membership = new CreatedBeans<>(ClusterMembership.class,
+					this.application.getBeanFactory());
+			return new RSocketRpcServer(this.loops, settings, new IntendedMemberCheck(this.acceptor, membership::first),
 					this.notices.drain(), readiness,
 					this.application.getBeanProvider(DirectorNotices.class).getIfAvailable());
 		}

@@ -3,7 +3,6 @@ package io.rpcnet.transport;
 import java.time.InstantSource;
 import java.util.Map;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -24,6 +23,7 @@ import io.rpcnet.internal.operations.endpoint.HealthGroupPostProcessor;
 import io.rpcnet.internal.operations.endpoint.TransportHealthIndicator;
 import io.rpcnet.internal.operations.view.CertificateReport;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.tls.RpcCertificates;
 
 /**
  * Auto-configuration of the RPC listener's health indicator, which is part of the
@@ -41,13 +41,13 @@ public final class TransportHealthAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = "rpcnetHealthIndicator")
 	TransportHealthIndicator rpcnetHealthIndicator(RpcServer server, ObjectProvider<EventLoops> loops,
-			BeanFactory beans) {
+			ObjectProvider<TlsContexts> tls, ObjectProvider<RpcCertificates> certificates) {
 		// An application's own listener may use other event loops: do not create ours
 		EventLoops used = (server instanceof RSocketRpcServer) ? loops.getIfAvailable() : null;
 		// Invalid properties must fail the startup, not the first liveness probe
-		beans.getBeanProvider(TlsContexts.class).getIfAvailable();
+		tls.getIfAvailable();
 		return new TransportHealthIndicator(server, () -> (used != null) ? used.running() : Map.of(),
-				CertificateReport.of(beans), InstantSource.system());
+				CertificateReport.of(tls, certificates), InstantSource.system());
 	}
 
 	@Configuration(value = "rpcnetHealthGroup", proxyBeanMethods = false)

@@ -32,9 +32,11 @@ import io.rpcnet.internal.thread.RpcScheduler;
  *
  * @param report returns the views of this node
  * @param others returns the client for other nodes
+ * @param gossip queries members over the gossip port
  * @param json reads and writes JSON
  */
-public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> others, Supplier<ObjectMapper> json) {
+public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> others, GossipReports gossip,
+		Supplier<ObjectMapper> json) {
 
 	/** Connections open a few at a time, so the timeouts of single nodes could add up. */
 	private static final Duration TIME_FOR_ALL = Duration.ofMillis(1900);
@@ -110,13 +112,11 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 				.startWith(response);
 		}
 		if (node.rpcAddress() == null) {
-			return new GossipReports(this.report, this.json).request(node, view, caller)
-				.defaultIfEmpty(response)
-				.flux();
+			return this.gossip.request(node, view, caller).defaultIfEmpty(response).flux();
 		}
 		if (!AttachedMembers.isAttached(node)
 				&& (response.status() == RpcStatus.DEADLINE_EXCEEDED || response.status() == RpcStatus.UNAVAILABLE)) {
-			return new GossipReports(this.report, this.json).request(node, view, caller)
+			return this.gossip.request(node, view, caller)
 				.take(RemoteNodeClient.PATIENCE.minusMillis(300), RpcScheduler.TIMERS.get())
 				.map((gossiped) -> new NodeResponse(response.node(), gossiped.view(), response.status(),
 						response.failure()))

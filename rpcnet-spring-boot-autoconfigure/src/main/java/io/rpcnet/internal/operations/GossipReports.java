@@ -7,8 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.ApplicationContext;
-import org.springframework.util.ClassUtils;
+import org.springframework.beans.factory.ObjectProvider;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.ObjectMapper;
 
@@ -16,7 +15,6 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.gossip.ReportExchange;
-import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.operations.NodeOperations.NodeResponse;
@@ -25,11 +23,7 @@ import io.rpcnet.internal.operations.view.NodeReport;
 import io.rpcnet.internal.operations.view.OperatorRule;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CertificateCallers;
-import io.rpcnet.internal.security.SecurityKeys;
-import io.rpcnet.internal.security.TokenGate;
-import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.internal.thread.RpcScheduler;
-import io.rpcnet.security.SecurityProperties;
 
 /**
  * Requests and serves views over the gossip port, with the permissions of an operator.
@@ -41,9 +35,13 @@ import io.rpcnet.security.SecurityProperties;
  *
  * @param report returns the views of this node
  * @param json reads and writes JSON
+ * @param certificates returns the current permissions of certificates, or null without
+ * Spring Security
+ * @param audit records rejected queries
  */
-public record GossipReports(Supplier<NodeReport> report,
-		Supplier<ObjectMapper> json) implements ReportExchange.Responder {
+public record GossipReports(Supplier<NodeReport> report, Supplier<ObjectMapper> json,
+		Supplier<@Nullable CertificateCallers> certificates,
+		ObjectProvider<AuditTrail> audit) implements ReportExchange.Responder {
 
 	/** Return the response of a member, or nothing if it cannot report over gossip. */
 	Mono<NodeResponse> request(Node node, String view, @Nullable Caller caller) {
@@ -84,9 +82,7 @@ public record GossipReports(Supplier<NodeReport> report,
 	}
 
 	private Map<String, Object> response(String peer, String view, String query) {
-		ApplicationContext application = this.report.get().application();
-		Caller caller = ClassUtils.isPresent("org.springframework.security.core.Authentication",
-				application.getClassLoader()) ? caller(application, peer, query) : Caller.NOBODY;
+		Caller caller = caller(peer, query);
 		if (OperatorRule.READ.allows(caller)) {
 			return NodeReport.COMPLETE_VIEWS.contains(view) ? Map.of("view", this.report.get().find(view, caller))
 					: Map.of("status", RpcStatus.NOT_FOUND);
@@ -94,19 +90,15 @@ public record GossipReports(Supplier<NodeReport> report,
 		String reason = peer.isEmpty() ? "Without TLS, the gossip port cannot identify callers."
 				: "The permission 'rpcnet:read' is required of '%s' and of the forwarder '%s'.".formatted(caller.name(),
 						peer.split("\n")[0]);
-		application.getBeanProvider(AuditTrail.class)
-			.ifAvailable((audit) -> audit.rejected(caller.principal(), null, "read", reason));
+		this.audit.ifAvailable((audit) -> audit.rejected(caller.principal(), null, "read", reason));
 		return Map.of("status", RpcStatus.PERMISSION_DENIED, "failure", reason);
 	}
 
-	// Only servers have a gate, which knows whether a refresh was accepted
-	private static Caller caller(ApplicationContext application, String peer, String query) {
-		TokenGate gate = application.getBeanProvider(TokenGate.class).getIfUnique();
-		CertificateCallers certificates = (gate != null) ? gate.certificates()
-				: CertificateCallers.of(
-						WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class,
-								application.getEnvironment()),
-						application.getBeanProvider(LocalIssuer.class).getIfAvailable());
+	private Caller caller(String peer, String query) {
+		CertificateCallers certificates = this.certificates.get();
+		if (certificates == null) {
+			return Caller.NOBODY;
+		}
 		String[] parts = query.split("\n", 2);
 		if (parts.length < 2) {
 			return query.isEmpty() ? certificates.of(peer) : Caller.NOBODY;

@@ -12,15 +12,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 
 import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.client.settings.ClientSettings;
 import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -31,7 +32,7 @@ import io.rpcnet.internal.security.review.SecurityRefresh;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.HandlerSettings;
 import io.rpcnet.internal.server.route.RouteTable;
-import io.rpcnet.internal.settings.OwnBeans;
+import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.PropertySnapshot;
 import io.rpcnet.internal.settings.Refreshable;
@@ -49,9 +50,17 @@ public final class CallPolicies {
 
 	private static final Logger logger = LoggerFactory.getLogger(CallPolicies.class);
 
-	private final ApplicationContext application;
+	private final Environment environment;
+
+	private final Instant started;
 
 	private final @Nullable Clients clients;
+
+	private final Server server;
+
+	private final ObjectProvider<SecurityRefresh> security;
+
+	private final ObjectProvider<AuditTrail> audit;
 
 	private final StaleFiles files = new StaleFiles();
 
@@ -62,19 +71,18 @@ public final class CallPolicies {
 
 	/**
 	 * Create the policies of the startup.
-	 * @param reader validates the properties of clients
-	 * @param called returns the methods that the application can call
+	 * @param clients the typed clients, or null if the application has excluded them
+	 * @param security reports whether changed security properties were rejected
+	 * @param audit records each applied change
 	 */
-	public CallPolicies(ApplicationContext application, ClientSettings client,
-			Function<RpcClientProperties, ClientSettings> reader, Supplier<Stream<ContractMethod>> called) {
-		this.application = application;
-		this.clients = new Clients(new Refreshable<>(client), reader, called);
-	}
-
-	/** Create the policies of an application that has excluded typed clients. */
-	public CallPolicies(ApplicationContext application) {
-		this.application = application;
-		this.clients = null;
+	public CallPolicies(Environment environment, Instant started, @Nullable Clients clients, Server server,
+			ObjectProvider<SecurityRefresh> security, ObjectProvider<AuditTrail> audit) {
+		this.environment = environment;
+		this.started = started;
+		this.clients = clients;
+		this.server = server;
+		this.security = security;
+		this.audit = audit;
 	}
 
 	public Refreshable<ClientSettings> client() {
@@ -84,20 +92,20 @@ public final class CallPolicies {
 
 	/** Return why the current properties are not applied, or null if they are. */
 	public @Nullable String rejection() {
-		SecurityRefresh security = this.application.getBeanProvider(SecurityRefresh.class).getIfAvailable();
+		SecurityRefresh security = this.security.getIfAvailable();
 		return (this.rejection == null && security != null) ? security.problem() : this.rejection;
 	}
 
 	/** Remember the properties, before a refresh can change them. */
 	public synchronized void expectRefresh() {
 		state();
-		this.files.find(this.application.getEnvironment());
+		this.files.find(this.environment);
 	}
 
 	private synchronized State state() {
 		if (this.state == null) {
-			PropertySnapshot now = new PropertySnapshot(this.application.getEnvironment());
-			this.state = new State(now, now, now, Instant.ofEpochMilli(this.application.getStartupDate()));
+			PropertySnapshot now = new PropertySnapshot(this.environment);
+			this.state = new State(now, now, now, this.started);
 		}
 		return this.state;
 	}
@@ -106,10 +114,10 @@ public final class CallPolicies {
 	public synchronized void refresh() {
 		State before = state();
 		try {
-			PropertySnapshot now = new PropertySnapshot(this.application.getEnvironment());
+			PropertySnapshot now = new PropertySnapshot(this.environment);
 			this.state = new State(before.startup(), now, before.applied(), before.appliedAt());
 			now.edited(before.seen()).forEach((key) -> warnIfIneffective(key, before, now));
-			this.files.find(this.application.getEnvironment())
+			this.files.find(this.environment)
 				.forEach((file) -> logger.warn("{} has changed, but Spring Cloud has kept its previous properties. "
 						+ "Instead of emptying or removing a file or a YAML document, leave any other property in it. "
 						+ "After a document was added, removing an older property needs a restart",
@@ -146,19 +154,18 @@ public final class CallPolicies {
 	}
 
 	private void apply() {
-		Environment environment = this.application.getEnvironment();
 		if (this.clients == null) {
-			applyToServer(environment);
+			applyToServer();
 			return;
 		}
 		ClientSettings settings = this.clients.reader()
-			.apply(WrittenProperties.bind(ContractSettingsReader.CLIENT, RpcClientProperties.class, environment));
+			.apply(WrittenProperties.bind(ContractSettingsReader.CLIENT, RpcClientProperties.class, this.environment));
 		List<String> stopped = called()
 			.filter((method) -> finishesOneWay(client().current(), method) && !finishesOneWay(settings, method))
 			.map(ContractMethod::route)
 			.distinct()
 			.toList();
-		applyToServer(environment);
+		applyToServer();
 		client().replace(settings);
 		if (!stopped.isEmpty()) {
 			logger.warn(
@@ -167,17 +174,19 @@ public final class CallPolicies {
 		}
 	}
 
-	private void applyToServer(Environment environment) {
-		OwnBeans.provider(RouteTable.class, this.application).ifAvailable((routes) -> {
-			Integer limit = Binder.get(environment)
-				.bind(SERVER_LIMIT, Integer.class)
-				.map((size) -> PropertyChecks.positive(size, SERVER_LIMIT))
-				.orElse(null);
-			HandlerSettings handlers = HandlerSettings.read(environment, routes);
-			// All is valid from here on
-			routes.limit(handlers);
-			this.application.getBean(RequestLimits.class).setMaxConcurrent(limit);
-		});
+	private void applyToServer() {
+		if (!this.server.own()) {
+			return;
+		}
+		RouteTable routes = this.server.routes().getObject();
+		Integer limit = Binder.get(this.environment)
+			.bind(SERVER_LIMIT, Integer.class)
+			.map((size) -> PropertyChecks.positive(size, SERVER_LIMIT))
+			.orElse(null);
+		HandlerSettings handlers = HandlerSettings.read(this.environment, routes);
+		// All is valid from here on
+		routes.limit(handlers);
+		this.server.limits().getObject().setMaxConcurrent(limit);
 	}
 
 	private Stream<ContractMethod> called() {
@@ -191,8 +200,7 @@ public final class CallPolicies {
 
 	private void report(String key, String before, String now) {
 		logger.info("Applied '{}': {} -> {}", Printable.text(key), Printable.text(before), Printable.text(now));
-		this.application.getBeanProvider(AuditTrail.class)
-			.ifAvailable((audit) -> audit.done(null, null, "policy", Map.of("property", key, "value", now)));
+		this.audit.ifAvailable((audit) -> audit.done(null, null, "policy", Map.of("property", key, "value", now)));
 	}
 
 	private void warnIfUnused(List<String> keys) {
@@ -237,11 +245,28 @@ public final class CallPolicies {
 		List<String> needRestart = new ArrayList<>(now.seen().changed(now.startup()));
 		needRestart.removeIf((key) -> PropertySnapshot.isRefreshable(key) || PropertySnapshot.correction(key) != null);
 		ClientSettings settings = (this.clients != null) ? client().current() : null;
+		List<String> overHttp = BoundProperties.list("rpcnet.http.contracts", this.environment);
 		return new PoliciesView(now.appliedAt(), rejection(), needRestart,
-				new EffectiveValues(settings, now.applied()).of(called(), this.application), attached);
+				new EffectiveValues(settings, now.applied()).of(called(), overHttp, this.server), attached);
 	}
 
-	private record Clients(Refreshable<ClientSettings> settings, Function<RpcClientProperties, ClientSettings> reader,
+	/**
+	 * The parts of the server, which are missing without an RPC listener.
+	 *
+	 * @param own whether they belong to this context. A refresh does not change those of
+	 * a parent
+	 */
+	public record Server(ObjectProvider<RouteTable> routes, ObjectProvider<RequestLimits> limits,
+			ObjectProvider<RouteForwarder> forwarders, boolean own) {
+	}
+
+	/**
+	 * The typed clients.
+	 *
+	 * @param reader validates the properties of clients
+	 * @param called returns the methods that the application can call
+	 */
+	public record Clients(Refreshable<ClientSettings> settings, Function<RpcClientProperties, ClientSettings> reader,
 			Supplier<Stream<ContractMethod>> called) {
 	}
 

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.context.ApplicationContext;
 
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.client.settings.CallSettings;
@@ -26,7 +25,6 @@ import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.server.route.ServiceMethod;
-import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.PropertySnapshot;
 
@@ -46,21 +44,19 @@ record EffectiveValues(@Nullable ClientSettings settings, PropertySnapshot prope
 
 	private static final Comparator<Value> BY_METHOD = Comparator.comparing(Value::method);
 
-	List<Value> of(Stream<ContractMethod> called, ApplicationContext beans) {
+	List<Value> of(Stream<ContractMethod> called, List<String> httpContracts, CallPolicies.Server server) {
 		List<Stream<Value>> values = new ArrayList<>();
-		ObjectProvider<RequestLimits> limits = beans.getBeanProvider(RequestLimits.class);
+		ObjectProvider<RequestLimits> limits = server.limits();
 		ClientSettings client = this.settings;
 		if (client != null) {
 			values.add(called.flatMap((method) -> called(method, client)));
-			values.add(BoundProperties.list("rpcnet.http.contracts", beans.getEnvironment())
-				.stream()
-				.map((contracts) -> overHttp(contracts, client)));
-			for (RouteForwarder forwarder : beans.getBeanProvider(RouteForwarder.class)) {
+			values.add(httpContracts.stream().map((contracts) -> overHttp(contracts, client)));
+			for (RouteForwarder forwarder : server.forwarders()) {
 				forwarder.contracts()
 					.forEach((contract) -> values.add(forwarded(contract, client, limits.getObject())));
 			}
 		}
-		for (RouteTable routes : beans.getBeanProvider(RouteTable.class)) {
+		for (RouteTable routes : server.routes()) {
 			routes.applicationMethods().forEach((method) -> values.add(served(method, limits.getObject())));
 		}
 		return values.stream().flatMap(Function.identity()).distinct().sorted(BY_METHOD).toList();

@@ -1,10 +1,10 @@
 package io.rpcnet.internal.wiring;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.SingletonBeanRegistry;
 
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.balancer.strategy.Balancing;
@@ -19,27 +19,86 @@ import io.rpcnet.internal.policy.CallPolicies;
 
 /**
  * The parts that all outgoing calls share. Creating it starts nothing.
- *
- * @param settings the settings of the startup
- * @param policies the timeouts, retries and limits that apply now
- * @param servers which nodes may serve each contract
- * @param balancing how calls are spread over nodes
- * @param tokens the tokens; lazy, because their providers are beans of the application
- * @param sockets opens connections; lazy, because it requires TLS
- * @param open counts open connections
- * @param futures completes the futures of callers
- * @param configured whether a property under {@code rpcnet.client} is set
  */
-public record ClientRuntime(ClientSettings settings, CallPolicies policies, PeerIdentityPolicy servers,
-		Balancing balancing, Lazy<ClientTokens> tokens, Lazy<RpcConnectionFactory> sockets, AtomicInteger open,
-		FutureThreads futures, boolean configured) implements SmartInitializingSingleton, Suspendable, ClientResource {
+public final class ClientRuntime implements SmartInitializingSingleton, Suspendable, ClientResource {
 
 	/** The name of the bean. */
 	public static final String NAME = "rpcClientRuntime";
 
-	/** Return the number of open connections, without creating the bean. */
-	public static int openConnections(SingletonBeanRegistry beans) {
-		return (beans.getSingleton(NAME) instanceof ClientRuntime runtime) ? runtime.open.get() : 0;
+	private final ClientSettings settings;
+
+	private final Lazy<CallPolicies> policies;
+
+	private final PeerIdentityPolicy servers;
+
+	private final Balancing balancing;
+
+	private final Lazy<ClientTokens> tokens;
+
+	private final Lazy<RpcConnectionFactory> sockets;
+
+	private final boolean configured;
+
+	private final AtomicInteger open = new AtomicInteger();
+
+	private final FutureThreads futures = new FutureThreads();
+
+	/**
+	 * Create the runtime.
+	 * @param policies lazy, because only clients, views and a refresh need them
+	 * @param tokens lazy, because their providers are beans of the application
+	 * @param sockets lazy, because it requires TLS
+	 * @param configured whether a property under {@code rpcnet.client} is set
+	 */
+	public ClientRuntime(ClientSettings settings, Lazy<CallPolicies> policies, PeerIdentityPolicy servers,
+			Balancing balancing, Lazy<ClientTokens> tokens, Lazy<RpcConnectionFactory> sockets, boolean configured) {
+		this.settings = settings;
+		this.policies = policies;
+		this.servers = servers;
+		this.balancing = balancing;
+		this.tokens = tokens;
+		this.sockets = sockets;
+		this.configured = configured;
+	}
+
+	/** Return the settings of the startup. */
+	public ClientSettings settings() {
+		return this.settings;
+	}
+
+	/** Return the timeouts, retries and limits that apply now. */
+	public CallPolicies policies() {
+		return this.policies.get();
+	}
+
+	/** Return which nodes may serve each contract. */
+	public PeerIdentityPolicy servers() {
+		return this.servers;
+	}
+
+	/** Return how calls are spread over nodes. */
+	public Balancing balancing() {
+		return this.balancing;
+	}
+
+	/** Return the tokens of outgoing calls. */
+	public Supplier<ClientTokens> tokens() {
+		return this.tokens;
+	}
+
+	/** Return the factory that opens connections. */
+	public Supplier<RpcConnectionFactory> sockets() {
+		return this.sockets;
+	}
+
+	/** Return the counter that each connection updates when it opens or closes. */
+	public AtomicInteger open() {
+		return this.open;
+	}
+
+	/** Return the number of open connections, in all regions. */
+	public int openConnections() {
+		return this.open.get();
 	}
 
 	// Invalid properties fail the startup. A token that is missing later fails the calls

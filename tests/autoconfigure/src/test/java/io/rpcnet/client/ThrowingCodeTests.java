@@ -81,7 +81,7 @@ class ThrowingCodeTests {
 	private static Side start(NodesExtension nodes, Class<?> server, Class<?> client) {
 		ConfigurableApplicationContext running = nodes.start(server, "--rpcnet.server.max-concurrent-requests=2");
 		nodes.join("one", running, Map.of(), "thrown.Remote");
-		return new Side(nodes.start(client).getBean(Remote.class), RequestLimits.callsIn(running));
+		return new Side(nodes.start(client).getBean(Remote.class), running.getBean(RequestLimits.class).inFlight());
 	}
 
 	@BeforeEach

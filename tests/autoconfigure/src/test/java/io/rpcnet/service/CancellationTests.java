@@ -294,7 +294,7 @@ class CancellationTests {
 		static Setup start(NodesExtension nodes, String... arguments) {
 			ConfigurableApplicationContext server = nodes.start(Bank.class, arguments);
 			return new Setup(server, client(nodes, server.getBean(RpcServer.class).advertisedAddress()),
-					server.getBean(Bank.Gate.class), RequestLimits.callsIn(server));
+					server.getBean(Bank.Gate.class), server.getBean(RequestLimits.class).inFlight());
 		}
 
 		static Bank.Accounts client(NodesExtension nodes, String address) {

@@ -119,7 +119,9 @@ class DroppedOneWayCallsTests {
 		occupyTheHandler(sales);
 		sales.hold(RpcContext.ofDeadlineAfter(Duration.ofMillis(500)));
 		awaitDropped(1, "hold", "deadline_exceeded");
-		Awaitility.await().atMost(SOON).until(() -> RequestLimits.callsIn(this.server).requests() == 1);
+		Awaitility.await()
+			.atMost(SOON)
+			.until(() -> this.server.getBean(RequestLimits.class).inFlight().requests() == 1);
 		sales.hold(null);
 		sales.hold(null);
 		awaitDropped(1, "hold", "resource_exhausted");
@@ -137,7 +139,9 @@ class DroppedOneWayCallsTests {
 		for (int i = 0; i < 500; i++) {
 			sales.hold(null);
 		}
-		Awaitility.await().atMost(SOON).until(() -> RequestLimits.callsIn(this.server).requests() == 501);
+		Awaitility.await()
+			.atMost(SOON)
+			.until(() -> this.server.getBean(RequestLimits.class).inFlight().requests() == 501);
 		this.server.getBean(RpcDrain.class).drain();
 		awaitDropped(500, "hold", "cancelled");
 		assertThat(this.service.started).hasValue(1);

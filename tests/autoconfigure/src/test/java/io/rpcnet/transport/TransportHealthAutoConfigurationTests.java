@@ -101,7 +101,7 @@ class TransportHealthAutoConfigurationTests {
 		ChainCertificate expired = new ChainCertificate("node", "ssl", "CN=a", "CN=b", "1", expiry.minusSeconds(9),
 				expiry, List.of(), expiry);
 		Health health = new TransportHealthIndicator(server, Map::of,
-				new CertificateReport(() -> List.of(expired), UnaryOperator.identity(), List::of),
+				new CertificateReport(() -> List.of(expired), UnaryOperator.identity(), List::of, List::of),
 				InstantSource.fixed(expiry.plusSeconds(1)))
 			.health();
 		assertThat(health.getStatus()).isEqualTo(Status.UP);

@@ -128,7 +128,7 @@ abstract class AbstractCallEndingsTests {
 		calls.forEach((call) -> trigger(call, ending));
 		await(() -> assertThat(calls)
 			.allSatisfy((call) -> assertThat(call.outcomes).as("%s", call.style).isNotEmpty()));
-		InFlightCalls open = RequestLimits.callsIn(this.worker);
+		InFlightCalls open = this.worker.getBean(RequestLimits.class).inFlight();
 		await(() -> assertThat(open.requests() + open.streams()).isZero());
 		assertAsyncMethodKeepsItsSlot(calls.get(Style.ASYNC.ordinal()));
 		// Kotlin drops the result of a coroutine that is cancelled while it runs
@@ -170,7 +170,8 @@ abstract class AbstractCallEndingsTests {
 
 	private void assertAsyncMethodKeepsItsSlot(Call call) {
 		if (!call.run.lastStep.isDone()) {
-			assertThat(RequestLimits.callsIn(this.worker).cancelledHandlers()).containsKey("endings.Handlers.async");
+			assertThat(this.worker.getBean(RequestLimits.class).inFlight().cancelledHandlers())
+				.containsKey("endings.Handlers.async");
 		}
 	}
 

@@ -378,7 +378,7 @@ class DrainTests {
 	}
 
 	private static InFlightCalls calls(ConfigurableApplicationContext worker) {
-		return RequestLimits.callsIn(worker);
+		return worker.getBean(RequestLimits.class).inFlight();
 	}
 
 	private List<CompletableFuture<String>> hang(int calls) {

@@ -6,7 +6,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -37,12 +36,9 @@ public final class RequestLimits {
 		this.open = open;
 	}
 
-	/**
-	 * Return the in-flight calls of an application, which has none without a listener.
-	 */
-	public static InFlightCalls callsIn(BeanFactory beans) {
-		RequestLimits limits = beans.getBeanProvider(RequestLimits.class).getIfAvailable();
-		return (limits != null) ? limits.open : new InFlightCalls();
+	/** Return the in-flight calls of all connections. */
+	public InFlightCalls inFlight() {
+		return this.open;
 	}
 
 	/**

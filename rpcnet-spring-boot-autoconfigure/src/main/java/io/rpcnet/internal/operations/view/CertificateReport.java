@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -18,19 +18,20 @@ import io.rpcnet.tls.RpcCertificates;
  * @param used returns the certificates in use
  * @param expiry returns those of the given certificates that expire soon
  * @param updates returns the last update of each SSL bundle
+ * @param rejectedPeers returns the peers whose certificates are no longer valid here
  */
 public record CertificateReport(Supplier<List<ChainCertificate>> used, UnaryOperator<List<ChainCertificate>> expiry,
-		Supplier<List<RpcCertificates.Update>> updates) {
+		Supplier<List<RpcCertificates.Update>> updates, Supplier<List<String>> rejectedPeers) {
 
-	/** Create a report that looks up its beans when it is read. */
-	public static CertificateReport of(BeanFactory beans) {
-		return new CertificateReport(() -> all(beans, TlsContexts.class, TlsContexts::certificates),
-				(used) -> all(beans, TlsContexts.class, (tls) -> tls.expiring(used)),
-				() -> all(beans, RpcCertificates.class, RpcCertificates::updates));
+	/** Create a report that obtains its sources only when it is read. */
+	public static CertificateReport of(ObjectProvider<TlsContexts> tls, ObjectProvider<RpcCertificates> certificates) {
+		return new CertificateReport(() -> all(tls, TlsContexts::certificates),
+				(used) -> all(tls, (contexts) -> contexts.expiring(used)),
+				() -> all(certificates, RpcCertificates::updates), () -> all(tls, TlsContexts::rejectedPeers));
 	}
 
-	static <B, T> List<T> all(BeanFactory beans, Class<B> type, Function<B, List<T>> items) {
-		return beans.getBeanProvider(type).stream().map(items).flatMap(List::stream).toList();
+	private static <S, T> List<T> all(ObjectProvider<S> sources, Function<S, List<T>> items) {
+		return sources.stream().map(items).flatMap(List::stream).toList();
 	}
 
 	public List<ChainCertificate> expiring() {

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.ApplicationContext;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.RpcException;
@@ -34,7 +35,6 @@ import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.ForwardedOperator;
 import io.rpcnet.internal.settings.DevelopmentMode;
-import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.service.RpcServices;
 import io.rpcnet.transport.RpcServer;
@@ -43,7 +43,8 @@ import io.rpcnet.transport.RpcServer;
  * Describes this node to operators: creates the {@link NodeViews views} from the
  * components that this node has.
  *
- * @param application has the name, the version and the start time of the application
+ * @param environment has the name and the version of the application
+ * @param started when the application started
  * @param properties the configured description of the node
  * @param description what this node tells others about itself, or null
  * @param server the listener, or null
@@ -53,11 +54,14 @@ import io.rpcnet.transport.RpcServer;
  * @param cluster describes the cluster
  * @param traffic describes calls and connections
  * @param certificates describes the certificates
+ * @param policies returns the timeouts, retries and limits, if the node has any
+ * @param audit records the views that other nodes request for operators
  */
-public record NodeReport(ApplicationContext application, NodeProperties properties,
+public record NodeReport(Environment environment, Instant started, NodeProperties properties,
 		@Nullable NodeDescription description, @Nullable RpcServer server, @Nullable RpcServices exported,
 		@Nullable RpcDrain drain, @Nullable ApplicationReadiness readiness, ClusterReport cluster,
-		TrafficReport traffic, CertificateReport certificates) {
+		TrafficReport traffic, CertificateReport certificates, Supplier<Optional<CallPolicies>> policies,
+		ObjectProvider<AuditTrail> audit) {
 
 	public static final String SUMMARY = "summary";
 
@@ -87,7 +91,8 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 			case "snapshot" -> ClusterSnapshot.of(this.cluster.membership(), this.cluster.namespace(), Map.of());
 			case "calls" -> CallsView.of(this.traffic);
 			case SUMMARY -> NodeSummary.of(this, showsDetails(null));
-			case "policies" -> policies().map((policies) -> policies.view(this.cluster.attached().size())).orElse(null);
+			case "policies" ->
+				this.policies.get().map((policies) -> policies.view(this.cluster.attached().size())).orElse(null);
 			default -> null;
 		};
 	}
@@ -98,7 +103,7 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 	 */
 	public Object find(String name, @Nullable Caller caller) {
 		if (caller instanceof ForwardedOperator operator) {
-			this.application.getBeanProvider(AuditTrail.class).ifAvailable((audit) -> audit.read(operator));
+			this.audit.ifAvailable((audit) -> audit.read(operator));
 		}
 		Object found = name.equals(SUMMARY) ? NodeSummary.of(this, showsDetails(caller)) : view(name);
 		if (found == null) {
@@ -113,8 +118,7 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 	 * no known permissions.
 	 */
 	public boolean showsDetails(@Nullable Caller caller) {
-		return (caller != null) ? OperatorRule.MESSAGES.allows(caller)
-				: DevelopmentMode.isEnabled(this.application.getEnvironment());
+		return (caller != null) ? OperatorRule.MESSAGES.allows(caller) : DevelopmentMode.isEnabled(this.environment);
 	}
 
 	/**
@@ -138,20 +142,13 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 							.toList());
 	}
 
-	Optional<CallPolicies> policies() {
-		return Optional.ofNullable(this.application.getBeanProvider(ClientRuntime.class).getIfAvailable())
-			.map(ClientRuntime::policies)
-			.or(() -> this.application.getBeanProvider(CallPolicies.class).stream().findFirst());
-	}
-
 	public Overview overview() {
-		Instant started = Instant.ofEpochMilli(this.application.getStartupDate());
+		Duration uptime = Duration.between(this.started, Instant.now()).truncatedTo(ChronoUnit.SECONDS);
+		Connections connections = new Connections((this.server != null) ? this.server.connections() : 0,
+				this.traffic.openConnections());
 		boolean refusing = !isReady() && this.readiness != null && this.readiness.isRefusing();
-		return new Overview(node(), state(), isReady(), refusing ? true : null, drainState(), drainSince(), started,
-				Duration.between(started, Instant.now()).truncatedTo(ChronoUnit.SECONDS),
-				new Connections((this.server != null) ? this.server.connections() : 0,
-						ClientRuntime.openConnections(this.traffic.beans())),
-				this.traffic.inFlight());
+		return new Overview(node(), state(), isReady(), refusing ? true : null, drainState(), drainSince(),
+				this.started, uptime, connections, this.traffic.inFlight());
 	}
 
 	private Member node() {
@@ -162,13 +159,12 @@ public record NodeReport(ApplicationContext application, NodeProperties properti
 		if (this.description != null) {
 			return Member.identity(this.description.node());
 		}
-		Environment environment = this.application.getEnvironment();
-		String name = environment.getProperty("spring.application.name", "application");
+		String name = this.environment.getProperty("spring.application.name", "application");
 		String label = this.properties.label();
 		return new Member(null, (label != null) ? label : name, NodeViews.name(this.properties.role()), null,
 				this.properties.zone(), this.properties.region(), name,
-				environment.getProperty("spring.application.version"), rpcAddress(), null, this.properties.weight(),
-				new TreeMap<>(this.properties.tags()), null);
+				this.environment.getProperty("spring.application.version"), rpcAddress(), null,
+				this.properties.weight(), new TreeMap<>(this.properties.tags()), null);
 	}
 
 	private @Nullable String rpcAddress() {

@@ -17,7 +17,6 @@ import io.rpcnet.internal.diagnosis.RecentReport;
 import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.server.Callers;
-import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.lifecycle.RpcDrain;
 
 /**
@@ -75,9 +74,9 @@ public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State 
 				cluster.unreachable(), cluster.failedWorkers().all().stream().map(Failed::of).toList(),
 				(cluster.membership() instanceof Joining joining) ? joining.obstacle() : null,
 				(cluster.membership() instanceof ScaleCubeMembership gossip) ? gossip.joinFailures() : List.of(),
-				CertificateReport.all(report.application(), TlsContexts.class, TlsContexts::rejectedPeers),
-				cluster.suspected().stream().map(Node::id).toList(), cluster.attached().size(),
-				report.traffic().recent(detailed), report.policies().map(CallPolicies::rejection).orElse(null));
+				certificates.rejectedPeers().get(), cluster.suspected().stream().map(Node::id).toList(),
+				cluster.attached().size(), report.traffic().recent(detailed),
+				report.policies().get().map(CallPolicies::rejection).orElse(null));
 	}
 
 	/**

@@ -3,9 +3,10 @@ package io.rpcnet.internal.operations.view;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 
 import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.internal.diagnosis.RecentCalls;
@@ -16,42 +17,49 @@ import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.ServerRuntime;
 import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.wiring.ClientRuntime;
 
 /**
  * Describes the calls and connections of this node.
  *
- * @param beans provides the counters and connections, each of which may be missing
+ * @param outgoing returns the connections of clients, without creating them
+ * @param clients returns the runtime of clients, if it exists
+ * @param server the runtime of the server, missing without a listener
+ * @param limits counts in-flight calls, missing without a listener
+ * @param counted counts the calls since startup, missing without metrics
+ * @param recentCalls records the latest calls
  */
-public record TrafficReport(ConfigurableListableBeanFactory beans) {
+public record TrafficReport(Supplier<List<ClientConnections>> outgoing, Supplier<List<ClientRuntime>> clients,
+		ObjectProvider<ServerRuntime> server, ObjectProvider<RequestLimits> limits,
+		ObjectProvider<CountedCalls> counted, ObjectProvider<RecentCalls> recentCalls) {
 
-	// Reading a view must not create the connections: the first client does
 	Stream<ClientConnections.Connection> connections() {
-		return Stream.of(this.beans.getBeanNamesForType(ClientConnections.class, true, false))
-			.filter(this.beans::containsSingleton)
-			.flatMap((name) -> this.beans.getBean(name, ClientConnections.class).all().stream());
+		return this.outgoing.get().stream().flatMap((connections) -> connections.all().stream());
+	}
+
+	int openConnections() {
+		return this.clients.get().stream().mapToInt(ClientRuntime::openConnections).sum();
 	}
 
 	InFlight inFlight() {
-		InFlightCalls calls = RequestLimits.callsIn(this.beans);
+		RequestLimits limits = this.limits.getIfAvailable();
+		InFlightCalls calls = (limits != null) ? limits.inFlight() : new InFlightCalls();
 		return new InFlight(calls.requests(), calls.streams(),
 				connections().mapToInt(ClientConnections.Connection::inFlight).sum());
 	}
 
 	CountedCalls.Calls calls() {
-		CountedCalls counted = this.beans.getBeanProvider(CountedCalls.class).getIfAvailable();
+		CountedCalls counted = this.counted.getIfAvailable();
 		return (counted != null) ? counted.count()
 				: new CountedCalls.Calls(Instant.now().truncatedTo(ChronoUnit.MILLIS), List.of(), List.of(), List.of());
 	}
 
 	RecentReport recent(boolean detailed) {
-		return this.beans.getBean(RecentCalls.class).report(detailed);
+		return this.recentCalls.getObject().report(detailed);
 	}
 
 	List<Callers.Caller> callers() {
-		return this.beans.getBeanProvider(ServerRuntime.class)
-			.stream()
-			.flatMap((server) -> server.callers().all().stream())
-			.toList();
+		return this.server.stream().flatMap((server) -> server.callers().all().stream()).toList();
 	}
 
 }

@@ -82,7 +82,7 @@ class ServletCallTests {
 		CompletableFuture<HttpResponse<String>> queued = send("thread");
 		// A call is open shortly before it is queued
 		Awaitility.await().atMost(SOON).until(() -> node.getBean(Application.class).scheduled.get() > before);
-		Awaitility.await().atMost(SOON).until(() -> RequestLimits.callsIn(node).requests() == 2);
+		Awaitility.await().atMost(SOON).until(() -> node.getBean(RequestLimits.class).inFlight().requests() == 2);
 		assertThat(queued).isNotDone();
 		service.release.release();
 		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(204);
@@ -92,7 +92,9 @@ class ServletCallTests {
 	@Test
 	void whenCallIsCutThenResponseDoesNotWaitForTheHandler() {
 		CompletableFuture<HttpResponse<String>> held = hold();
-		RequestLimits.callsIn(node).cutRequests(new RpcException(RpcStatus.DEADLINE_EXCEEDED, "Too late"));
+		node.getBean(RequestLimits.class)
+			.inFlight()
+			.cutRequests(new RpcException(RpcStatus.DEADLINE_EXCEEDED, "Too late"));
 		assertThat(held).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(504);
 		// The client's next request must not queue behind the handler on that connection
 		assertThat(send("unknown")).succeedsWithin(SOON).extracting(HttpResponse::statusCode).isEqualTo(404);
